@@ -1,10 +1,10 @@
-import type { Type } from '../../language/model/types.ts';
 import type { Random } from '../../base/random.ts';
 import type { Span } from '../../base/source.ts';
 import type { CallHandle, Host, Instance, Payload, Program } from '../../compiler/program.ts';
 import { answerBytes } from '../../language/model/network/message-size.ts';
 import { indexBelow, Sampler, timeBetween } from '../../language/model/random/sampler.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
+import type { Type } from '../../language/model/types.ts';
 import type { Distribution } from '../../language/model/values.ts';
 import { Category, Cell, EventCode } from './events/event-store.ts';
 import type { Kernel } from './kernel.ts';

@@ -22,7 +22,12 @@ const linkConditions: Readonly<Record<string, string>> = { disconnect: 'cut', sl
 
 /** The bands that begin and end together, and differ only in their nodes. */
 export function groupBands(bands: readonly BandView[]): BandView[][] {
-  return [...groupBy(bands, ({ kind, fromMs, toMs, domain, external, reach }) => `${kind} ${fromMs} ${toMs} ${domain ?? external} ${reach?.id}`).values()];
+  return [
+    ...groupBy(
+      bands,
+      ({ kind, fromMs, toMs, domain, external, reach }) => `${kind} ${fromMs} ${toMs} ${domain ?? external} ${reach?.id}`,
+    ).values(),
+  ];
 }
 
 /** The state while a group of bands lasts: "`peer[0..49]` is cut off from `peer[50..99]`". */

@@ -1,16 +1,16 @@
 // Builds the scene of a run from its trace.
 
+import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import { EventKind, type EventKindValue, type Trace } from '../../execution/simulator/trace/trace.ts';
 import type { System } from '../../language/model/system.ts';
 import { countRequests } from './call-counts.ts';
 import type { Scene, Tally } from './scene.ts';
-import type { ScenarioResult } from '../../execution/simulator/result.ts';
-import { countEvents } from './trace-events.ts';
 import { findBackers } from './trace-backers.ts';
-import { listRoles } from './trace-roles.ts';
+import { countEvents } from './trace-events.ts';
 import { totalFailures } from './trace-failures.ts';
 import { collectFlights } from './trace-flights.ts';
 import { measureInboxes } from './trace-inboxes.ts';
+import { listRoles } from './trace-roles.ts';
 
 export function buildScene(system: System, result: ScenarioResult, trace: Trace, durationMs: number, maxMessages = 30_000): Scene {
   const isDeclared = trace.nodes.length === system.nodes.length;

@@ -1,6 +1,16 @@
 // What the panel needs to play a run on its nodes and links. Its size is bounded, however many messages the run has.
 
-import type { CountedVotes, DisputedValue, FailedCalls, PoolCaller, PoolNeed, ShownLine, ShownTable, ValueTable, WorkerPool } from '../../execution/simulator/trace/annex.ts';
+import type {
+  CountedVotes,
+  DisputedValue,
+  FailedCalls,
+  PoolCaller,
+  PoolNeed,
+  ShownLine,
+  ShownTable,
+  ValueTable,
+  WorkerPool,
+} from '../../execution/simulator/trace/annex.ts';
 import type { CallCounts } from './call-counts.ts';
 
 export type { PoolCaller, PoolNeed, ShownLine, ShownTable, ValueTable, WorkerPool };

@@ -28,7 +28,12 @@ const ofNodes = new Map<number, readonly [FaultActionName, (text: string) => str
 ]);
 
 /** A fault without an end event lasts until the end of the run. */
-export function bandsOf(trace: Trace, topology: TopologyView, durationMs: number, externals: readonly Slowdown[] = []): readonly BandView[] {
+export function bandsOf(
+  trace: Trace,
+  topology: TopologyView,
+  durationMs: number,
+  externals: readonly Slowdown[] = [],
+): readonly BandView[] {
   const bands: BandView[] = externals.map((slowdown) => toBand(slowdown, durationMs));
   let begun: OpenBand[] = [];
   const everyNode = topology.nodes.map((_, node) => node);

@@ -24,7 +24,10 @@ export function countEvents(system: System, { scenario, shown }: ScenarioResult,
     // Two deployments on the same nodes may have an event of the same name.
     return measured === all.length ? { name: metric.event, node, timesMs, weight, total: measured, limit: limit.value, fails: !held } : [];
   });
-  return uniqueBy(events.sort((a, b) => Number(b.fails) - Number(a.fails)), ({ name }) => name);
+  return uniqueBy(
+    events.sort((a, b) => Number(b.fails) - Number(a.fails)),
+    ({ name }) => name,
+  );
 }
 
 /** What a Byzantine node emits doesn't count. */

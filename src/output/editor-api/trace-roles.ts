@@ -23,7 +23,11 @@ export function listRoles({ deployments, nodes }: System, trace: Trace): RoleVie
     const next = onward?.to ?? sends.find(({ from }) => findRole(from) >= 0)?.from;
     ordered.push(...roles.splice(Math.max(0, findRole(next)), 1));
   }
-  return ordered.map(({ name, nodes: own }) => ({ name, nodes: own, sends: sends.filter(({ from, to }) => own.includes(from) && !own.includes(to)) }));
+  return ordered.map(({ name, nodes: own }) => ({
+    name,
+    nodes: own,
+    sends: sends.filter(({ from, to }) => own.includes(from) && !own.includes(to)),
+  }));
 }
 
 function listFirstSends(trace: Trace): RoleView['sends'] {

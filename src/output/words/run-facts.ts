@@ -24,7 +24,8 @@ export const runFacts: FactTable<RunFact> = {
   unanswered: { sentence: ({ name, operation }) => `${quote(name)} answers no ${quote(operation)} calls` },
   'pile-up': { sentence: ({ names }) => `requests pile up at ${listNames(names)}` },
   'shared-workers': {
-    sentence: ({ name, names, awaited }) => `${listNames([name])} doesn't need ${listNames(awaited)}, but shares workers with ${listNames(names)}`,
+    sentence: ({ name, names, awaited }) =>
+      `${listNames([name])} doesn't need ${listNames(awaited)}, but shares workers with ${listNames(names)}`,
   },
   'held-workers': {
     sentence: ({ names, workers, awaited }) =>

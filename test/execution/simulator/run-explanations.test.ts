@@ -85,6 +85,7 @@ test.each(['success(Browse) >= 99%', 'downtime(Browse) <= 1s'])('workers that wa
   }`);
   expect(trigger.faults).toMatchObject([{ kind: 'slow', names: ['Payments'] }]);
   expect(facts.at(-1)).toMatchObject({ kind: 'held-workers', names: ['web'], workers: 8, awaited: ['Payments'] });
+  expect(facts.at(-2)).toMatchObject({ kind: 'shared-workers', name: 'Browse', names: ['Checkout'] });
 });
 
 test.each([

@@ -20,6 +20,7 @@ export function runFactSamples(count: number): Fact[] {
     unanswered: [{ name: 'db', operation: 'Put' }],
     'pile-up': [{ names }],
     'held-workers': [{ names, workers: some, awaited: ['Payments'] }],
+    'shared-workers': [{ name: 'Browse', names: ['Checkout'], awaited: ['Payments'] }],
     retried: [{ requests: 200, retries: some }],
     'timing-out': [{ names }],
     'awaits-switch': [{ name: 'Shop', names }],

@@ -6,10 +6,10 @@ import type { Stake } from '../../../output/diagram/diagram.ts';
 import type { PictureName } from '../../../output/diagram/pictures.ts';
 import { onThemeChange } from '../shared/theme.ts';
 import { StakeBar } from './components/stake.tsx';
-import type { Target } from './fault-lines.ts';
-import type { Film } from './film.ts';
 import { Decisions } from './decisions/decisions.tsx';
-import { Roles } from './roles/roles.tsx';
+import type { Target } from './fault-lines.ts';
+import { isFigure } from './figure/ranks.ts';
+import type { Film } from './film.ts';
 import type { Point } from './geometry.ts';
 import { listMenuItems, type StageHost } from './host.ts';
 import { Icon, icons } from './icons.tsx';
@@ -18,21 +18,30 @@ import { Menu } from './menu.tsx';
 import { Network } from './network/network.tsx';
 import type { PictureProps } from './picture.ts';
 import { Places } from './places/places.tsx';
+import { Roles } from './roles/roles.tsx';
 import { Services } from './services/services.tsx';
+import { Sides } from './sides/sides.tsx';
 import { StateView } from './state/state-view.tsx';
 import { Status } from './status.tsx';
 import { Swarm } from './swarm/swarm.tsx';
 import { listMarks } from './timeline/marks.ts';
 import { type Player, usePlayer } from './timeline/player.ts';
 import { Timeline } from './timeline/timeline.tsx';
-import { isFigure } from './figure/ranks.ts';
-import { Sides } from './sides/sides.tsx';
-import { Workers } from './workers/workers.tsx';
 import { useSize, useZoom } from './viewport.ts';
+import { Workers } from './workers/workers.tsx';
 
 const zoomStep = 1.4;
 
-const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = { Places, Services, Network, Swarm, Sides, Workers, Decisions, Roles };
+const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = {
+  Places,
+  Services,
+  Network,
+  Swarm,
+  Sides,
+  Workers,
+  Decisions,
+  Roles,
+};
 
 export interface MountedStage {
   /** Follows another view to a time. */

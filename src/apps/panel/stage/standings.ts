@@ -22,7 +22,7 @@ export interface Standing {
 
 const maxQuorums = 3;
 const maxParts = 3;
-const silent: readonly (Condition | undefined)[] = ['pause', 'omission', 'byzantine'];
+export const silent: readonly (Condition | undefined)[] = ['pause', 'omission', 'byzantine'];
 const countingKinds: readonly Fact['kind'][] = ['too-few', 'quorum-lost', 'quorum-split', 'quorum-away', 'no-quorum', 'no-side'];
 
 export function listStandings(film: Film, timeMs: number): Standing[] {

@@ -1,4 +1,5 @@
 import type { Span } from '../../../base/source.ts';
+import type { ValueTree } from '../../../base/value-tree.ts';
 import type { CallHandle, Payload, Program } from '../../../compiler/program.ts';
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import type { Deployment } from '../../../language/model/system.ts';
@@ -10,7 +11,6 @@ import type { Kernel } from '../kernel.ts';
 import type { SimulatorLimits } from '../limits.ts';
 import type { FailedCalls, RequestTables } from './annex.ts';
 import { CodeRecorder } from './code-recorder.ts';
-import type { ValueTree } from '../../../base/value-tree.ts';
 import { HashRecorder } from './hash-recorder.ts';
 import { ShownRecorder } from './shown-recorder.ts';
 import { type StateObserver, StateRecorder } from './state-recorder.ts';
@@ -186,7 +186,7 @@ export class Recorder {
   }
 
   private listFailures(): FailedCalls[] {
-    const failed = this.kernel.calls.records.filter(({ state }) => state === 'given up');
+    const failed = this.kernel.calls?.records.filter(({ state }) => state === 'given up') ?? [];
     return failed.map(({ client, target, invokedAt, gaveUpAt, count }) => ({ client, target, from: invokedAt, to: gaveUpAt, count }));
   }
 

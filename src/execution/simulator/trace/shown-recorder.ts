@@ -85,7 +85,11 @@ export class ShownRecorder {
       const indexes = new Map<string, number>();
       return program.shows.map((show) => {
         const { kind, name, points } = show;
-        const index = getOrInsert(indexes, `${kind} ${name}`, () => this.lines.push({ deployment, kind, name, ...(points && { points }) }) - 1);
+        const index = getOrInsert(
+          indexes,
+          `${kind} ${name}`,
+          () => this.lines.push({ deployment, kind, name, ...(points && { points }) }) - 1,
+        );
         return { show, index, known: new Map(), items: new Set(), skipped: new Set() };
       });
     });

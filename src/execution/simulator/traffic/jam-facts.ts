@@ -1,13 +1,18 @@
 import { foldNodeNames, listNodeNames } from '../../../analysis/services/chain-facts.ts';
 import { componentAt, type ServiceGraph } from '../../../analysis/services/graph.ts';
+import type { Hop } from '../../../analysis/services/traffic/hops.ts';
 import { nameHop } from '../../../analysis/services/traffic/jam-facts.ts';
 import type { Fact } from '../../../base/explanation/explanation.ts';
 import { groupBy } from '../../../base/group-by.ts';
-import type { Hop } from '../../../analysis/services/traffic/hops.ts';
 import type { Requests } from './requests.ts';
 
 /** If the last fact is a jam whose workers spend most of their time waiting for one need, adds that. */
-export function addHeldWorkers(graph: ServiceGraph, { journeys: { queues }, epochs }: Requests, service: number, facts: readonly Fact[]): readonly Fact[] {
+export function addHeldWorkers(
+  graph: ServiceGraph,
+  { journeys: { queues }, epochs }: Requests,
+  service: number,
+  facts: readonly Fact[],
+): readonly Fact[] {
   const jam = facts.at(-1);
   if (jam?.kind !== 'pile-up') return facts;
   const pools = [...queues].flatMap(([node, { held }]) =>
@@ -25,11 +30,17 @@ export function addHeldWorkers(graph: ServiceGraph, { journeys: { queues }, epoc
   const isAwaited = (hop: Hop): boolean => nameHop(graph, hop).some((name) => awaited.includes(name));
   const isPool = (hop: Hop): boolean => hop.kind === 'station' && hop.nodes.some((node) => nodes.includes(node));
   const called = new Set(graph.traffic?.sources.map(({ component }) => component));
-  const names = [...called].filter((each) => reaches(each, isPool) && reaches(each, isAwaited)).map((each) => componentAt(graph, each).name);
+  const names = [...called]
+    .filter((each) => reaches(each, isPool) && reaches(each, isAwaited))
+    .map((each) => componentAt(graph, each).name);
   const { name } = componentAt(graph, service);
   const isBystander = names.length > 0 && !awaited.includes(name) && reaches(service, isPool) && !reaches(service, isAwaited);
   const shared: Fact[] = isBystander ? [{ kind: 'shared-workers', name, names, awaited }] : [];
-  return [...facts, ...shared, { kind: 'held-workers', names: foldNodeNames(graph, nodes), nodes: listNodeNames(graph, nodes), workers, awaited }];
+  return [
+    ...facts,
+    ...shared,
+    { kind: 'held-workers', names: foldNodeNames(graph, nodes), nodes: listNodeNames(graph, nodes), workers, awaited },
+  ];
 }
 
 function listReached(hops: readonly Hop[]): Hop[] {

@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { FactMarks, ofFacts } from '../fact-mark.tsx';
 import { bandsAt } from '../faults.ts';
-import { Arrow, bend, Figure, findMiddle, fonts, Line, Plate } from '../figure/figure.tsx';
+import { Arrow, bend, Figure, findMiddle, fonts, Line, Slab } from '../figure/figure.tsx';
 import { drawMember, measureNames, nameNode, seatInGrid } from '../figure/members.tsx';
 import type { Film } from '../film.ts';
 import { type Box, type Point, type Size, translate } from '../geometry.ts';
@@ -37,7 +37,16 @@ export function Decisions(props: PictureProps): VNode {
     const rootX = 14 + shared.length * (block + blockGap);
     const between = middle.length > 0 ? 0.32 * height : 12;
     const middleBox = { x: 0.6 * width, y: (height - between) / 2, width: 0.4 * width, height: between };
-    const all = { ...props, branches, middle, middleBox, height, block, rootX, firstX: rootX + 0.08 * width + block / 2 + (shared.length ? 0 : 50) };
+    const all = {
+      ...props,
+      branches,
+      middle,
+      middleBox,
+      height,
+      block,
+      rootX,
+      firstX: rootX + 0.08 * width + block / 2 + (shared.length ? 0 : 50),
+    };
     return [drawTrunk(all), ...branches.map((branch, at) => drawBranch(all, branch, at)), drawMiddle(all)];
   };
   return useMemo(
@@ -93,19 +102,32 @@ function drawBranch(props: ForkProps, { hue, own, field, nodes, voters }: Branch
   const rivals = branches[1 - at]?.voters ?? [];
   const members = [...new Set([...nodes, ...voters])].filter((node) => !middle.includes(node) && !rivals.includes(node));
   const tall = middleBox.y + (voters.length > 0 && middle.length > 0 ? middleBox.height : 0);
-  const plate = { x: middleBox.x + 6 * at, y: at * (height - tall), width: middleBox.width - 12 * at, height: tall };
+  const slab = { x: middleBox.x + 6 * at, y: at * (height - tall), width: middleBox.width - 12 * at, height: tall };
   const numbers = film.account.numbersOf('difference');
   const others = nodes.length > 1 ? ` +${nodes.length - 1}` : '';
   const room = 2 * Math.min(firstX, middleBox.x - firstX) - 8;
   return (
     <g class="branch" {...ofFacts(numbers)}>
-      <Plate {...plate} ink={hue} />
-      <Line text={`${voters.length > 0 ? 'quorum for' : 'decided'} ${own[0].name}`} x={findMiddle(plate).x} y={at * height - 16 * outward} font="strong" ink={hue} />
+      <Slab {...slab} ink={hue} />
+      <Line
+        text={`${voters.length > 0 ? 'quorum for' : 'decided'} ${own[0].name}`}
+        x={findMiddle(slab).x}
+        y={at * height - 16 * outward}
+        font="strong"
+        ink={hue}
+      />
       <path class={`thread chain ${hue}`} d={`${bend({ x: rootX, y: height / 2 }, { x: firstX - block / 2, y })}H${lastX}`} />
-      <path class={`thread is-dotted ${hue}`} d={`M${lastX} ${y}H${plate.x}`} />
-      {drawn.map((decision, index) => drawDecision(props, decision, { x: firstX + index * (block + blockGap), y }, classes(hue, index === 0 && 'is-first')))}
+      <path class={`thread is-dotted ${hue}`} d={`M${lastX} ${y}H${slab.x}`} />
+      {drawn.map((decision, index) =>
+        drawDecision(props, decision, { x: firstX + index * (block + blockGap), y }, classes(hue, index === 0 && 'is-first')),
+      )}
       <Line text={field} x={firstX} y={y + 32 * outward} room={room} font="strong" />
-      <Line text={`${own[0].text.length < 8 ? `${own[0].text} ` : ''}on ${nameNode(film, nodes[0] as number)}${others}`} x={firstX} y={y + 49 * outward} room={room} />
+      <Line
+        text={`${own[0].text.length < 8 ? `${own[0].text} ` : ''}on ${nameNode(film, nodes[0] as number)}${others}`}
+        x={firstX}
+        y={y + 49 * outward}
+        room={room}
+      />
       <FactMarks numbers={numbers} x={firstX - block / 2 - 14} y={y + 12 * outward} />
       {seatInGrid(members, seating, measureNames(film, members)).map((seat) => drawMember(props, seat))}
     </g>

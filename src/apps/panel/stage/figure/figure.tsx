@@ -60,8 +60,8 @@ export function shorten(text: string, room: number, font: string = fonts.plain):
   return short;
 }
 
-export function Plate({ ink, ...box }: Box & Pick<LineProps, 'ink'>): VNode {
-  return <rect class={classes('plate', ink && `inked ${ink}`)} {...box} rx="10" />;
+export function Slab({ ink, ...box }: Box & Pick<LineProps, 'ink'>): VNode {
+  return <rect class={classes('slab', ink && `inked ${ink}`)} {...box} rx="10" />;
 }
 
 interface ArrowProps {

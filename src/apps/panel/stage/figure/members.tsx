@@ -8,6 +8,7 @@ import { lookOfCamp } from '../icons.tsx';
 import { describeNode, drawBadges, drawBody, maxTabStops } from '../network/nodes.tsx';
 import { classes, measure } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
+import { silent } from '../standings.ts';
 import { findMiddle, fonts, Line, shorten } from './figure.tsx';
 
 export interface Seat extends Point {
@@ -133,5 +134,5 @@ export function writeShared({ moment: { faults, shown } }: PictureProps, nodes: 
 
 export function canVote({ moment: { faults } }: PictureProps, node: number): boolean {
   const condition = faults.conditionOf(node);
-  return condition !== 'crash' && condition !== 'pause' && condition !== 'byzantine';
+  return condition !== 'crash' && !silent.includes(condition);
 }

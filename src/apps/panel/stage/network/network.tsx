@@ -11,6 +11,7 @@ import { Legend } from '../legend.tsx';
 import { prefersStillness } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
 import { listStandings } from '../standings.ts';
+import { drawArrows, listArrowKeys } from './arrows.tsx';
 import { drawBacking } from './backing.tsx';
 import { NetworkLabels } from './labels.ts';
 import { NetworkLayout } from './layout.ts';
@@ -18,7 +19,6 @@ import { drawLinkLabels, drawLinks, drawRift, drawZoneNames, drawZones } from '.
 import { drawMessages, mergeFlights } from './messages.tsx';
 import { drawNodes } from './nodes.tsx';
 import { drawHulls, drawNewLinks, drawPlate, listNewLinks } from './parts.tsx';
-import { drawArrows, listArrowKeys } from './arrows.tsx';
 import { chooseShape, followsArrows } from './shape.ts';
 
 /** The links of a larger mesh would only be a gray area. */
@@ -30,7 +30,10 @@ export function Network(props: PictureProps): VNode {
   const { faults } = moment;
   // Each edit and each click brings a new film, mostly of the same network.
   const key = useMemo(() => JSON.stringify([topology, film.pointers?.usual]), [film]);
-  const shape = useMemo(() => chooseShape(findFirstTopology(film), film.isPredicted ? undefined : firstFaultOf(film), film.pointers?.usual), [key]);
+  const shape = useMemo(
+    () => chooseShape(findFirstTopology(film), film.isPredicted ? undefined : firstFaultOf(film), film.pointers?.usual),
+    [key],
+  );
   const links = useMemo(() => listLinks(film), [film]);
   const newLinks = useMemo(() => listNewLinks(film), [film]);
   const layout = useMemo(

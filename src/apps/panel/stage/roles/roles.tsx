@@ -6,8 +6,19 @@ import { findFact } from '../../../../base/explanation/explanation.ts';
 import type { RoleView } from '../../../../output/editor-api/scene.ts';
 import type { DomainView } from '../../../../output/editor-api/view-model.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
-import { Arrow, bend, Figure, findMiddle, Line, Plate } from '../figure/figure.tsx';
-import { canVote, drawMember, fitPill, measureNames, nameNode, needNames, type Pill, type Seat, seatInGrid, writeShared } from '../figure/members.tsx';
+import { Arrow, bend, Figure, findMiddle, Line, Slab } from '../figure/figure.tsx';
+import {
+  canVote,
+  drawMember,
+  fitPill,
+  measureNames,
+  nameNode,
+  needNames,
+  type Pill,
+  type Seat,
+  seatInGrid,
+  writeShared,
+} from '../figure/members.tsx';
 import type { Film } from '../film.ts';
 import { type Box, type Point, type Size, straight } from '../geometry.ts';
 import type { PictureProps } from '../picture.ts';
@@ -35,13 +46,15 @@ export function Roles(props: PictureProps): VNode {
   const draw = (room: Size): VNode[] => {
     const columns = placeColumns(props, roles, room);
     return [
-      ...columns.map(({ box }) => <Plate {...box} />),
+      ...columns.map(({ box }) => <Slab {...box} />),
       ...columns.slice(1).map((column, at) => drawBundle(props, columns.slice(0, at + 1), column)),
       ...columns.map((column) => drawColumn(props, column)),
     ];
   };
   return useMemo(
-    () => <Figure {...{ size, view, draw }} least={{ width: 150 * roles.length, height: 290 }} label={`The roles of ${film.topology.system}`} />,
+    () => (
+      <Figure {...{ size, view, draw }} least={{ width: 150 * roles.length, height: 290 }} label={`The roles of ${film.topology.system}`} />
+    ),
     [moment, size, view, selected, choose],
   );
 }
@@ -68,7 +81,12 @@ function placeColumns(props: PictureProps, roles: readonly RoleView[], { width, 
     const box = { x: widths.slice(0, at).reduce((sum, each) => sum + each + gap, 0), y: 0, width: widths[at] as number, height };
     const count = counts[at];
     const top = count ? 78 : 38;
-    return { ...role, box, count, ...seatRole(props.film, role, { x: box.x + 6, y: top, width: box.width - 12, height: height - top - 30 }) };
+    return {
+      ...role,
+      box,
+      count,
+      ...seatRole(props.film, role, { x: box.x + 6, y: top, width: box.width - 12, height: height - top - 30 }),
+    };
   });
 }
 
@@ -117,7 +135,7 @@ function drawColumn(props: PictureProps, { name, nodes, box, count, seats, domai
     <g class="role" {...ofFacts(numbers)}>
       <Line text={name} x={x} y={19} room={box.width - 8} font="strong" />
       {count && <Tally count={count} x={x - measureTally(count).width / 2} y={33} />}
-      {domain && <Plate {...domain.box} ink={ink} />}
+      {domain && <Slab {...domain.box} ink={ink} />}
       {domain && <Line text={domain.name} x={x} y={domain.box.y + 13} room={domain.box.width - 8} font="strong" ink={ink} />}
       {seats.map((seat) => drawMember(props, seat, seat.pill && { ...seat.pill, isHurt: seat.node === hurt }))}
       {labels.slice(0, Math.floor((box.height - bottom - 10) / 16)).map((text, at) => (

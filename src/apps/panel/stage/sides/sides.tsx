@@ -4,14 +4,25 @@ import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { counted, formatCount } from '../../../../base/units.ts';
 import { nameNodes } from '../../../../output/editor-api/band-words.ts';
-import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
-import { Arrow, Figure, findMiddle, fonts, Line, Plate } from '../figure/figure.tsx';
-import { canVote, drawMember, fitPill, measureNames, nameNode, needNames, type Seat, seatInGrid, seatInRing, writeShared } from '../figure/members.tsx';
-import { type Box, centroid, type Size, straight, translate } from '../geometry.ts';
-import { findQuorum } from '../figure/footage.ts';
 import type { NumberedFact } from '../account.ts';
-import { measure } from '../page.ts';
+import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
+import { Arrow, Figure, findMiddle, fonts, Line, Slab } from '../figure/figure.tsx';
+import { findQuorum } from '../figure/footage.ts';
+import {
+  canVote,
+  drawMember,
+  fitPill,
+  measureNames,
+  nameNode,
+  needNames,
+  type Seat,
+  seatInGrid,
+  seatInRing,
+  writeShared,
+} from '../figure/members.tsx';
+import { type Box, centroid, type Size, straight, translate } from '../geometry.ts';
 import { icons } from '../icons.tsx';
+import { measure } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
 import { type Count, countVotes, Tally } from '../tally.tsx';
 import { findPartition, listSides, listVoters, type Side } from './split.ts';
@@ -59,12 +70,14 @@ export function Sides(props: PictureProps): VNode {
   );
 }
 
-/** Another partition may divide it, and without any it has the votes of all. */
+/** Other faults may divide it, and without any it has the votes of all. */
 function countSide(props: PictureProps, { nodes }: Side): Count {
   const { film, moment } = props;
   const { votes } = findQuorum(film)!;
-  const parts = moment.faults.sides.filter((part) => part.some((node) => nodes.includes(node)));
-  const counts = (parts.length > 0 ? parts : [votes.voters]).map((part) => countVotes(votes, (node) => part.includes(node) && canVote(props, node)));
+  const parts = moment.faults.parts.filter((part) => part.some((node) => nodes.includes(node)));
+  const counts = (parts.length > 0 ? parts : [nodes]).map((part) =>
+    countVotes(votes, (node) => part.includes(node) && canVote(props, node)),
+  );
   return counts.find(({ isMet }) => isMet) ?? (counts[0] as Count);
 }
 
@@ -78,14 +91,16 @@ function drawSide(props: PictureProps, side: PlacedSide): VNode {
   const [ofMembers, ofClients] = divideRoom(side);
   const hasNames = needNames(film, findQuorum(film)?.nodes ?? []);
   const isRing = members.length <= (hasNames ? maxNamedInRing : maxInRing);
-  const seats = isRing ? seatInRing(members, ofMembers, hasNames) : seatInGrid(members, ofMembers, hasNames ? measureNames(film, members) : 0);
+  const seats = isRing
+    ? seatInRing(members, ofMembers, hasNames)
+    : seatInGrid(members, ofMembers, hasNames ? measureNames(film, members) : 0);
   const leaders = members.filter((node) => canVote(props, node) && props.moment.shown.leads(node));
   const name = nameSide(props, side, inner - indent);
   const verdict = count.isMet ? 'has a quorum' : 'has no quorum';
   const hasVerdict = isCut && inner > indent + measure(name, fonts.heading) + measure(verdict) + 8;
   return (
     <g class="side" {...ofFacts(numbers)}>
-      <Plate {...box} ink={isCut && count.isMet && 'good'} />
+      <Slab {...box} ink={isCut && count.isMet && 'good'} />
       <FactMarks numbers={numbers} x={left + 9} y={24} />
       <Line text={name} x={left + indent} y={24} room={inner - indent} font="heading" anchor="start" />
       <Tally count={count} x={left} y={42} />
@@ -125,7 +140,10 @@ function divideRoom({ box, members, clients, facing }: PlacedSide): [members: Bo
   if (clients.length === 0 || members.length === 0) return [body, body];
   if (facing === 0) {
     const height = body.height - 64;
-    return [{ ...body, height }, { ...body, y: body.y + height, height: 50 }];
+    return [
+      { ...body, height },
+      { ...body, y: body.y + height, height: 50 },
+    ];
   }
   const width = 0.38 * body.width;
   const rest = body.width - width - 22;
@@ -151,7 +169,12 @@ function drawVotes(props: PictureProps, { count, facing }: PlacedSide, seats: re
   return (
     <g class="counted-votes">
       {voters.map((seat) => (
-        <Arrow key={seat.node} curve={straight(seat, head)} gaps={[gap, head.room > 0 ? gap + 20 : gap]} ink={count.isMet ? 'good' : 'plain'} />
+        <Arrow
+          key={seat.node}
+          curve={straight(seat, head)}
+          gaps={[gap, head.room > 0 ? gap + 20 : gap]}
+          ink={count.isMet ? 'good' : 'plain'}
+        />
       ))}
       {head.room === 0 && <Line text="votes" x={seats.length % 2 === 0 ? x - 21 * (facing || 1) : x} y={y} ink={count.isMet && 'good'} />}
     </g>
@@ -176,7 +199,9 @@ function drawClients(props: PictureProps, side: PlacedSide, room: Box, seats: re
       {hasArrows && <Line text={`${formatCount(failedHere)} fail here`} x={x} y={y - 33} room={room.width} ink="bad" />}
       {isCut && failedAcross > 0 && facing !== 0 && drawLost(side, x, y)}
       {drawMember(props, { node, x, y, radius: 19, room: 0 }, pill)}
-      {failed > 0 && <Line text={counted(failed, 'call fails', 'calls fail')} x={x} y={y + 33} room={room.width + 12} font="strong" ink="bad" />}
+      {failed > 0 && (
+        <Line text={counted(failed, 'call fails', 'calls fail')} x={x} y={y + 33} room={room.width + 12} font="strong" ink="bad" />
+      )}
     </>
   );
 }

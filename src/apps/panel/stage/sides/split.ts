@@ -50,7 +50,8 @@ export function listSides(film: Footage, band: BandView): Side[] {
   const weigh = (node: number): number => 2 * Number(film.account.named.has(node)) + Number(failures.some(({ client }) => client === node));
   const sides = splitNodes(film, band).map((nodes): Side => {
     const own = failures.filter(({ client }) => nodes.includes(client));
-    const total = (isHere: boolean): number => own.reduce((sum, { target, count }) => sum + (nodes.includes(target) === isHere ? count : 0), 0);
+    const total = (isHere: boolean): number =>
+      own.reduce((sum, { target, count }) => sum + (nodes.includes(target) === isHere ? count : 0), 0);
     return {
       nodes,
       members: nodes.filter((node) => members.has(node)).sort((a, b) => (ledMs.get(b) ?? 0) - (ledMs.get(a) ?? 0)),

@@ -70,7 +70,16 @@ function drawCalls(lane: LaneOf<'calls'>, track: Track): VNode {
   return (
     <>
       <path class="base" d={`M0 ${base}H${width}`} />
-      {old.length > 0 && <path class="previous" d={outline(oldFailed.map((count) => base + base * Math.sqrt(count / most)), oldWidth, width)} />}
+      {old.length > 0 && (
+        <path
+          class="previous"
+          d={outline(
+            oldFailed.map((count) => base + base * Math.sqrt(count / most)),
+            oldWidth,
+            width,
+          )}
+        />
+      )}
       <path class="bars good" d={barsOf(answered, most, width, base, 1 - base)} />
       <path class="bars bad" d={barsOf(failed, most, width, base + 1, base - 1)} />
       {text && <Line text={text} x={x ?? width} y={(x === null ? 0.5 : 1.5) * base} room={width} anchor="end" ink={note && 'bad'} />}
@@ -85,7 +94,9 @@ function thin(counts: readonly number[], width: number): number[] {
 }
 
 function findExtent(counts: readonly number[], width: number): number[] {
-  return counts.some(Boolean) ? [counts.findIndex(Boolean), counts.findLastIndex(Boolean) + 1].map((at) => (at * width) / counts.length) : [];
+  return counts.some(Boolean)
+    ? [counts.findIndex(Boolean), counts.findLastIndex(Boolean) + 1].map((at) => (at * width) / counts.length)
+    : [];
 }
 
 /** Where a text ends that is to the right or left of some places, or null. */
@@ -106,7 +117,14 @@ function drawLatency(lane: LaneOf<'latency'>, track: Track): VNode {
   const old = findPrevious(film, lane)?.slowest.map((time) => time ?? 0) ?? [];
   const most = Math.max(limit, ...times, ...old) || 1;
   const yOf = (time: number): number => height * (1 - Math.sqrt(time / most));
-  const draw = (isLate: boolean): string => barsOf(times.map((time) => (time > (limit || most) === isLate ? time : 0)), most, width, height, -height);
+  const draw = (isLate: boolean): string =>
+    barsOf(
+      times.map((time) => (time > (limit || most) === isLate ? time : 0)),
+      most,
+      width,
+      height,
+      -height,
+    );
   return (
     <>
       {old.length > 0 && <path class="previous" d={outline(old.map(yOf), measurePrevious(track), width)} />}
@@ -138,7 +156,14 @@ function drawCount(lane: LaneOf<'count'>, track: Track): VNode {
       {before && <Line text={`previous run: ${formatCount(before.total)}`} x={oldX} y={findTextY(before.total)} anchor="end" />}
       <path class={`curve ${fails && !isStuck ? 'hue-0' : 'good'}`} d={climb(lane, xOf, yOf, isStuck ? lastX : width)} />
       {isStuck && <path class="curve bad" d={`M${lastX} ${yOf(total)}H${width}`} />}
-      <Line text={text} x={width - 4} y={findTextY(total)} font="strong" anchor="end" ink={fails ? (isStuck || limit !== null) && 'bad' : 'good'} />
+      <Line
+        text={text}
+        x={width - 4}
+        y={findTextY(total)}
+        font="strong"
+        anchor="end"
+        ink={fails ? (isStuck || limit !== null) && 'bad' : 'good'}
+      />
     </>
   );
 }
@@ -190,7 +215,10 @@ function drawWorkers(lane: LaneOf<'workers'>, track: Track): VNode {
   const before = findPrevious(film, lane)?.pool;
   const listYs = ({ total }: Pool, counts: readonly number[]): number[] => counts.map((count) => height * (1 - count / total));
   const fill = (counts: readonly number[]): string => `${outline(listYs(pool, counts), width)}V${height}H0Z`;
-  const full = findExtent(pool.taken.map((count) => Number(count >= fullShare * pool.total)), width);
+  const full = findExtent(
+    pool.taken.map((count) => Number(count >= fullShare * pool.total)),
+    width,
+  );
   const most = formatCount(Math.round(Math.max(...pool.taken)));
   const text = full.length > 0 ? `all ${formatCount(pool.total)} are held` : `up to ${most} of ${formatCount(pool.total)}`;
   return (
@@ -215,7 +243,10 @@ function drawBranch({ branch: { shared, own, hue } }: LaneOf<'branch'>, { width,
     <>
       <path class="base" d={`M0 ${height / 2}H${width}`} />
       {all.map(({ name }, at) => (
-        <g class={classes('decision', at < shared.length ? 'plain' : hue, at === shared.length && 'is-first')} transform={`translate(${findX(at)} ${height / 2})`}>
+        <g
+          class={classes('decision', at < shared.length ? 'plain' : hue, at === shared.length && 'is-first')}
+          transform={`translate(${findX(at)} ${height / 2})`}
+        >
           <rect x={2 - step / 2} y="-9" width={step - 4} height="18" rx="4" />
           <Line text={name} x={0} y={0} font="strong" />
         </g>
@@ -230,8 +261,20 @@ function drawStale({ counts }: LaneOf<'stale'>, { film, width, height }: Track):
   const text = `some point at a crashed node for about ${formatTime(time, 2)}`;
   return (
     <>
-      <path class="level warn" d={`${outline(counts.map((count) => height * (1 - count / most)), width)}V${height}H0Z`} />
-      <Line text={text} x={placeBeside(findExtent(counts, width), measure(text), width) ?? width - 4} y={height / 2} room={width - 4} anchor="end" />
+      <path
+        class="level warn"
+        d={`${outline(
+          counts.map((count) => height * (1 - count / most)),
+          width,
+        )}V${height}H0Z`}
+      />
+      <Line
+        text={text}
+        x={placeBeside(findExtent(counts, width), measure(text), width) ?? width - 4}
+        y={height / 2}
+        room={width - 4}
+        anchor="end"
+      />
     </>
   );
 }

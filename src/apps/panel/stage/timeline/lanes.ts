@@ -9,8 +9,8 @@ import type { CountedEvent } from '../../../../output/editor-api/scene.ts';
 import type { Playback } from '../components/playback.ts';
 import { type Branch, listBranches } from '../decisions/branches.ts';
 import { nameNode } from '../figure/members.tsx';
-import { countStale } from '../pointers.ts';
 import type { Film } from '../film.ts';
+import { countStale } from '../pointers.ts';
 import type { Reign } from '../shown.ts';
 import type { Wave } from '../wave.ts';
 import { findPool, type Pool, sum } from '../workers/pool.ts';
@@ -57,7 +57,10 @@ export function listLanes(film: Film): Lane[] {
   const named = all.filter(({ kind, name }) => name === subject && kind === 'calls');
   const wanted = [...named, ...harms, ...kept];
   const usual = wanted.length > 0 ? [] : chooseUsual(all);
-  const chosen = [...new Set([...wanted, ...usual, ...all.filter(({ kind }) => kind === 'leaders' || kind === 'stale')])].slice(0, maxLanes);
+  const chosen = [...new Set([...wanted, ...usual, ...all.filter(({ kind }) => kind === 'leaders' || kind === 'stale')])].slice(
+    0,
+    maxLanes,
+  );
   return all.filter((lane) => chosen.includes(lane));
 }
 
@@ -78,7 +81,11 @@ function findSame<Own extends Lane>(lanes: readonly Lane[], { kind, name }: Own)
 
 function countLane(lane: Lane): FinalCount | null {
   const { name } = lane;
-  const outOf = (count: number, total: number, end = ''): FinalCount => ({ name, count, text: `${formatCount(count)} of ${formatCount(total)}${end}` });
+  const outOf = (count: number, total: number, end = ''): FinalCount => ({
+    name,
+    count,
+    text: `${formatCount(count)} of ${formatCount(total)}${end}`,
+  });
   switch (lane.kind) {
     case 'count':
       return { name, count: lane.total, text: formatCount(lane.total) };
@@ -166,7 +173,8 @@ function listDecided({ shown, account, run }: Film): LaneOf<'count'>[] {
   const { lines, index, value, time, fullAt } = shown.table;
   if (fullAt !== undefined || lines.filter(({ kind }) => kind === 'decided').length !== 1) return [];
   const timesMs: number[] = [];
-  for (const row of shown.listRows('decided')) if (index[row] === timesMs.length && value[row] !== -1) timesMs.push((time[row] as number) / 1e6);
+  for (const row of shown.listRows('decided'))
+    if (index[row] === timesMs.length && value[row] !== -1) timesMs.push((time[row] as number) / 1e6);
   const fails = account.explanation?.outcome.kind === 'down-for' && run.scene.members.length === 1;
   return timesMs.length > 1 ? [{ kind: 'count', name: 'Decided', timesMs, weight: 1, total: timesMs.length, limit: null, fails }] : [];
 }

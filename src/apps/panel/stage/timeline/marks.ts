@@ -28,7 +28,12 @@ export function listMarks(film: Film): Mark[] {
     timeMs === null ? [] : { timeMs, kind: 'violation', text: `${broken} broken` },
   );
   const onsets = groups.map(
-    (same): Mark => ({ timeMs: same[0]?.fromMs ?? 0, untilMs: same[0]?.toMs, kind: 'fault', text: describeBands(same, topology).replaceAll('`', '') }),
+    (same): Mark => ({
+      timeMs: same[0]?.fromMs ?? 0,
+      untilMs: same[0]?.toMs,
+      kind: 'fault',
+      text: describeBands(same, topology).replaceAll('`', ''),
+    }),
   );
   const ends = groups.flatMap(([band]): Mark | [] =>
     band && band.toMs < durationMs ? { timeMs: band.toMs, kind: 'event', text: '' } : [],
@@ -105,17 +110,20 @@ export interface PlacedMark extends Mark {
 /** If one row leaves a fault or a violation without its text, all but the faults go into a second. */
 export function placeInRows(marks: readonly Mark[], xOf: (timeMs: number) => number, width: number): PlacedMark[][] {
   const together = placeMarks(marks, xOf, width);
-  const apart = [true, false].map((isBand) => placeMarks(marks.filter(({ untilMs }) => (untilMs !== undefined) === isBand), xOf, width));
-  const countTold = (placed: readonly PlacedMark[]): number => placed.filter(({ kind, textX }) => kind !== 'event' && textX !== null).length;
+  const apart = [true, false].map((isBand) =>
+    placeMarks(
+      marks.filter(({ untilMs }) => (untilMs !== undefined) === isBand),
+      xOf,
+      width,
+    ),
+  );
+  const countTold = (placed: readonly PlacedMark[]): number =>
+    placed.filter(({ kind, textX }) => kind !== 'event' && textX !== null).length;
   return countTold(apart.flat()) > countTold(together) ? apart : [together];
 }
 
 /** A text goes to the right of its mark, or else to the left. Marks under a more important text are left out. */
-function placeMarks(
-  marks: readonly Mark[],
-  xOf: (timeMs: number) => number,
-  width: number,
-): PlacedMark[] {
+function placeMarks(marks: readonly Mark[], xOf: (timeMs: number) => number, width: number): PlacedMark[] {
   const taken: (readonly [number, number])[] = [];
   const take = (from: number, to: number): boolean => {
     const isFree = from >= -8 && to <= width + 8 && taken.every(([left, right]) => to <= left || right <= from);

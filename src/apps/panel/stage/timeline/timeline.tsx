@@ -11,10 +11,10 @@ import { translate } from '../geometry.ts';
 import { Icon, icons } from '../icons.tsx';
 import { measure } from '../page.ts';
 import { countUpTo } from '../sorted.ts';
-import { type Mark, type PlacedMark, placeInRows } from './marks.ts';
-import { type Player, speeds } from './player.ts';
 import { drawLane, measureLane, type Track } from './draw-lane.tsx';
 import { type Lane, listLanes } from './lanes.ts';
+import { type Mark, type PlacedMark, placeInRows } from './marks.ts';
+import { type Player, speeds } from './player.ts';
 
 const markHeight = 20;
 const laneGap = 4;
@@ -70,7 +70,9 @@ export function Timeline({ film, marks, timeMs, width: whole, player }: Timeline
           </g>
         ))}
         <path class="base" d={`M0 ${height}H${width}`} />
-        {rows.map((row, at) => <g transform={`translate(0 ${at * markHeight})`}>{row.map(drawMark)}</g>)}
+        {rows.map((row, at) => (
+          <g transform={`translate(0 ${at * markHeight})`}>{row.map(drawMark)}</g>
+        ))}
       </>
     ),
     [lanes, marks, isFocused, width],
@@ -121,11 +123,13 @@ export function Timeline({ film, marks, timeMs, width: whole, player }: Timeline
       >
         <svg width={width} height={height + axisHeight} aria-hidden="true">
           {still}
-          {ticks.filter((tick) => Math.abs(tick.x - clockX) > half + tick.half).map(({ x, text }) => (
-            <text key={text} class="tick" x={x} y={height + 14}>
-              {text}
-            </text>
-          ))}
+          {ticks
+            .filter((tick) => Math.abs(tick.x - clockX) > half + tick.half)
+            .map(({ x, text }) => (
+              <text key={text} class="tick" x={x} y={height + 14}>
+                {text}
+              </text>
+            ))}
           <path class="cursor" d={`M${xOf(timeMs)} ${lanes[0]?.kind === 'branch' ? height - 2 : top}V${height + 8}`} />
         </svg>
         <span class="now" style={{ left: `${clockX - half}px`, top: `${height + 5}px`, width: `${2 * half}px` }}>
@@ -141,7 +145,11 @@ function findFocus({ wave, run, violationMs }: Film, lanes: readonly Lane[], mar
   const decided = lanes.flatMap((lane) => (lane.kind === 'branch' ? [...lane.branch.shared, ...lane.branch.own] : []));
   if (violationMs && decided.length > 0) {
     const lengthMs = violationMs - Math.min(...decided.map(({ timeMs }) => timeMs)) || violationMs;
-    return { fromMs: Math.max(0, violationMs - 1.3 * lengthMs), toMs: Math.min(run.durationMs, violationMs + 0.2 * lengthMs), name: 'fork' };
+    return {
+      fromMs: Math.max(0, violationMs - 1.3 * lengthMs),
+      toMs: Math.min(run.durationMs, violationMs + 0.2 * lengthMs),
+      name: 'fork',
+    };
   }
   const toMs = 1.5 * (wave?.timesMs.at(-1) ?? 0);
   const isBrief = toMs > 0 && toMs < run.durationMs / 3 && marks.every((mark) => mark.kind === 'event' || mark.timeMs <= toMs);
@@ -154,13 +162,24 @@ function drawControls(player: Player): VNode {
       <button type="button" aria-label="Step back" title="Step back (←)" onClick={() => player.step(-1, false)}>
         <Icon path={icons.back} look="solid small" />
       </button>
-      <button type="button" class="play" aria-label={player.isPlaying ? 'Pause' : 'Play'} title="Play or pause (Space)" onClick={player.toggle}>
+      <button
+        type="button"
+        class="play"
+        aria-label={player.isPlaying ? 'Pause' : 'Play'}
+        title="Play or pause (Space)"
+        onClick={player.toggle}
+      >
         <Icon path={player.isPlaying ? icons.stop : icons.play} look="solid small" />
       </button>
       <button type="button" aria-label="Step forward" title="Step forward (→)" onClick={() => player.step(1, false)}>
         <Icon path={icons.forward} look="solid small" />
       </button>
-      <select aria-label="Speed" title="Speed" value={player.speed} onChange={(event) => player.setSpeed(Number(event.currentTarget.value))}>
+      <select
+        aria-label="Speed"
+        title="Speed"
+        value={player.speed}
+        onChange={(event) => player.setSpeed(Number(event.currentTarget.value))}
+      >
         {speeds.map((speed) => (
           <option key={speed} value={speed}>{`${speed}×`}</option>
         ))}
@@ -172,15 +191,19 @@ function drawControls(player: Player): VNode {
 /** Faults of one kind are one shape, so that many of them get no darker. */
 function drawBands({ film, xOf, height }: Track): VNode[] {
   const bands = groupBands(film.run.bands).flatMap((same) => same.slice(0, 1));
-  return Array.from(groupBy(bands.slice(0, maxBands), ({ kind }) => kind), ([kind, own]) => {
-    const draw = (bottom: number): string => own.map(({ fromMs, toMs }) => `M${xOf(fromMs)} 0H${xOf(toMs)}V${bottom}H${xOf(fromMs)}Z`).join('');
-    return (
-      <g class={`fault-band ${kind}`}>
-        <path opacity="0.07" d={draw(height)} />
-        <path opacity="0.18" d={draw(markHeight)} />
-      </g>
-    );
-  });
+  return Array.from(
+    groupBy(bands.slice(0, maxBands), ({ kind }) => kind),
+    ([kind, own]) => {
+      const draw = (bottom: number): string =>
+        own.map(({ fromMs, toMs }) => `M${xOf(fromMs)} 0H${xOf(toMs)}V${bottom}H${xOf(fromMs)}Z`).join('');
+      return (
+        <g class={`fault-band ${kind}`}>
+          <path opacity="0.07" d={draw(height)} />
+          <path opacity="0.18" d={draw(markHeight)} />
+        </g>
+      );
+    },
+  );
 }
 
 function drawMark({ kind, text, x, textX }: PlacedMark): VNode {

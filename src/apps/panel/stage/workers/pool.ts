@@ -42,7 +42,10 @@ function sumPool(pool: WorkerPool): Pool {
   const taken = addSeries(pool.callers.flatMap(({ held }) => held));
   const most = Math.max(...taken);
   const sumPeak = (series: readonly number[]): number => sum(series.filter((_, bin) => (taken[bin] as number) >= fullShare * most));
-  const byName = groupBy(pool.callers.flatMap((caller) => caller.needs), ({ name }) => name);
+  const byName = groupBy(
+    pool.callers.flatMap((caller) => caller.needs),
+    ({ name }) => name,
+  );
   const needs = Array.from(byName.values(), mergeNeeds).sort((a, b) => sumPeak(b.open) - sumPeak(a.open));
   const slow = needs.find(({ open }) => 2 * sumPeak(open) > sumPeak(taken));
   const callers = pool.callers.toSorted((a, b) => sumPeak(addSeries(b.held)) - sumPeak(addSeries(a.held)));

@@ -6,7 +6,7 @@ import { counted, formatCount, formatRoundedRate, formatTime, formatWholeShare }
 import { isOut } from '../../../../output/diagram/story.ts';
 import type { PoolCaller, PoolNeed } from '../../../../output/editor-api/scene.ts';
 import { FactMarks, ofFacts } from '../fact-mark.tsx';
-import { Arrow, Figure, findMiddle, fonts, Line, Plate } from '../figure/figure.tsx';
+import { Arrow, Figure, findMiddle, fonts, Line, Slab } from '../figure/figure.tsx';
 import { nameNode } from '../figure/members.tsx';
 import { type Box, type Size, straight } from '../geometry.ts';
 import { measure } from '../page.ts';
@@ -129,7 +129,14 @@ function drawFlow(box: Box, share: number, ink: string, texts: readonly string[]
     <>
       <Arrow curve={straight({ x, y: box.y }, { x, y: box.y + box.height })} gaps={[1, 2]} width={1.5 + 5 * share} ink={ink} />
       {texts.map((text, at) => (
-        <Line text={text} x={x + 14} y={top + 17 * at} room={box.x + box.width - x - 14} anchor="start" font={at === 0 ? 'strong' : 'plain'} />
+        <Line
+          text={text}
+          x={x + 14}
+          y={top + 17 * at}
+          room={box.x + box.width - x - 14}
+          anchor="start"
+          font={at === 0 ? 'strong' : 'plain'}
+        />
       ))}
     </>
   );
@@ -144,7 +151,7 @@ function drawCard({ film, choose }: PoolProps, { name, state, note, ink }: Card,
   return (
     <g class="pool-card">
       <g {...(box && asButton(`${name}: ${state}, ${note}`, { kind: 'box', box }, choose))}>
-        <Plate {...place} ink={ink} />
+        <Slab {...place} ink={ink} />
       </g>
       <g {...(box && asOverlay)}>
         <Line text={name} x={x} y={place.y + 18} room={room} font="heading" anchor="start" />
@@ -168,7 +175,7 @@ function drawPool(props: PoolProps): VNode {
   const cells = { x: 14, y: body.y + 38, width: body.width - 28, height: body.height - 64 };
   return (
     <g class="pool" {...ofFacts(film.account.numbersOf('pile-up', 'shared-workers', 'held-workers'))}>
-      <Plate {...body} />
+      <Slab {...body} />
       <Line text={name} x={14} y={y} room={nameWidth} font="heading" anchor="start" />
       <Line text={size} x={nameWidth + 22} y={y + 1} room={queueX - nameWidth - 50} anchor="start" />
       {queue && <FactMarks numbers={film.account.numbersOf('pile-up')} x={queueX - 15} y={y} />}
@@ -194,7 +201,14 @@ function drawCells({ film, moment, pool, held, choose }: PoolProps, at: number, 
   return (
     <g key={node} {...asButton(`${name}: ${inks.length} of ${counted(workers, 'worker')} taken`, { kind: 'node', node }, choose)}>
       {Array.from({ length: workers }, (_, cell) => (
-        <rect class={`worker ${inks[cell] ?? empty}`} x={box.x + (cell % columns) * width} y={box.y + Math.floor(cell / columns) * height} width={width - 3} height={height - 3} rx="3" />
+        <rect
+          class={`worker ${inks[cell] ?? empty}`}
+          x={box.x + (cell % columns) * width}
+          y={box.y + Math.floor(cell / columns) * height}
+          width={width - 3}
+          height={height - 3}
+          rx="3"
+        />
       ))}
       <Line text={name} x={findMiddle(box).x} y={box.y + box.height + 13} room={step - 4} ink={condition} />
     </g>
@@ -208,9 +222,18 @@ function drawBar({ pool, held }: PoolProps, box: Box): VNode {
     <>
       <rect class="worker is-free" {...box} />
       {pool.callers.map((caller, at) => (
-        <rect class={`worker ${chooseInk(pool, caller)}`} {...box} x={box.x + scale * sum(counts.slice(0, at))} width={scale * (counts[at] as number)} />
+        <rect
+          class={`worker ${chooseInk(pool, caller)}`}
+          {...box}
+          x={box.x + scale * sum(counts.slice(0, at))}
+          width={scale * (counts[at] as number)}
+        />
       ))}
-      <Line text={`${formatCount(sum(counts))} of ${formatCount(pool.total)} are taken`} x={findMiddle(box).x} y={box.y + box.height + 13} />
+      <Line
+        text={`${formatCount(sum(counts))} of ${formatCount(pool.total)} are taken`}
+        x={findMiddle(box).x}
+        y={box.y + box.height + 13}
+      />
     </>
   );
 }
