@@ -31,6 +31,7 @@ const needingPrograms = [
   'test/apps/panel/stage/examples.test.ts',
   'test/apps/panel/stage/components.test.ts',
   'test/apps/panel/stage/stage.test.ts',
+  'test/apps/panel/stage/figures.test.ts',
   'test/output/editor-api/run-story.test.ts',
   'test/apps/cli/mcp.test.ts',
   'test/pipeline/diff/revisions.test.ts',

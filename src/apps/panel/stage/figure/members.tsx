@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { nodeLabel } from '../../../../base/node-label.ts';
 import type { Film } from '../film.ts';
 import { type Box, type Point, rotate, translate } from '../geometry.ts';
-import { lookOfCamp } from '../icons.tsx';
+import { icons, lookOfCamp } from '../icons.tsx';
 import { describeNode, drawBadges, drawBody, maxTabStops } from '../network/nodes.tsx';
 import { classes, measure } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
@@ -108,6 +108,9 @@ export function drawMember({ film, moment, timeMs, selected, choose }: PicturePr
       >
         {pill ? drawPill(pill, radius) : drawBody(hasIndex ? index : '', badges, radius)}
         {pill && <g transform={`translate(${badgeX})`}>{drawBadges(badges, radius)}</g>}
+        {pill && condition === 'byzantine' && (
+          <path class="mask" d={icons.mask} transform={`translate(${-pill.width / 2} ${3 - radius}) scale(.8)`} />
+        )}
         <title>{label}</title>
       </g>
       {room > 0 && <Line text={nameNode(film, node)} x={x} y={y + radius + 11} room={room} font="strong" ink={condition} />}
@@ -125,11 +128,11 @@ function drawPill({ text, width }: Pill, radius: number): VNode {
   );
 }
 
-/** The labels on which all of these nodes that work agree: "term 2, committed 24". */
-export function writeShared({ moment: { faults, shown } }: PictureProps, nodes: readonly number[]): string {
+/** The labels on which all of these nodes that work agree: "term 2". */
+export function listShared({ moment: { faults, shown } }: PictureProps, nodes: readonly number[]): string[] {
   const working = nodes.filter((node) => faults.conditionOf(node) !== 'crash' && faults.conditionOf(node) !== 'byzantine');
   const [first = [], ...others] = working.map((node) => shown.labelsOf(node).map(({ name, text }) => `${name} ${text}`));
-  return first.filter((label) => others.every((own) => own.includes(label))).join(', ');
+  return first.filter((label) => others.every((own) => own.includes(label)));
 }
 
 export function canVote({ moment: { faults } }: PictureProps, node: number): boolean {

@@ -3,6 +3,7 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { findFact } from '../../../../base/explanation/explanation.ts';
+import { nameNodes } from '../../../../output/editor-api/band-words.ts';
 import type { RoleView } from '../../../../output/editor-api/scene.ts';
 import type { DomainView } from '../../../../output/editor-api/view-model.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
@@ -11,13 +12,13 @@ import {
   canVote,
   drawMember,
   fitPill,
+  listShared,
   measureNames,
   nameNode,
   needNames,
   type Pill,
   type Seat,
   seatInGrid,
-  writeShared,
 } from '../figure/members.tsx';
 import type { Film } from '../film.ts';
 import { type Box, type Point, type Size, straight } from '../geometry.ts';
@@ -59,10 +60,11 @@ export function Roles(props: PictureProps): VNode {
   );
 }
 
-/** The quorum that the words are about, or else the deployment's, if all of its voters have this role. */
+/** The quorum that the words are about, or were before the last edit, if all of its voters have this role. */
 function countRole(props: PictureProps, { nodes }: RoleView): Count | undefined {
-  const { account, topology, quorums } = props.film;
+  const { account, topology, quorums, previous } = props.film;
   const lack = findFact(account.explanation?.facts ?? [], 'too-few');
+  if (!lack && !previous?.account.numbersOf('too-few').length) return undefined;
   const voters = topology.nodes.flatMap(({ name }, node) => (lack?.nodes?.includes(name) ? node : []));
   const votes = lack?.unit === 'nodes' && voters.length === lack.total ? { voters, needed: lack.needed } : quorums[0]?.votes;
   const isCounted = votes?.voters.every((node) => nodes.includes(node)) && props.moment.faults.cutSinceMs === null;
@@ -73,7 +75,9 @@ function placeColumns(props: PictureProps, roles: readonly RoleView[], { width, 
   const counts = roles.map((role) => countRole(props, role));
   const gap = Math.max(56, (0.3 * width) / (roles.length - 1));
   const wishes = roles.map(({ nodes }) => Math.min(170, Math.max(66, measureNames(props.film, nodes) + 30)));
-  const least = counts.map((count) => (count ? 10 * Math.ceil(measureTally(count).width / 10) + 12 : 56));
+  const least = counts.map((count, at) =>
+    count ? 10 * Math.ceil(measureTally(count).width / 10) + 12 : Math.min(90, wishes[at] as number),
+  );
   const extras = wishes.map((wish, at) => Math.max(8, wish - (least[at] as number)));
   const spare = width - gap * (roles.length - 1) - least.reduce((sum, each) => sum + each);
   const widths = extras.map((extra, at) => (least[at] as number) + (spare * extra) / extras.reduce((sum, each) => sum + each));
@@ -97,14 +101,14 @@ function listFailingDomains({ run, topology, account }: Film): DomainView[] {
   return [...(topology.domains?.filter(({ name }) => named.includes(name)) ?? []), ...outages];
 }
 
-function seatRole(film: Film, { nodes }: RoleView, room: Box): Pick<Column, 'seats' | 'isFile' | 'domain'> {
+function seatRole(film: Film, { name, nodes }: RoleView, room: Box): Pick<Column, 'seats' | 'isFile' | 'domain'> {
   const domain = listFailingDomains(film).find((each) => each.nodes.some((node) => nodes.includes(node)));
   const inside = nodes.filter((node) => domain?.nodes.includes(node));
   const outside = nodes.filter((node) => !inside.includes(node));
   const title = domain ? domainTitle : 0;
   const step = Math.min(maxStep, (room.height - title - 6) / nodes.length);
   const isFile = step >= minStep;
-  const hasPills = nodes.length === 1 || needNames(film, nodes);
+  const hasPills = nodes.length === 1 || needNames(film, nodes) || film.topology.nodes[nodes[0] as number]?.group !== name;
   const seat = (own: readonly number[], y: number): Column['seats'] => {
     if (!isFile) return seatInGrid(own, { ...room, y, height: own.length * step });
     return own.map((node, at) => ({
@@ -121,7 +125,7 @@ function seatRole(film: Film, { nodes }: RoleView, room: Box): Pick<Column, 'sea
   return { seats, isFile, domain: domain && { name: domain.name, nodes: inside, box } };
 }
 
-function drawColumn(props: PictureProps, { name, nodes, box, count, seats, domain }: Column): VNode {
+function drawColumn(props: PictureProps, { name, nodes, box, count, seats, isFile, domain }: Column): VNode {
   const { film, moment } = props;
   const { x } = findMiddle(box);
   const isAbout = (named: string): boolean => nodes.some((node) => film.topology.nodes[node]?.group === named);
@@ -130,7 +134,8 @@ function drawColumn(props: PictureProps, { name, nodes, box, count, seats, domai
   const ink = domain?.nodes.every((node) => !canVote(props, node)) && 'bad';
   const hurt = film.run.scene.events?.find(({ fails }) => fails && moment.faults.bands.length > 0)?.node;
   const bottom = Math.max(...seats.map(({ y, radius }) => y + radius));
-  const labels = writeShared(props, nodes).split(', ');
+  const group = isFile ? [] : [nameNodes(nodes, film.topology).replaceAll('`', '')];
+  const labels = [...group, ...listShared(props, nodes)];
   return (
     <g class="role" {...ofFacts(numbers)}>
       <Line text={name} x={x} y={19} room={box.width - 8} font="strong" />

@@ -12,13 +12,13 @@ import {
   canVote,
   drawMember,
   fitPill,
+  listShared,
   measureNames,
   nameNode,
   needNames,
   type Seat,
   seatInGrid,
   seatInRing,
-  writeShared,
 } from '../figure/members.tsx';
 import { type Box, centroid, type Size, straight, translate } from '../geometry.ts';
 import { icons } from '../icons.tsx';
@@ -109,7 +109,7 @@ function drawSide(props: PictureProps, side: PlacedSide): VNode {
       {isRing && drawVotes(props, side, seats, leaders[0] ?? members[0])}
       {seats.map((seat) => drawMember(props, seat))}
       {clients.length > 0 && drawClients(props, side, ofClients, facing === 0 ? [] : seats)}
-      <Line text={writeShared(props, members)} x={findMiddle(box).x} y={box.height - 17} room={inner} />
+      <Line text={listShared(props, members).join(', ')} x={findMiddle(box).x} y={box.height - 17} room={inner} />
     </g>
   );
 }
@@ -185,7 +185,7 @@ function drawClients(props: PictureProps, side: PlacedSide, room: Box, seats: re
   const { clients, failedHere, failedAcross, facing, isCut } = side;
   const [node = 0] = clients;
   const failed = isCut ? failedHere + failedAcross : 0;
-  const pill = fitPill(`${nameNode(props.film, node)}${clients.length > 1 ? ` +${clients.length - 1}` : ''}`, room.width, failed > 0);
+  const pill = fitPill(nameClients(props, clients), room.width, failed > 0);
   const { x } = findMiddle(room);
   // The lost calls of the two sides pass each other.
   const y = findMiddle(room).y + (facing < 0 ? 26 : 0);
@@ -204,6 +204,11 @@ function drawClients(props: PictureProps, side: PlacedSide, room: Box, seats: re
       )}
     </>
   );
+}
+
+function nameClients({ film }: PictureProps, [first = 0, ...others]: readonly number[]): string {
+  if (others.length === 0) return nameNode(film, first);
+  return film.account.named.has(first) ? `${nameNode(film, first)} +${others.length}` : `${others.length + 1} others`;
 }
 
 function drawLost({ box, facing, failedAcross }: PlacedSide, clientX: number, y: number): VNode {

@@ -54,7 +54,8 @@ export function listLanes(film: Film): Lane[] {
   const kept = previous ? listLanes(previous).flatMap((lane) => findSame(all, lane) ?? []) : [];
   const harms = all.filter((lane) => showsHarm(film, lane));
   const subject = film.account.explanation?.subject.name;
-  const named = all.filter(({ kind, name }) => name === subject && kind === 'calls');
+  const findCalls = (wanted: string | undefined): Lane[] => all.filter(({ kind, name }) => name === wanted && kind === 'calls');
+  const named = [subject, ...film.account.facts.flatMap(({ names }) => names)].flatMap(findCalls);
   const wanted = [...named, ...harms, ...kept];
   const usual = wanted.length > 0 ? [] : chooseUsual(all);
   const chosen = [...new Set([...wanted, ...usual, ...all.filter(({ kind }) => kind === 'leaders' || kind === 'stale')])].slice(

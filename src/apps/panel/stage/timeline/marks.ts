@@ -107,19 +107,20 @@ export interface PlacedMark extends Mark {
   readonly textX: number | null;
 }
 
-/** If one row leaves a fault or a violation without its text, all but the faults go into a second. */
+/** The faults keep the first row. The other marks, and faults without room for their text, get a second one if that tells more. */
 export function placeInRows(marks: readonly Mark[], xOf: (timeMs: number) => number, width: number): PlacedMark[][] {
   const together = placeMarks(marks, xOf, width);
-  const apart = [true, false].map((isBand) =>
-    placeMarks(
-      marks.filter(({ untilMs }) => (untilMs !== undefined) === isBand),
-      xOf,
-      width,
-    ),
-  );
-  const countTold = (placed: readonly PlacedMark[]): number =>
-    placed.filter(({ kind, textX }) => kind !== 'event' && textX !== null).length;
-  return countTold(apart.flat()) > countTold(together) ? apart : [together];
+  const bands = marks.filter(({ untilMs }) => untilMs !== undefined);
+  const first = placeMarks(bands, xOf, width).filter(({ textX }) => textX !== null);
+  const rest = marks.filter((mark) => !first.some(({ text, timeMs }) => text === mark.text && timeMs === mark.timeMs));
+  const apart = [first, placeMarks(rest, xOf, width)];
+  return rateMarks(apart.flat()) > rateMarks(together) ? apart : [together];
+}
+
+/** The text of a fault is best in its band. */
+function rateMarks(placed: readonly PlacedMark[]): number {
+  const told = placed.filter(({ kind, textX }) => kind !== 'event' && textX !== null);
+  return told.length + told.filter(({ untilMs, textX }) => untilMs !== undefined && (textX as number) > 0).length;
 }
 
 /** A text goes to the right of its mark, or else to the left. Marks under a more important text are left out. */

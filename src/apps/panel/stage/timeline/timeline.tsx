@@ -144,7 +144,7 @@ export function Timeline({ film, marks, timeMs, width: whole, player }: Timeline
 function findFocus({ wave, run, violationMs }: Film, lanes: readonly Lane[], marks: readonly Mark[]): Focus | null {
   const decided = lanes.flatMap((lane) => (lane.kind === 'branch' ? [...lane.branch.shared, ...lane.branch.own] : []));
   if (violationMs && decided.length > 0) {
-    const lengthMs = violationMs - Math.min(...decided.map(({ timeMs }) => timeMs)) || violationMs;
+    const lengthMs = Math.max(10, ...decided.map(({ timeMs }) => violationMs - timeMs));
     return {
       fromMs: Math.max(0, violationMs - 1.3 * lengthMs),
       toMs: Math.min(run.durationMs, violationMs + 0.2 * lengthMs),

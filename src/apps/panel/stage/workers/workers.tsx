@@ -154,7 +154,7 @@ function drawCard({ film, choose }: PoolProps, { name, state, note, ink }: Card,
         <Slab {...place} ink={ink} />
       </g>
       <g {...(box && asOverlay)}>
-        <Line text={name} x={x} y={place.y + 18} room={room} font="heading" anchor="start" />
+        <Line text={name} x={x} y={place.y + 18} room={room} font={fits ? 'heading' : 'strong'} anchor="start" />
         <Line text={state} x={x + room} y={place.y + (fits ? 18 : 38)} room={room} font="strong" anchor="end" ink={ink} />
         {fits && <Line text={note} x={x} y={place.y + 38} room={room} anchor="start" />}
       </g>
