@@ -9,3 +9,8 @@ export interface ValueBranch {
   readonly keys: readonly string[];
   readonly items: readonly ValueTree[];
 }
+
+/** Names each hash in the text of a value by its last digits. */
+export function shortenHashes(text: string): string {
+  return text.replace(/"(?:[^"\\]|\\.)*"|(?<![\w.])\d{8,11}(\d{5})(?![\w\u2026])/g, (whole, end?: string) => (end ? `#${end}` : whole));
+}

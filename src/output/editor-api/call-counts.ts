@@ -4,6 +4,8 @@ import { getOrInsert } from '../../base/get-or-insert.ts';
 import type { Period, Strip } from '../../execution/simulator/summary/summary.ts';
 import { type RequestTable, requestOutcomes } from '../../execution/simulator/trace/annex.ts';
 
+export type { Strip };
+
 /** Both divide the run into bins of equal length. */
 export type CallCounts = Pick<Strip, 'name' | 'answered' | 'failed'>;
 

@@ -2,6 +2,7 @@
 // the simulation ran and sends on only plain arrays. Row limits keep a long run manageable for the editor, and omitted
 // rows are counted.
 
+import { moveExplanation } from '../../base/explanation/explanation.ts';
 import type { Span } from '../../base/source.ts';
 import { contains } from '../../base/source.ts';
 import { counted } from '../../base/units.ts';
@@ -97,13 +98,15 @@ export function toPlayedRun(system: System, result: ScenarioResult, maxMessages:
   const topology = topologyOfRun(system, trace);
   const durationMs = measureRun(result, trace) || 1;
   const bands = bandsOf(trace, topology, durationMs, result.shown?.course?.slowExternals);
+  const told = result.summary?.explanation;
+  const explanation = told && moveExplanation(told, () => ({ uri: '', start: 0, end: 0 }));
   return {
     topology,
     durationMs,
     bands,
     playback: playbackOf(system, result, bands, () => null),
     messageTypes: trace.names,
-    summary: result.summary && { ...result.summary, links: [], explanation: undefined },
+    summary: result.summary && { ...result.summary, links: [], explanation },
     verdicts: result.verdicts.map((verdict) => verdictView(system, result, verdict, () => null)),
     scene: buildScene(system, result, trace, durationMs, maxMessages),
   };

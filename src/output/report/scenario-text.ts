@@ -1,8 +1,8 @@
 import stringWidth from 'fast-string-width';
 import { printable, printableLine } from '../../base/printable.ts';
 import { counted, enumerated, formatDuration, formatSeconds, listed } from '../../base/units.ts';
+import { shortenHashes } from '../../base/value-tree.ts';
 import type { Cause } from '../../execution/simulator/cause/cause.ts';
-import { shortenHashes } from '../../execution/simulator/cause/hashes.ts';
 import { isOpen, type RunResult, type ScenarioResult, type Verdict, type Violation } from '../../execution/simulator/result.ts';
 import { type ShrinkReport, sizesText } from '../../execution/simulator/shrink/report.ts';
 import { roundedText } from '../../execution/simulator/summary/limit.ts';

@@ -1,7 +1,7 @@
 /* A run says which fault hurts whom, and through what. */
 import picocolors from 'picocolors';
 import { expect, test } from 'vitest';
-import { shortenHashes } from '../../../src/execution/simulator/cause/hashes.ts';
+import { shortenHashes } from '../../../src/base/value-tree.ts';
 import { renderScenario } from '../../../src/output/report/scenario-text.ts';
 import { headlineOf } from '../../../src/output/words/findings.ts';
 import { toSentence } from '../../../src/output/words/grammar.ts';

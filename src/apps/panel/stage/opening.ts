@@ -9,7 +9,7 @@ import { listCalls, listStale, listStrips } from './timeline/lanes.ts';
 
 type Period = Pick<BandView, 'fromMs' | 'toMs'>;
 
-/** The violation, the harm that the words tell, the middle of a wave, or else a busy moment of a lesser harm or the fault. */
+/** The violation, the harm that the words tell or told, the middle of a wave, or else a busy moment of a lesser harm or the fault. */
 export function findOpeningTime(film: Film): number {
   const { wave, isWaveStuck, isOnlyLate, flights, violationMs, playback, run } = film;
   // What has stopped a wave may be gone by the deadline.
@@ -20,6 +20,8 @@ export function findOpeningTime(film: Film): number {
   const worstMs = playback?.hasServices ? playback.findOpeningTime(run.durationMs) : null;
   const told = findToldHarm(film);
   if (told && !wave) return worstMs !== null && showsOnCards(film, told, worstMs) ? worstMs : findMiddle(film, told);
+  const fixed = film.previous && !wave && violationMs === null && findToldHarm(film.previous);
+  if (fixed && run.bands.some(({ fromMs, toMs }) => fromMs <= fixed.fromMs && fixed.toMs <= toMs)) return findMiddle(film, fixed);
   if (worstMs !== null) return worstMs;
   if (violationMs !== null) return violationMs;
   if (wave) return wave.timesMs[Math.floor(wave.timesMs.length * 0.55)] as number;

@@ -2,6 +2,7 @@
 
 import type { Fact, FactOf } from '../../../base/explanation/explanation.ts';
 import type { Pair } from '../../../base/explanation/violation-facts.ts';
+import { shortenHashes } from '../../../base/value-tree.ts';
 import { maxValueLength } from '../../../output/words/grammar.ts';
 import { EventKind } from '../trace/trace.ts';
 import { detailAt, nameAt } from '../trace/trace-steps.ts';
@@ -9,7 +10,6 @@ import { hasDropped, listCuts, separates } from './cuts.ts';
 import { wordsOf } from './differing-words.ts';
 import { type Evidence, explainFaulty, explainState, type NodeValues, nameOf, type Reasons, remark } from './evidence.ts';
 import type { ForkStep } from './fork.ts';
-import { shortenHashes } from './hashes.ts';
 import type { OneSidedMessage } from './news.ts';
 import { isSameVote } from './votes.ts';
 

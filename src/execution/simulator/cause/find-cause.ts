@@ -3,6 +3,7 @@
 // nodes different things (the fork). If there is no such step, the explanation names the messages on which each node
 // based its decision.
 
+import { shortenHashes } from '../../../base/value-tree.ts';
 import { isPlain } from '../../../compiler/layout.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { RunResult, Violation } from '../result.ts';
@@ -14,7 +15,7 @@ import { type DifferingEntry, findDifferingEntry } from './entries.ts';
 import { type Evidence, type NodeValues, sideValues } from './evidence.ts';
 import { explainViolation, listMoments } from './explain-violation.ts';
 import { type ForkStep, findFork } from './fork.ts';
-import { computesHashes, shortenHashes } from './hashes.ts';
+import { computesHashes } from './hashes.ts';
 import { findNews } from './news.ts';
 import { type CausalHistory, historyOf } from './past.ts';
 import { type BrokenProperty, brokenProperty, missedGuarantee, type Witness } from './property.ts';

@@ -14,8 +14,3 @@ export function computesHashes(protocol: ProtocolCode | undefined): boolean {
   );
   return isFound;
 }
-
-/** Names each hash in the text of a value by its last digits. */
-export function shortenHashes(text: string): string {
-  return text.replace(/"(?:[^"\\]|\\.)*"|(?<![\w.])\d{8,11}(\d{5})(?![\w\u2026])/g, (whole, end?: string) => (end ? `#${end}` : whole));
-}

@@ -171,10 +171,10 @@ export function conflictingCalls(
   kernel: Kernel,
   shown: readonly (CallTexts & { readonly id: number; readonly isOpen?: boolean })[],
 ): Conflict['calls'] {
-  const targets = new Map(kernel.calls?.attempts?.map(({ call, target }) => [call.id, target]));
   return shown.map(({ id, isOpen, ...texts }) => {
     const {
       client = -1,
+      target = -1,
       invokedAt = 0,
       answeredAt = -1,
       invokedOrder = 0,

@@ -2,8 +2,7 @@
 
 import { findFact } from '../../../../base/explanation/explanation.ts';
 import { counted } from '../../../../base/units.ts';
-import type { ValueTree } from '../../../../base/value-tree.ts';
-import { shortenHashes } from '../../../../execution/simulator/cause/hashes.ts';
+import { shortenHashes, type ValueTree } from '../../../../base/value-tree.ts';
 import { findQuorum } from '../figure/footage.ts';
 import type { Film } from '../film.ts';
 import { lookOfCamp } from '../icons.tsx';

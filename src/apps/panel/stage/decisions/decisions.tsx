@@ -104,6 +104,7 @@ function drawBranch(props: ForkProps, { hue, own, field, nodes, voters }: Branch
   const tall = middleBox.y + (voters.length > 0 && middle.length > 0 ? middleBox.height : 0);
   const slab = { x: middleBox.x + 6 * at, y: at * (height - tall), width: middleBox.width - 12 * at, height: tall };
   const numbers = film.account.numbersOf('difference');
+  const hash = own[0].text.length < 8 && own[0].text !== field ? `${own[0].text} ` : '';
   const others = nodes.length > 1 ? ` +${nodes.length - 1}` : '';
   const room = 2 * Math.min(firstX, middleBox.x - firstX) - 8;
   return (
@@ -122,12 +123,7 @@ function drawBranch(props: ForkProps, { hue, own, field, nodes, voters }: Branch
         drawDecision(props, decision, { x: firstX + index * (block + blockGap), y }, classes(hue, index === 0 && 'is-first')),
       )}
       <Line text={field} x={firstX} y={y + 32 * outward} room={room} font="strong" />
-      <Line
-        text={`${own[0].text.length < 8 ? `${own[0].text} ` : ''}on ${nameNode(film, nodes[0] as number)}${others}`}
-        x={firstX}
-        y={y + 49 * outward}
-        room={room}
-      />
+      <Line text={`${hash}on ${nameNode(film, nodes[0] as number)}${others}`} x={firstX} y={y + 49 * outward} room={room} />
       <FactMarks numbers={numbers} x={firstX - block / 2 - 14} y={y + 12 * outward} />
       {seatInGrid(members, seating, measureNames(film, members)).map((seat) => drawMember(props, seat))}
     </g>

@@ -11,6 +11,7 @@ export interface Footage {
   readonly account: Account;
   readonly quorums: readonly (Box & { readonly votes: Votes })[];
   readonly shown: Shown;
+  readonly isPredicted: boolean;
   readonly fork: Fork | null;
   readonly previous: Footage | undefined;
 }

@@ -15,7 +15,12 @@ const rules: ReadonlyMap<PictureName, (film: Footage) => Rank> = new Map([
 ]);
 
 export function addFigures(film: Footage, general: readonly PictureName[]): PictureName[] {
-  const ranked = Array.from(rules, ([name, rule]) => ({ name, rank: rule(film) }));
+  // The picture of a harm also shows that an edit has fixed it.
+  const fixed = film.account.explanation?.trigger.run?.isHarmless && film.previous;
+  const ranked = Array.from(rules, ([name, rule]) => {
+    const rank = rule(film);
+    return { name, rank: rank && fixed && rule(fixed) === 'leads' ? 'leads' : rank };
+  });
   const list = (wanted: Rank): PictureName[] => ranked.flatMap(({ name, rank }) => (rank === wanted ? name : []));
   return [...list('leads'), ...general, ...list('follows')];
 }

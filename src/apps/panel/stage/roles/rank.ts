@@ -7,13 +7,13 @@ const maxColumns = 5;
 /** A longer column has no room for names. */
 const maxNamed = 9;
 
-/** The picture has neither links nor sides, so it leads only if a role lacks nodes. It stays while the user fixes that. */
+/** The picture has neither links nor sides, so it leads only if a role lacks nodes. */
 export function rankRoles(film: Footage): Rank {
-  const { run, topology, account, previous } = film;
+  const { run, topology, account } = film;
   const { roles = [] } = run.scene;
   if (roles.length === 0 || roles.length > maxColumns) return null;
   if (roles.some(({ nodes }) => nodes.length > maxNamed && nodes.some((node) => account.named.has(node)))) return 'follows';
   const isOfNodes = isGroupedByZone(topology) && hasOnePart(film) && run.bands.every(({ reach }) => !reach);
   const lacksNodes = account.numbersOf('too-few', 'down', 'faulty-members', 'faulty-target').length > 0;
-  return isOfNodes && (lacksNodes || (previous && rankRoles(previous) === 'leads')) ? 'leads' : 'follows';
+  return isOfNodes && lacksNodes ? 'leads' : 'follows';
 }

@@ -27,6 +27,8 @@ export function rankSides(film: Footage): Rank {
   if (!quorum || quorum.nodes.length > maxMembers || partitions.length === 0 || !isGroupedByZone(film.topology)) return null;
   if (!partitions.map((band) => splitNodes(film, band).length).every((sides) => sides > 1 && sides <= maxSides)) return null;
   const { trigger, facts = [] } = film.account.explanation ?? {};
+  // A click that fails one more node keeps the picture.
+  if (!trigger && film.isPredicted && hasOnePart(film)) return 'leads';
   if (!trigger || trigger.run?.isHarmless || trigger.faults.some(({ kind }) => kind === 'cut')) return 'follows';
   const isBlamed = trigger.faults.some(({ kind }) => kind === 'partition' || kind === 'isolation');
   const isAboutVotes = facts.some(({ kind }) => kind === 'wrong-side' || kind === 'quorum-split');

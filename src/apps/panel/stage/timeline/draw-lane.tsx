@@ -23,7 +23,7 @@ const rowHeight = 19;
 export function measureLane(lane: Lane, isAlone: boolean): number {
   if (lane.kind === 'leaders') return lane.rows.length * rowHeight;
   if (lane.kind === 'branch' || lane.kind === 'stale') return 24;
-  if (lane.kind === 'count') return isAlone ? 72 : 44;
+  if (lane.kind === 'count') return isAlone ? 72 : 56;
   return isAlone && lane.kind !== 'outages' ? 48 : 34;
 }
 
@@ -151,7 +151,9 @@ function drawCount(lane: LaneOf<'count'>, track: Track): VNode {
   return (
     <>
       {limit !== null && <path class="limit" d={`M0 ${yOf(limit)}H${width}`} />}
-      {limit !== null && <Line text={`expected: ${formatCount(limit)}`} x={2} y={findTextY(limit)} anchor="start" />}
+      {limit !== null && (
+        <Line text={`expected: ${formatCount(limit)}`} x={2} y={yOf(limit) + (yOf(limit) > 15 ? -8 : 10)} anchor="start" />
+      )}
       {before && <path class="previous" d={climb(before, xOf, yOf, Math.min(width, measurePrevious(track)))} />}
       {before && <Line text={`previous run: ${formatCount(before.total)}`} x={oldX} y={findTextY(before.total)} anchor="end" />}
       <path class={`curve ${fails && !isStuck ? 'hue-0' : 'good'}`} d={climb(lane, xOf, yOf, isStuck ? lastX : width)} />
@@ -215,18 +217,19 @@ function drawWorkers(lane: LaneOf<'workers'>, track: Track): VNode {
   const before = findPrevious(film, lane)?.pool;
   const listYs = ({ total }: Pool, counts: readonly number[]): number[] => counts.map((count) => height * (1 - count / total));
   const fill = (counts: readonly number[]): string => `${outline(listYs(pool, counts), width)}V${height}H0Z`;
-  const full = findExtent(
-    pool.taken.map((count) => Number(count >= fullShare * pool.total)),
+  const high = findExtent(
+    pool.taken.map((count) => Number(count > pool.total / 2)),
     width,
   );
   const most = formatCount(Math.round(Math.max(...pool.taken)));
-  const text = full.length > 0 ? `all ${formatCount(pool.total)} are held` : `up to ${most} of ${formatCount(pool.total)}`;
+  const isFull = Math.max(...pool.taken) >= fullShare * pool.total;
+  const text = isFull ? `all ${formatCount(pool.total)} are held` : `up to ${most} of ${formatCount(pool.total)}`;
   return (
     <>
       {before && <path class="previous" d={outline(listYs(before, before.taken), measurePrevious(track), width)} />}
       <path class="level hue-0" d={fill(pool.taken)} />
       <path class="level warn" d={fill(pool.stuck)} />
-      <Line text={text} x={placeBeside(full, measure(text), width) ?? width - 4} y={8} anchor="end" ink={full.length > 0 && 'warn'} />
+      <Line text={text} x={placeBeside(high, measure(text), width) ?? width - 4} y={8} anchor="end" ink={isFull && 'warn'} />
     </>
   );
 }

@@ -2,9 +2,8 @@
 
 import { uniqueBy } from '../../../../base/group-by.ts';
 import { formatCount, formatTime } from '../../../../base/units.ts';
-import type { Strip } from '../../../../execution/simulator/summary/summary.ts';
 import { isOut } from '../../../../output/diagram/story.ts';
-import type { CallCounts } from '../../../../output/editor-api/call-counts.ts';
+import type { CallCounts, Strip } from '../../../../output/editor-api/call-counts.ts';
 import type { CountedEvent } from '../../../../output/editor-api/scene.ts';
 import type { Playback } from '../components/playback.ts';
 import { type Branch, listBranches } from '../decisions/branches.ts';

@@ -119,7 +119,7 @@ export function placeInRows(marks: readonly Mark[], xOf: (timeMs: number) => num
 
 /** The text of a fault is best in its band. */
 function rateMarks(placed: readonly PlacedMark[]): number {
-  const told = placed.filter(({ kind, textX }) => kind !== 'event' && textX !== null);
+  const told = placed.filter(({ kind, untilMs, textX }) => (kind === 'violation' || untilMs !== undefined) && textX !== null);
   return told.length + told.filter(({ untilMs, textX }) => untilMs !== undefined && (textX as number) > 0).length;
 }
 
