@@ -11,7 +11,7 @@ type Period = Pick<BandView, 'fromMs' | 'toMs'>;
 
 /** The violation, the harm that the words tell or told, the middle of a wave, or else a busy moment of a lesser harm or the fault. */
 export function findOpeningTime(film: Film): number {
-  const { wave, isWaveStuck, isOnlyLate, flights, violationMs, playback, run } = film;
+  const { wave, isWaveStuck, isOnlyLate, violationMs, playback, run } = film;
   // What has stopped a wave may be gone by the deadline.
   if (wave && isWaveStuck) return wave.timesMs.at(-1) as number;
   if (violationMs !== null && !isOnlyLate) return violationMs;
@@ -20,11 +20,22 @@ export function findOpeningTime(film: Film): number {
   const worstMs = playback?.hasServices ? playback.findOpeningTime(run.durationMs) : null;
   const told = findToldHarm(film);
   if (told && !wave) return worstMs !== null && showsOnCards(film, told, worstMs) ? worstMs : findMiddle(film, told);
-  const fixed = film.previous && !wave && violationMs === null && findToldHarm(film.previous);
-  if (fixed && run.bands.some(({ fromMs, toMs }) => fromMs <= fixed.fromMs && fixed.toMs <= toMs)) return findMiddle(film, fixed);
+  const fixed = !wave && violationMs === null && findFixedHarm(film);
+  if (fixed) return findMiddle(film, fixed);
   if (worstMs !== null) return worstMs;
   if (violationMs !== null) return violationMs;
   if (wave) return wave.timesMs[Math.floor(wave.timesMs.length * 0.55)] as number;
+  return findBusyTime(film);
+}
+
+/** That of the previous run, if a fault still lasts then. */
+function findFixedHarm({ previous, run }: Film): Period | null {
+  const harm = previous && findToldHarm(previous);
+  return harm && run.bands.some(({ fromMs, toMs }) => fromMs <= harm.fromMs && harm.toMs <= toMs) ? harm : null;
+}
+
+function findBusyTime(film: Film): number {
+  const { flights, run } = film;
   const [stale] = listStale(film);
   const repair = stale && findWorstSpell(film, stale.counts);
   // By then, some arrows have moved on.

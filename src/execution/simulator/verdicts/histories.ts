@@ -174,7 +174,7 @@ export function conflictingCalls(
   return shown.map(({ id, isOpen, ...texts }) => {
     const {
       client = -1,
-      target = -1,
+      target: last = -1,
       invokedAt = 0,
       answeredAt = -1,
       invokedOrder = 0,
@@ -182,7 +182,7 @@ export function conflictingCalls(
       attempts = 0,
     } = kernel.calls?.records[id] ?? {};
     // After a retry, the answer may have come from the target of any attempt.
-    const target = attempts === 1 ? (targets.get(id) ?? -1) : -1;
+    const target = attempts === 1 ? last : -1;
     return {
       client: kernel.system.nodes[client]?.name ?? '',
       ...texts,
