@@ -134,7 +134,7 @@ system Sessions {
 
   test('opens at a fork, with the Byzantine nodes and what the others decided', async () => {
     await play('fork', fork);
-    const labels = await nodes();
+    const labels = (await nodes()).sort();
     expect(labels.map((label) => label.includes('Byzantine'))).toEqual([true, true, true, false, false, false, false]);
     expect(new Set(labels.flatMap((label) => /decided (\w)/.exec(label)?.[1] ?? []))).toEqual(new Set(['A', 'B']));
     await expectTidy();
