@@ -1,13 +1,14 @@
-// A frame of the stage and a jump in time, in Chromium without a GPU: the CPU time of all its processes.
+// A frame of the stage and a jump in time, in Chromium without a GPU: the CPU time of all its processes. Also the first drawing.
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { requests } from '../src/output/editor-api/messages.ts';
-import { protocolVersion } from '../src/output/editor-api/panel-messages.ts';
+import { type PanelSubject, protocolVersion } from '../src/output/editor-api/panel-messages.ts';
 import type { RunView } from '../src/output/editor-api/view-model.ts';
 import { LspClient } from '../test/support/lsp-client.ts';
+import { askServer } from './editor-session.ts';
 import { percentile, report } from './report.ts';
 
 const split = `import Pbft from "dsys/consensus/pbft"
@@ -53,6 +54,7 @@ system Overlay {
 
 const root = join(import.meta.dirname, '../..');
 const prototype = process.env.DSYS_BENCH_STAGE_PROTOTYPE;
+const released = process.env.DSYS_BENCH_RELEASE_06;
 const tool = (name: string) => import(pathToFileURL(join(root, `test/vscode/${name}.mjs`)).href);
 const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 const uri = 'file:///bench/stage.dsys';
@@ -62,21 +64,43 @@ const browser = await (await tool('browser')).launchBrowser({ playwright, folder
 const devtools = await browser.newBrowserCDPSession();
 const page = await browser.newPage({ viewport: { width: 1380, height: 800 } });
 
-async function openPanel(text: string): Promise<RunView> {
-  await client.change(uri, text);
-  const run = await client.request<RunView>(requests.run, { uri, scenario: 'Watched', seed: 1 });
+async function loadPanel(build: string): Promise<void> {
   await page.goto('about:blank');
   await page.setContent('<!doctype html><body class="vscode-light"><main id="app"></main>');
   await page.evaluate(`
     window.acquireVsCodeApi = () => ({ postMessage() {}, getState() {}, setState() {} });
     window.tell = (message) => dispatchEvent(new MessageEvent('message', { data: { version: ${protocolVersion}, ...message } }));
     window.stage = { seek: (timeMs) => tell({ type: 'follow', timeMs, node: 0, message: -1 }) };`);
-  await page.addStyleTag({ path: join(root, 'dist/panel/panel.css') });
-  await page.addScriptTag({ path: join(root, 'dist/panel/panel.js') });
-  await page.evaluate(
-    `tell(JSON.parse(${JSON.stringify(JSON.stringify({ type: 'show', origin: { uri }, subject: { kind: 'run', run } }))}))`,
-  );
+  await page.addStyleTag({ path: join(build, 'dist/panel/panel.css') });
+  await page.addScriptTag({ path: join(build, 'dist/panel/panel.js') });
+}
+
+function show(subject: PanelSubject): Promise<void> {
+  return page.evaluate(`tell(JSON.parse(${JSON.stringify(JSON.stringify({ type: 'show', origin: { uri }, subject }))}))`);
+}
+
+async function openPanel(text: string, build: string = root): Promise<RunView> {
+  const params = { uri, scenario: 'Watched', seed: 1 };
+  const run = await askServer<RunView>(build, text, requests.run, params);
+  await loadPanel(build);
+  await show({ kind: 'run', run });
   return run;
+}
+
+/** From the request for the outline of an open file to the frame that has its nodes, by the clock. The median of five new pages. */
+async function measureFirstDrawing(text: string): Promise<number> {
+  await client.change(uri, text);
+  const rounds: number[] = [];
+  for (let round = 0; round < 5; round++) {
+    await loadPanel(root);
+    const started = performance.now();
+    await show({ kind: 'system', view: await client.request(requests.systemView, { uri, upTo: 'outline' }), isUpdate: false });
+    await page.evaluate(
+      "(async () => { do await new Promise(requestAnimationFrame); while (!document.querySelector('.stage-frame *')); })()",
+    );
+    rounds.push(performance.now() - started);
+  }
+  return percentile(rounds, 0.5);
 }
 
 /** Gives the prototype a trace of the same run. */
@@ -122,7 +146,13 @@ try {
     if (prototype) await openPrototype(prototype, scene, text);
     const target = prototype ? { reference: { name: 'the prototype', value: await measureFrame(timeOf) }, maxRatio: 1.5 } : {};
     report({ name: `a frame of ${nodes} nodes`, value, unit: 'ms', ...target });
+    if (!released) continue;
+    await openPanel(text, released);
+    const reference = { name: 'release 0.6', value: await measureFrame(timeOf) };
+    report({ name: `a frame of ${nodes} nodes, against 0.6`, value, unit: 'ms', reference, maxRatio: 1 });
   }
+  for (const [nodes, text] of Object.entries({ 7: split, '2,000': readFileSync(join(root, 'bench/peers.dsys'), 'utf8') }))
+    report({ name: `the first drawing of ${nodes} nodes`, value: await measureFirstDrawing(text), unit: 'ms', maxValue: 200 });
   const { scene, durationMs } = await openPanel(writeWave(2_000, 250));
   const knownMs = scene?.knownMs ?? 0;
   const value = await measureFrame((frame) => ((frame * 0.618) % 1) * knownMs);

@@ -10,7 +10,7 @@ import { toRange } from '../host/convert.ts';
 import { failingRuns } from '../runs/explorations.ts';
 import type { Session } from '../runs/session.ts';
 import type { BackgroundAnalysis } from '../state/background-analysis.ts';
-import { notCheckedSuffix, summarySuffix } from './summaries.ts';
+import { addSummary, notCheckedSuffix, openVerdict } from './summaries.ts';
 
 const stepThrough = '$(debug-step-over) Step through';
 
@@ -29,7 +29,7 @@ export function codeLenses(session: Session, analysis: BackgroundAnalysis, uri: 
       {
         range: at,
         command: {
-          title: verdict.startsWith('$(error)') ? verdict : `${verdict}${summarySuffix(session, uri, checked)}`,
+          title: verdict.startsWith('$(error)') ? verdict : addSummary(verdict, session, uri, checked),
           command: lensCommands.showProblems,
           arguments: [uri, code.name],
         },
@@ -119,7 +119,7 @@ function systemVerdict(
   const available = decided.filter((name) => name !== null && outcomesUnder(name).length > 0 && !outcomesUnder(name).includes('stops'));
   if (available.length > 0) return `$(pass) stays up under ${[...survived, ...available].join(', ')}`;
   if (survived.length === 0 && decided.length > 0) return '$(info) only accepted problems';
-  if (survived.length === 0) return open.length > 0 ? '$(question) not checked' : '$(info) no requirements to check';
+  if (survived.length === 0) return open.length > 0 ? openVerdict : '$(info) no requirements to check';
   const models = survived.filter((name) => name !== null);
   return models.length > 0 ? `$(pass) survives ${models.join(', ')}` : '$(pass) works with no faults';
 }

@@ -17,22 +17,26 @@ export function summaryOf(session: Session, uri: string, checked: CheckedSystem)
 const maxLensLength = 70;
 
 /** The end of a code lens: the first thing that was not checked, and how many more there are. */
-export function notCheckedSuffix(texts: readonly string[]): string {
+export function notCheckedSuffix(texts: readonly string[], label: string = ' · not checked'): string {
   const [first, ...more] = texts.map(toPlainText);
   if (first === undefined) return '';
   const shown = first.length > maxLensLength ? `${first.slice(0, maxLensLength - 1)}…` : first;
-  return ` · not checked: ${shown}${more.length === 0 ? '' : ` (and ${more.length} more)`}`;
+  return `${label}: ${shown}${more.length === 0 ? '' : ` (and ${more.length} more)`}`;
 }
 
-/** The end of a system's code lens: what was accepted and not checked. The hover of the system's name has all of it. */
-export function summarySuffix(session: Session, uri: string, checked: CheckedSystem): string {
+export const openVerdict = '$(question) not checked';
+
+/** Ends a system's code lens with what was accepted and not checked. The hover of the system's name has all of it. */
+export function addSummary(verdict: string, session: Session, uri: string, checked: CheckedSystem): string {
   const statements = summaryOf(session, uri, checked);
   const accepted = statements.filter(({ kind }) => kind === 'accepted').length;
   const notChecked = statements.filter(({ kind }) => kind === 'not-checked').map(({ text }) => text);
   const risks = statements.filter(({ kind }) => kind === 'risk').length;
+  const counts = `${risks === 0 ? '' : ` · ${counted(risks, 'risk')}`}${accepted === 0 ? '' : ` · ${accepted} accepted`}`;
+  if (verdict === openVerdict) return `${verdict}${checked.code.alternative ? '' : notCheckedSuffix(notChecked, '')}${counts}`;
   // The verdicts of all alternatives have to fit into one line.
   const open = checked.code.alternative && notChecked.length > 0 ? ` · ${notChecked.length} not checked` : notCheckedSuffix(notChecked);
-  return `${risks === 0 ? '' : ` · ${counted(risks, 'risk')}`}${accepted === 0 ? '' : ` · ${accepted} accepted`}${open}`;
+  return `${verdict}${counts}${open}`;
 }
 
 /** The summary of the system whose name is at an offset, as Markdown; empty elsewhere. */

@@ -1,9 +1,14 @@
 import { host } from '#host';
-import type { SystemViewResult, TopologyParams, TopologyResult } from '../../src/output/editor-api/messages.ts';
+import type { CheckedFile } from '../../src/language/frontend/check-file.ts';
+import type { System } from '../../src/language/model/system.ts';
+import type { SystemViewParams, SystemViewResult, TopologyParams, TopologyResult } from '../../src/output/editor-api/messages.ts';
+import type { SystemsView } from '../../src/output/editor-api/system-view.ts';
 import { rangeIn, type SystemView, systemViewOf, worstFirst } from '../../src/output/editor-api/system-view.ts';
 import { topologyView } from '../../src/output/editor-api/topology-view.ts';
 import { thorough } from '../../src/pipeline/api.ts';
-import { mappedOverview } from '../../src/pipeline/mapped-overview.ts';
+import { errorsIn, expansionOf, soundSystems } from '../../src/pipeline/check.ts';
+import type { MappedOverview } from '../../src/pipeline/mapped-overview.ts';
+import { mappedOverview, outlineOverview } from '../../src/pipeline/mapped-overview.ts';
 import { AnalysisClient } from '../../src/pipeline/workers/analysis-client.ts';
 import { refuse } from '../host/refuse.ts';
 import type { Session } from '../runs/session.ts';
@@ -32,41 +37,88 @@ export async function topologyWithCard(session: Session, analysis: BackgroundAna
   return survives.length > 0 ? { ...view, survives } : view;
 }
 
+/** A verdict waits this long for its fixes and curves, so that they don't blink after each edit. */
+const graceMs = 150;
+
 /** Computes the system view in a worker, so that typing never waits for it. */
 export class SystemViews {
   private readonly analyst = new AnalysisClient(host.analysis, true);
+  /** The view whose verdict has been sent, and whose rest the client will ask for. */
+  private begun: { readonly file: CheckedFile; readonly complete: Promise<SystemViewResult> } | null = null;
 
   constructor(
     private readonly session: Session,
     private readonly manifests: Manifests,
   ) {}
 
-  async of(uri: string): Promise<SystemViewResult> {
+  async of({ uri, upTo }: SystemViewParams): Promise<SystemViewResult> {
     if (this.manifests.has(uri)) {
       const view = await this.manifests.view(uri);
       if (view === null) throw refuse('this file has no valid Kubernetes workload that dsys can audit');
       return { systems: [view] };
     }
+    const file = this.session.file(uri);
+    if (file.systems.length === 0) throw refuse('this file has no system');
+    const { begun } = this;
+    this.begun = null;
+    if (upTo === undefined) return begun?.file === file ? begun.complete : this.compute(uri);
+    return (upTo === 'outline' && this.outline(file)) || this.begin(file);
+  }
+
+  /** Null if a system has errors, which take no time to report. */
+  private outline(file: CheckedFile): SystemsView | null {
+    const { session } = this;
+    const expansions = soundSystems(file).map(expansionOf);
+    const systems = expansions.flatMap(({ system, findings }) => (system && errorsIn(findings) === 0 ? system : []));
+    if (systems.length < file.systems.length) return null;
+    const checked = session.isReportAtHand(file.uri) ? session.report(file.uri).systems : [];
+    const outlines = systems.map((system, at) => ({ system, findings: checked[at]?.findings ?? [] }));
+    outlines.sort((a, b) => Math.sign(errorsIn(b.findings)) - Math.sign(errorsIn(a.findings)));
+    return {
+      systems: outlines.map(({ system, findings }) => this.locate(outlineOverview(system, findings), system)),
+      isChecking: true,
+      isPartial: true,
+    };
+  }
+
+  /** Resolves with the verdict, or with the complete view if that follows at once. */
+  private begin(file: CheckedFile): Promise<SystemViewResult> {
+    return new Promise((resolve, reject) => {
+      let timer: ReturnType<typeof setTimeout> | undefined;
+      const complete: Promise<SystemViewResult> = this.compute(file.uri, (verdict) => {
+        timer = setTimeout(() => {
+          this.begun = { file, complete };
+          resolve(verdict);
+        }, graceMs);
+      });
+      complete.then(resolve, reject).finally(() => clearTimeout(timer));
+    });
+  }
+
+  private async compute(uri: string, onVerdict?: (view: SystemsView) => void): Promise<SystemViewResult> {
     const { session } = this;
     const report = session.report(uri);
-    const { text } = report;
     const asked = session.workspace.text(uri);
-    if (report.systems.length === 0) throw refuse('this file has no system');
-    const lines = session.linesOf(uri);
+    const request = { kind: 'view', text: report.text, effort: thorough, severities: session.severitiesOf(uri) } as const;
     const systems: SystemView[] = [];
     for (const checked of report.systems) {
       const { code, system } = checked;
-      const answer =
-        system && (await this.analyst.ask({ kind: 'view', code, text, effort: thorough, severities: session.severitiesOf(uri) }));
+      // The worst system comes first, so the verdict needs all of them.
+      const growing = onVerdict !== undefined && checked === report.systems.at(-1);
+      const tell = (view: MappedOverview): void => {
+        if (session.workspace.text(uri) === asked)
+          onVerdict?.({ systems: worstFirst([...systems, this.locate(view, system)]), isPartial: true });
+      };
+      const answer = system && (await this.analyst.ask({ ...request, code, growing }, undefined, tell));
       if (session.workspace.text(uri) !== asked) return null;
       if (answer?.kind === 'stopped') throw refuse(`${code.name} needs too much memory; run \`dsys analyze\``);
-      systems.push(
-        systemViewOf(answer?.view ?? mappedOverview(report, checked), system && topologyView(system), (span) =>
-          rangeIn(span.uri === uri ? lines : session.linesOf(span.uri), span),
-        ),
-      );
+      systems.push(this.locate(answer?.view ?? mappedOverview(report, checked), system));
     }
     return { systems: worstFirst(systems) };
+  }
+
+  private locate(view: MappedOverview, system: System | null): SystemView {
+    return systemViewOf(view, system && topologyView(system), (span) => rangeIn(this.session.linesOf(span.uri), span));
   }
 
   dispose(): void {

@@ -100,6 +100,7 @@ export class FailureScenarios {
     const replay = this.findVariant(latest) ?? latest.replay;
     const current: RunParams = { ...params, scenario: scenario.name };
     const result = searched ?? (await (isInFile ? run(current) : this.runInCopy(current, code, scenario, run)));
+    if (latest.shrunk) return result;
     if (replay) {
       const compared = isAltered || isStale || params.lines?.length ? result : withPrediction(system, replay, scenario, result);
       return { ...compared, further: furtherFaultsOf(system, replay, result.bands) };
@@ -192,9 +193,11 @@ function identify({ uri, system, replay }: FailureScenarioParams): string {
 function choose(
   source: SystemSource,
   system: System,
-  { failure, row, replay, isWorstCase = false }: FailureScenarioParams,
+  { failure, row, replay, isWorstCase = false, shrunk }: FailureScenarioParams,
   variant: Replay | undefined,
 ): ChosenScenario {
+  const { code } = source;
+  if (shrunk) return { kind: code.scenarios.some(({ name }) => name === shrunk.name) ? 'saved' : 'new', scenario: shrunk, code };
   if (replay) return scenarioOfReplay(source, system, variant ?? replay, isWorstCase, undefined, replay);
   return chooseScenario(source, (suffix) => failureScenarios(system, failure, row, suffix, source.code.acceptances));
 }

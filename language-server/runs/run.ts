@@ -1,5 +1,7 @@
 import { type CancellationToken, type Connection, LSPErrorCodes, ResponseError } from 'vscode-languageserver';
 import { host } from '#host';
+import { noFailure } from '../../src/analysis/views/overview/system-overview.ts';
+import type { Finding } from '../../src/base/finding.ts';
 import { once } from '../../src/base/once.ts';
 import type { Span } from '../../src/base/source.ts';
 import { counted } from '../../src/base/units.ts';
@@ -13,11 +15,12 @@ import { answersOf } from '../../src/language/model/answers.ts';
 import { externalRuns } from '../../src/language/model/external-runs.ts';
 import type { System } from '../../src/language/model/system.ts';
 import type { RunCode, ScenarioCode, SystemCode } from '../../src/language/model/system-code.ts';
-import type { RunParams, RunResult, ScenarioInfo } from '../../src/output/editor-api/messages.ts';
+import type { RunParams, RunResult, ScenarioInfo, ShrinkResult } from '../../src/output/editor-api/messages.ts';
 import { toViewModel } from '../../src/output/editor-api/to-view-model.ts';
 import type { SourcePlace } from '../../src/output/editor-api/view-model.ts';
 import { traceHeader } from '../../src/output/report/trace-file.ts';
 import type { TraceFile } from '../../src/output/report/trace-reader.ts';
+import type { RunReport } from '../../src/pipeline/api.ts';
 import { type CheckedSystem, defaultLimits, type RunRequest, shrinkRunsDefault } from '../../src/pipeline/api.ts';
 import { outcomeOf } from '../../src/pipeline/explored-card.ts';
 import { listPossibleParts, planOf } from '../../src/pipeline/plan.ts';
@@ -70,25 +73,9 @@ export async function run(
   if (!checked.system || !checked.runnable) throw refuse(`fix the errors in ${checked.code.name} first`);
   if (!scenario) throw refuse(`${checked.code.name} has nothing to run`);
   const protocols = elaboratedProtocols(checked.system, session.workspace);
-  const { maxEvents: events = defaultLimits.events } = params;
   const abort = new AbortController();
   token.onCancellationRequested(() => abort.abort());
-  const request: RunRequest = {
-    code: checked.code,
-    scenarios: [scenario],
-    seed: params.seed ?? null,
-    runs: params.seed === undefined ? (params.runs ?? null) : 1,
-    variant: params.seed === undefined ? undefined : params.variant,
-    trace: 'described',
-    summary: true,
-    listsLeftOut: true,
-    tracesLines: params.keepsEvents === true,
-    after: params.after,
-    constants: {},
-    programs: await programsOf(checked.code, params),
-    limits: { ...defaultLimits, events, keepsValues: params.keepsEvents === true },
-    shrink: chooseShrinking(params, checked.code, scenario),
-  };
+  const request = await buildRequest(params, checked.code, scenario);
   const explores = checked.code.explorations.some(({ name }) => name === scenario);
   const report = await reporting(
     connection,
@@ -119,7 +106,7 @@ export async function run(
       passed: report.results.every(({ passed }) => passed),
       seeds: result.seeds.count,
       notChecked: [...skipped, ...new Set(report.results.flatMap((each) => notCheckedIn(each)))],
-      findings: [...report.findings, ...report.results.flatMap(({ findings }) => findings)],
+      findings: listFindings(report),
       explored: outcomeOf(result),
       sweep,
     });
@@ -137,6 +124,49 @@ export async function run(
     debugged.keep(view, system, protocols);
   }
   return view;
+}
+
+/** Repeats a scenario that has just failed, and shrinks it, while the user looks at the failing run. */
+export async function shrink(session: Session, params: RunParams, token: CancellationToken): Promise<ShrinkResult> {
+  const { uri, scenario = '' } = params;
+  const { code } = systemToRun(session, params);
+  const last = session.runOf(uri, code.name, scenario);
+  if (!last || last.passed || last.explored || !chooseShrinking(params, code, scenario)) return null;
+  const abort = new AbortController();
+  token.onCancellationRequested(() => abort.abort());
+  const report = await pools().run(await buildRequest(params, code, scenario), { signal: abort.signal });
+  if (token.isCancellationRequested || session.runOf(uri, code.name, scenario) !== last) return null;
+  session.rememberRun(session.file(uri), code.name, scenario, { ...last, findings: listFindings(report) });
+  const smallest = report.results.find(({ passed }) => !passed)?.shrunk?.[0];
+  if (!smallest || smallest.after.events >= smallest.before.events) return null;
+  const lines = smallest.text.split('\n').map((line) => line.replace(/^ {2}/, ''));
+  // It runs as a single line, which a comment would end.
+  const shrunk = { name: smallest.name, lines: lines.filter((line) => !line.trimStart().startsWith('//')) };
+  return { title: 'Show the smallest failing run', params: { uri, system: code.name, failure: noFailure, row: null, shrunk } };
+}
+
+function listFindings(report: RunReport): Finding[] {
+  return [...report.findings, ...report.results.flatMap(({ findings }) => findings)];
+}
+
+async function buildRequest(params: RunParams, code: SystemCode, scenario: string): Promise<RunRequest> {
+  const { maxEvents: events = defaultLimits.events } = params;
+  return {
+    code,
+    scenarios: [scenario],
+    seed: params.seed ?? null,
+    runs: params.seed === undefined ? (params.runs ?? null) : 1,
+    variant: params.seed === undefined ? undefined : params.variant,
+    trace: 'described',
+    summary: true,
+    listsLeftOut: true,
+    tracesLines: params.keepsEvents === true,
+    after: params.after,
+    constants: {},
+    programs: await programsOf(code, params),
+    limits: { ...defaultLimits, events, keepsValues: params.keepsEvents === true },
+    shrink: chooseShrinking(params, code, scenario),
+  };
 }
 
 /** A user who asks for a seed wants to see that exact run. */

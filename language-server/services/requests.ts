@@ -37,7 +37,7 @@ import { DebuggedRuns } from '../runs/debugged-runs.ts';
 import type { Run } from '../runs/edited-copy.ts';
 import { RunExporter } from '../runs/exports.ts';
 import { FailureScenarios } from '../runs/failure-scenarios.ts';
-import { run, scenarios } from '../runs/run.ts';
+import { run, scenarios, shrink } from '../runs/run.ts';
 import { StepThroughService } from '../runs/steps.ts';
 import { answer, offsetAt } from './answer.ts';
 import type { SharedServices } from './server-services.ts';
@@ -81,9 +81,14 @@ export function handleRequests(shared: SharedServices): string[] {
   on(ExecuteCommandRequest.method, (params: ExecuteCommandParams, token) => commands.execute(params, token));
   on(requests.scenarios, ({ uri }: ScenariosParams) => scenarios(session, uri));
   on(requests.run, simulate);
+  on(requests.shrink, async (params: RunParams, token) => {
+    const result = await shrink(session, params, token);
+    await shared.dsys.Publisher.publish(params.uri);
+    return result;
+  });
   on(requests.topology, (params: TopologyParams) => topologyWithCard(session, analysis, params));
   on(requests.changes, async (params: ChangesParams) => (await import('../features/changes-since.ts')).changesSince(session, params));
-  on(requests.systemView, ({ uri }: SystemViewParams) => systemViews.of(uri));
+  on(requests.systemView, (params: SystemViewParams) => systemViews.of(params));
   on(requests.failureScenario, (params: FailureScenarioParams) => failureScenarios.write(params));
   on(requests.replays, ({ uri }: ScenariosParams) => failureScenarios.offers(uri));
   on(requests.addLines, (params: AddLinesParams) => addLines(session, params));

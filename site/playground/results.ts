@@ -2,6 +2,7 @@
 
 import type { TextEdit } from 'vscode-languageserver-protocol';
 import { button } from '../../src/apps/panel/shared/dom.ts';
+import { growView } from '../../src/output/editor-api/growing-view.ts';
 import {
   type AddLinesResult,
   type ExportFormatInfo,
@@ -11,6 +12,7 @@ import {
   type RunParams,
   type RunResult,
   requests,
+  type ShrinkResult,
   type StepsResult,
   type SystemViewResult,
 } from '../../src/output/editor-api/messages.ts';
@@ -34,6 +36,7 @@ interface Shown {
   readonly origin: Origin;
   /** The version of the text that it was computed for. */
   readonly version: number;
+  offer?: ToPanel;
 }
 
 export class Results {
@@ -65,27 +68,46 @@ export class Results {
 
   async updateSystem(): Promise<void> {
     const { server, version, mainUri: uri } = this.project;
-    const view = await server
-      .request<SystemViewResult>(requests.systemView, { uri })
-      .catch((error: unknown) => ({ systems: [], notice: `There is no system to show: ${reasonOf(error)}.` }));
-    if (version !== this.project.version || server !== this.project.server) return;
-    if (view === null) return this.updateSystem();
-    this.onSystems(view);
     const origin = { uri, system: '', scenario: undefined, seed: undefined, isSystemView: true };
-    this.shown.system = { subject: { kind: 'system', view, isUpdate: true }, origin, version };
-    if (this.tab === 'system') this.select('system');
+    const views = growView(this.shown.system ? 'verdict' : 'outline', (upTo) =>
+      version === this.project.version
+        ? server
+            .request<SystemViewResult>(requests.systemView, { uri, upTo })
+            .catch((error: unknown) => ({ systems: [], notice: `There is no system to show: ${reasonOf(error)}.` }))
+        : Promise.resolve({ systems: [] }),
+    );
+    for await (const view of views) {
+      if (version !== this.project.version || server !== this.project.server) return;
+      if (!view.isChecking) this.onSystems(view);
+      this.shown.system = { subject: { kind: 'system', view, isUpdate: true }, origin, version };
+      if (this.tab === 'system') this.select('system');
+    }
   }
 
   async run(choice: Omit<RunParams, 'uri'>): Promise<void> {
     const { server, version, mainUri: uri } = this.project;
     const params: RunParams = { ...choice, uri, keepsEvents: true, workDoneToken: progressToken };
-    const run = await this.whileRunning(`run ${choice.scenario}`, () => server.request<RunResult>(requests.run, params));
+    const run = await this.whileRunning(`run ${choice.scenario}`, () =>
+      server.request<RunResult>(requests.run, { ...params, shrinks: false }),
+    );
     if (!run) return;
     const { scenario, seed, variant, topology } = run;
     const isUnsaved = this.unsaved?.scenario === scenario;
     const origin = { uri, system: topology.system, scenario, seed, variant: variant ?? undefined, isUnsaved, lines: choice.lines };
-    this.shown.run = { subject: { kind: 'run', run }, origin, version };
+    const shown: Shown = { subject: { kind: 'run', run }, origin, version };
+    this.shown.run = shown;
     this.select('run');
+    if (run.passed || choice.lines?.length) return;
+    const shrunk = await server.request<ShrinkResult>(requests.shrink, { ...params, scenario }).catch(() => null);
+    if (!shrunk) return;
+    shown.offer = { version: protocolVersion, type: 'offer', title: shrunk.title, request: { type: 'showShrunk', params: shrunk.params } };
+    if (this.shown[this.tab] === shown) this.post(shown.offer);
+  }
+
+  private async simulate(params: FailureScenarioParams): Promise<void> {
+    const { scenario, edit } = await this.project.server.request<FailureScenarioResult>(requests.failureScenario, params);
+    this.unsaved = edit === null ? undefined : { ...params, scenario };
+    return this.run({ system: params.system, scenario, shrinks: false });
   }
 
   showProgress(message: string): void {
@@ -119,7 +141,11 @@ export class Results {
     this.markOutdated();
     const shown = this.shown[tab];
     if (!shown) return;
-    const message: ToPanel = { version: protocolVersion, type: 'show', subject: shown.subject, origin: shown.origin };
+    this.post({ version: protocolVersion, type: 'show', subject: shown.subject, origin: shown.origin });
+    if (shown.offer) this.post(shown.offer);
+  }
+
+  private post(message: ToPanel): void {
     this.frame.contentWindow?.postMessage(message, location.origin);
   }
 
@@ -136,11 +162,10 @@ export class Results {
         return project.edit(this.shown.system?.version ?? -1, byFile(message.fix.edits));
       case 'simulate': {
         const { system, failure, row } = message;
-        const params: FailureScenarioParams = { uri: project.mainUri, system, failure, row };
-        const { scenario, edit } = await project.server.request<FailureScenarioResult>(requests.failureScenario, params);
-        this.unsaved = edit === null ? undefined : { ...params, scenario };
-        return this.run({ system, scenario, shrinks: false });
+        return this.simulate({ uri: project.mainUri, system, failure, row });
       }
+      case 'showShrunk':
+        return this.simulate(message.params);
       case 'saveScenario':
         return this.saveScenario(message.origin);
       case 'rerun': {

@@ -1,13 +1,24 @@
 import type { WhatIfMap } from '../analysis/services/what-if-map.ts';
 import { headlinesOf, plainHeadline, type ToldFinding } from '../analysis/views/overview/headlines.ts';
+import { outlineRows } from '../analysis/views/overview/index.ts';
 import type { Headline } from '../analysis/views/overview/system-overview.ts';
-import { whatIfMapOf } from '../analysis/views/overview/what-if-map.ts';
+import { outlineMap, whatIfMapOf } from '../analysis/views/overview/what-if-map.ts';
+import type { Finding } from '../base/finding.ts';
+import { fixedSpan } from '../base/source.ts';
 import { ifDecided } from '../base/work.ts';
 import type { ScenarioResult } from '../execution/simulator/result.ts';
+import type { System } from '../language/model/system.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
 import { type CheckOptions, checkSystem, reportOf } from './check.ts';
-import { type OverviewOptions, type SystemOverview, systemOverview, withAcceptedMarked, withBestSaving } from './overview.ts';
+import {
+  advisedOverview,
+  type OverviewOptions,
+  type SystemOverview,
+  systemOverview,
+  withAcceptedMarked,
+  withBestSaving,
+} from './overview.ts';
 
 export type { ToldFinding };
 
@@ -33,12 +44,34 @@ export function mappedOverview(report: CheckReport, checked: CheckedSystem, opti
 /**
  * Checks a system without language errors, and searches for the best fix, which can take seconds.
  * @param file the report on its file, or else the text of the file.
+ * @param onVerdict gets the view without fixes and the figures of the network, if it will have any.
  */
-export function mappedOverviewOfCode(code: SystemCode, file: Omit<CheckReport, 'systems'> | string, options: CheckOptions): MappedOverview {
-  const checked = checkSystem(code, options);
-  const report =
+export function mappedOverviewOfCode(
+  code: SystemCode,
+  file: Omit<CheckReport, 'systems'> | string,
+  options: CheckOptions,
+  onVerdict?: (view: MappedOverview) => void,
+): MappedOverview {
+  const reportOn = (checked: CheckedSystem): CheckReport =>
     typeof file === 'string' ? reportOf(code.span.uri, file, [], [checked], options.severities) : { ...file, systems: [checked] };
-  return advisedMappedOverview(report, checked, options);
+  const first = checkSystem(code, onVerdict ? { ...options, fixes: false } : options);
+  if (!onVerdict || (!first.lacksFixes && first.system?.network.complete)) return advisedMappedOverview(reportOn(first), first, options);
+  const verdict = mappedOverview(reportOn(first), first, { ...options, skipsTopology: true });
+  onVerdict(verdict);
+  const checked = checkSystem(code, options);
+  return { ...verdict, overview: advisedOverview(reportOn(checked), checked, options) };
+}
+
+/** What can be drawn before anything is checked. Known findings only decide the order of its parts. */
+export function outlineOverview(system: System, findings: readonly Finding[]): MappedOverview {
+  const span = fixedSpan(system.nameSpan);
+  const headline: Headline = { ...plainHeadline, verdict: 'not-checked', text: 'Checking…', span };
+  const empty = { others: [], columns: [], downtime: [], accepted: [], assumed: [], notChecked: [] };
+  const rows = ifDecided(() => outlineRows(system, findings).filter(({ isGoal }) => !isGoal)) ?? [];
+  return {
+    overview: { system: system.name, span, headline, rows, ...empty },
+    map: rows.length > 0 ? ifDecided(() => outlineMap(system, rows)) : null,
+  };
 }
 
 /** Like `mappedOverview`, with the advice of `advisedOverview`. */

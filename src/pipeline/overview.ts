@@ -20,6 +20,8 @@ export interface OverviewOptions {
   readonly effort?: number | undefined;
   /** How many services or deployments get their yearly downtime, which is the slowest part. The default is 3. */
   readonly mostDowntimes?: number | undefined;
+  /** Leaves out the figures and curves of the network. */
+  readonly skipsTopology?: boolean;
 }
 
 /** The overview of one system of a checked file. */
@@ -35,8 +37,8 @@ export function systemOverview(report: CheckReport, checked: CheckedSystem, opti
     (finding) => own.has(keyOf(finding)) || (concerns(finding) && !isOfSibling(report, checked, finding)),
   );
   const statements = distinct([...systemSummary(report, checked, { scenarios: 'apart' }), ...behindTable(checked)]);
-  const { effort = 1, mostDowntimes = 3 } = options;
-  return buildOverview({ code, system, findings, services, reported, statements, effort, mostDowntimes });
+  const { effort = 1, mostDowntimes = 3, skipsTopology } = options;
+  return buildOverview({ code, system, findings, services, reported, statements, effort, mostDowntimes, skipsTopology });
 }
 
 /** What the table rests on even beside an error, and the failures that nobody has asked about. */

@@ -4,8 +4,10 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { CodeAction, Hover } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
+import { answersTo } from '../../src/analysis/services/what-if-answers.ts';
 import { noFailure } from '../../src/analysis/views/overview/system-overview.ts';
-import { type FailureScenarioResult, requests } from '../../src/output/editor-api/messages.ts';
+import { growView } from '../../src/output/editor-api/growing-view.ts';
+import { type FailureScenarioResult, requests, type ShrinkResult } from '../../src/output/editor-api/messages.ts';
 import type { SourceRange, SystemsView } from '../../src/output/editor-api/system-view.ts';
 import type { RunView } from '../../src/output/editor-api/view-model.ts';
 import { LspClient } from '../support/lsp-client.ts';
@@ -169,4 +171,47 @@ test('one failure is one error, with an action that simulates it', async () => {
   expect((await client.request<RunView>(requests.run, { uri, system: 'Shop', scenario })).passed).toBe(false);
   const hover = await client.request<Hover>('textDocument/hover', { textDocument: { uri }, position: errors[0]?.range.start });
   expect(JSON.stringify(hover.contents)).toContain('`b` is a single point of failure too');
+});
+
+test('the view grows from an outline with the same parts in the same order to the answer of a plain request', async () => {
+  const growing = 'file:///system-view/growing.dsys';
+  await client.open(growing, text);
+  const views: SystemsView[] = [];
+  for await (const each of growView('outline', (upTo) => client.request(requests.systemView, { uri: growing, upTo }))) views.push(each);
+  const listParts = ({ systems }: SystemsView) =>
+    systems.map(({ topology, map }) => [topology, map?.graph, map?.rows.map(({ name, nodes, note }) => [name, nodes, note])]);
+  const complete = await view(growing);
+  expect(views.map(listParts)).toEqual(views.map(() => listParts(complete)));
+  expect(views.at(-1)).toEqual(complete);
+  expect(views[0]?.isChecking).toBe(true);
+  expect(answersTo(views[0]!.systems[0]!.map!, {}).map(({ tone }) => tone)).toEqual(['unknown', 'unknown']);
+  await client.change(growing, 'system Broken { node n[ }');
+  expect(await client.request(requests.systemView, { uri: growing, upTo: 'outline' })).toEqual(await view(growing));
+});
+
+test('a failing run is shrunk afterwards, and the smallest one runs before and after it is saved', async () => {
+  const source = `protocol Voting {
+  var votes = 0
+  operation Ask
+  on op: Ask { votes += 1  reply }
+  invariant Few { forall m in members: m.votes < 3 }
+}
+system Town {
+  node voter[3]
+  run Voting on voter
+  workload Asking on voter { call Ask() to any(voter) with (rate: 20/s) }
+  scenario Long (duration: 2s, seeds: 2) { at 10ms crash(voter[0], for: 100ms) }
+}`;
+  const params = { uri: 'file:///system-view/shrunk.dsys', system: 'Town', scenario: 'Long' };
+  await client.open(params.uri, source);
+  expect(await client.request(requests.shrink, params)).toBeNull();
+  await client.request(requests.run, { ...params, shrinks: false });
+  const noted = client.next(params.uri, (all) => all.some(({ message }) => message.includes('smallest failing run')));
+  const offer = await client.request<ShrinkResult>(requests.shrink, params);
+  await noted;
+  const { scenario, edit } = await client.request<FailureScenarioResult>(requests.failureScenario, offer?.params);
+  const small = await client.request<RunView>(requests.run, { ...params, scenario, shrinks: false });
+  expect(small).toMatchObject({ passed: false, seeds: 1 });
+  await client.change(params.uri, edited(source, [edit!]));
+  expect(await client.request(requests.run, { ...params, scenario, shrinks: false })).toMatchObject({ digest: small.digest });
 });

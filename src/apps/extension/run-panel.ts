@@ -36,6 +36,7 @@ export class RunPanel implements vscode.Disposable {
   private panel: vscode.WebviewPanel | undefined;
   /** The current content. It is sent again whenever the page reloads, because VS Code discards a hidden page. */
   private shown: { readonly subject: PanelSubject; readonly origin: Origin } | undefined;
+  private offered: ToPanel | undefined;
   private isEdited = false;
   private runsUnderWay = 0;
   private waitingForDrawn: (() => void)[] = [];
@@ -94,6 +95,13 @@ export class RunPanel implements vscode.Disposable {
     );
   }
 
+  /** Adds a button to a run, if that is still shown. */
+  offer(run: RunView, title: string, request: SystemRequest): void {
+    if (this.run !== run) return;
+    this.offered = { version: protocolVersion, type: 'offer', title, request };
+    void this.panel?.webview.postMessage(this.offered);
+  }
+
   /** Marks the shown run as the previous one until the next has ended. */
   async whileRunning<Result>(next: Promise<Result>): Promise<Result> {
     this.runsUnderWay++;
@@ -116,7 +124,7 @@ export class RunPanel implements vscode.Disposable {
     return this.run !== undefined && (this.shown?.origin.uri === uri || this.run.handlers.some(({ place }) => place.uri === uri));
   }
 
-  private setEdited(isEdited: boolean): void {
+  setEdited(isEdited: boolean): void {
     if (this.isEdited === isEdited) return;
     this.isEdited = isEdited;
     this.sendStaleness();
@@ -124,8 +132,8 @@ export class RunPanel implements vscode.Disposable {
 
   private sendStaleness(): void {
     const ifIdle: Staleness | null = this.isEdited ? 'edited' : null;
-    const message: ToPanel = { version: protocolVersion, type: 'stale', staleness: this.runsUnderWay > 0 ? 'running' : ifIdle };
-    if (this.run) void this.panel?.webview.postMessage(message);
+    const message: ToPanel = { version: protocolVersion, type: 'stale', staleness: this.run && this.runsUnderWay > 0 ? 'running' : ifIdle };
+    if (this.run || this.systems) void this.panel?.webview.postMessage(message);
   }
 
   /** Shows the system view; resolves when it is drawn, or when the panel was closed before. */
@@ -136,8 +144,9 @@ export class RunPanel implements vscode.Disposable {
   }
 
   /** Replaces the system view with a newer version, without revealing the panel. */
-  updateSystems(view: SystemsView): void {
+  updateSystems(view: SystemsView, isOutdated: boolean): void {
     if (this.shown?.subject.kind !== 'system') return;
+    this.isEdited = isOutdated;
     this.shown = { ...this.shown, subject: { kind: 'system', view, isUpdate: true } };
     this.send();
   }
@@ -181,6 +190,7 @@ export class RunPanel implements vscode.Disposable {
 
   private async show(subject: PanelSubject, origin: Origin, name: string): Promise<void> {
     this.shown = { subject, origin };
+    this.offered = undefined;
     this.isEdited = false;
     const panel = this.panel ?? this.create();
     this.tellShown();
@@ -246,7 +256,9 @@ export class RunPanel implements vscode.Disposable {
     switch (message.type) {
       case 'ready':
         clearTimeout(this.loading);
-        this.send();
+        if (this.shown) this.send();
+        else if (this.runsUnderWay === 0)
+          void this.panel?.webview.postMessage({ version: protocolVersion, type: 'empty' } satisfies ToPanel);
         break;
       case 'drawn':
         this.finishDrawn();
@@ -277,6 +289,7 @@ export class RunPanel implements vscode.Disposable {
         break;
       case 'applyFix':
       case 'simulate':
+      case 'showShrunk':
       case 'addFault':
       case 'saveScenario':
         this.onSystemRequest(message);
@@ -299,6 +312,7 @@ export class RunPanel implements vscode.Disposable {
     if (!this.panel || !this.shown) return;
     const message: ToPanel = { version: protocolVersion, type: 'show', ...this.shown };
     void this.panel.webview.postMessage(message);
+    if (this.offered) void this.panel.webview.postMessage(this.offered);
     this.sendStaleness();
   }
 

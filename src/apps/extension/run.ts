@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import type { ShrinkResult } from '../../output/editor-api/messages.ts';
 import {
   type ReplaysResult,
   type RunParams,
@@ -33,10 +34,11 @@ export interface FinishedRun {
 }
 
 /**
- * `dsys.run` runs a scenario or an exploration and shows the result. It resolves with the run once that is drawn, or
- * with undefined if there was nothing to run or the user canceled.
+ * `dsys.run` runs a scenario or an exploration and shows the result. It resolves with the run once that is drawn and
+ * shrunk, or with undefined if there was nothing to run or the user canceled.
  */
 export function registerRun(server: Server, panel: RunPanel, onResult: (run: FinishedRun) => void): vscode.Disposable {
+  let shrinking: vscode.CancellationTokenSource | undefined;
   const run = async (file?: unknown, choice?: RunChoice, asking: Asking = 'ask'): Promise<RunResult | undefined> => {
     const uri = fileOf(file);
     if (!uri) {
@@ -50,10 +52,17 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
     if (!programs) return undefined;
     const seeds = vscode.workspace.getConfiguration('dsys', uri).get<number>('run.seeds', 0);
     const params: RunParams = { uri: uri.toString(), ...chosen, ...(seeds > 0 ? { runs: seeds } : {}), keepsEvents: true, programs };
-    const result = await panel.whileRunning(simulate(server, params));
     // A single seed says nothing about the scenario as a whole.
-    if (result && chosen.seed === undefined && !chosen.after && !chosen.lines?.length) onResult({ uri, result });
-    if (result) await panel.showRun(uri, result, chosen.lines);
+    const isWhole = chosen.seed === undefined && !chosen.after && !chosen.lines?.length;
+    if (isWhole) shrinking?.cancel();
+    const result = await panel.whileRunning(simulate(server, { ...params, shrinks: false }));
+    if (!result) return undefined;
+    if (isWhole) onResult({ uri, result });
+    await panel.showRun(uri, result, chosen.lines);
+    if (result.passed || !isWhole) return result;
+    shrinking = new vscode.CancellationTokenSource();
+    const shrunk = await shrink(server, { ...params, scenario: result.scenario }, shrinking.token);
+    if (shrunk) panel.offer(result, shrunk.title, { type: 'showShrunk', params: shrunk.params });
     return result;
   };
   panel.onRerun = ({ uri, system, scenario, seed, variant, lines }, after) => {
@@ -71,6 +80,16 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
     );
   };
   return vscode.commands.registerCommand('dsys.run', (file?: unknown, choice?: RunChoice) => run(file, choice));
+}
+
+async function shrink(server: Server, params: RunParams, token: vscode.CancellationToken): Promise<ShrinkResult> {
+  const progress = { location: vscode.ProgressLocation.Window, title: 'dsys: shrinking the failing run' };
+  try {
+    return await vscode.window.withProgress(progress, () => server.request<ShrinkResult>(requests.shrink, params, token));
+  } catch (error) {
+    if (!token.isCancellationRequested) server.log(`Couldn't shrink the run: ${error}`);
+    return null;
+  }
 }
 
 /** The scenario under the cursor, the only one, or the one that the user picks. */

@@ -92,6 +92,11 @@ export function registerScenarioTests(server: Server, onFinished: vscode.Event<F
     report(run, item, result);
     run.end();
   };
+  /** A folder that is deleted gets one event for all of its files. */
+  const forget = (gone: vscode.Uri): void => {
+    for (const [id] of [...controller.items]) if (`${id}/`.startsWith(`${gone}/`)) controller.items.delete(id);
+  };
+  const deletions = vscode.workspace.createFileSystemWatcher('**', true, true, false);
   // The file that activated the extension was opened before the listener below was registered.
   for (const document of vscode.workspace.textDocuments) refresh(document);
   return vscode.Disposable.from(
@@ -99,9 +104,13 @@ export function registerScenarioTests(server: Server, onFinished: vscode.Event<F
     onFinished((finished) => void record(finished).catch(() => undefined)),
     vscode.workspace.onDidOpenTextDocument(refresh),
     vscode.workspace.onDidSaveTextDocument(refresh),
-    vscode.workspace.onDidDeleteFiles(({ files }) => {
-      for (const uri of files) controller.items.delete(uri.toString());
-    }),
+    deletions,
+    deletions.onDidDelete(forget),
+    vscode.workspace.onDidDeleteFiles(({ files }) => files.forEach(forget)),
+    // Nothing watches a file that was never saved, or that is outside the workspace.
+    vscode.workspace.onDidCloseTextDocument(
+      ({ uri, isUntitled }) => (isUntitled || !vscode.workspace.getWorkspaceFolder(uri)) && forget(uri),
+    ),
   );
 }
 

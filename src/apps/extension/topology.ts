@@ -1,6 +1,8 @@
 import * as vscode from 'vscode';
 import type { Fix } from '../../base/finding.ts';
+import { growView } from '../../output/editor-api/growing-view.ts';
 import { manifestLanguage } from '../../output/editor-api/manifests.ts';
+import type { SystemViewParams } from '../../output/editor-api/messages.ts';
 import {
   type AddLinesResult,
   type FailureScenarioParams,
@@ -12,7 +14,7 @@ import {
   type TopologyResult,
 } from '../../output/editor-api/messages.ts';
 import type { Origin, SystemRequest } from '../../output/editor-api/panel-messages.ts';
-import type { Located, SystemsView } from '../../output/editor-api/system-view.ts';
+import type { Located, SystemsView, SystemView } from '../../output/editor-api/system-view.ts';
 import { withFault } from '../../output/editor-api/with-fault.ts';
 import { fileOf } from './active-file.ts';
 import { LastCommit } from './last-commit.ts';
@@ -62,7 +64,7 @@ class SystemViewer {
   private edits = 0;
   private readonly lastCommit: LastCommit;
   private shownEdits = 0;
-  private isUpdating = false;
+  private followed: AsyncGenerator<SystemsView> | undefined;
   private simulated: FailureScenarioParams | undefined;
   private unsaved: (FailureScenarioParams & { readonly scenario: string }) | undefined;
 
@@ -74,12 +76,12 @@ class SystemViewer {
   }
 
   async show(uri: vscode.Uri, chosen: string | undefined): Promise<SystemsView> {
-    const progress = { location: vscode.ProgressLocation.Window, title: 'dsys: analyzing' };
-    const view = await vscode.window.withProgress(progress, () => this.current(uri.toString()));
-    if (chosen !== undefined && !view.systems.some(({ overview }) => overview.system === chosen))
+    const views = this.grow(uri.toString(), 'outline');
+    const first: SystemsView = (await views.next()).value;
+    if (chosen !== undefined && !first.systems.some(({ overview }) => overview.system === chosen))
       throw new Error(`this file has no system ${chosen}`);
-    await this.panel.showSystems(uri, { ...view, chosen });
-    return view;
+    await Promise.all([this.panel.showSystems(uri, { ...first, chosen }), this.follow(uri.toString(), views)]);
+    return first;
   }
 
   /** Imports, tables and neighboring manifests can change the view too, so any of these languages counts. */
@@ -91,7 +93,9 @@ class SystemViewer {
       return;
     this.edits++;
     clearTimeout(this.timer);
-    if (this.panel.systems) this.timer = setTimeout(() => void this.update(), quietMs);
+    if (!this.panel.systems) return;
+    this.panel.setEdited(true);
+    this.timer = setTimeout(() => void this.update(), quietMs);
   }
 
   async handle(request: SystemRequest): Promise<void> {
@@ -105,7 +109,8 @@ class SystemViewer {
       await this.simulate({ uri: panel.systems.uri, system, failure, row });
     } else if (request.type === 'addFault' && this.simulated) {
       await this.simulate(withFault(this.simulated, request.fault));
-    } else if (request.type === 'saveScenario') await this.save(request.origin);
+    } else if (request.type === 'showShrunk') await this.simulate(request.params);
+    else if (request.type === 'saveScenario') await this.save(request.origin);
   }
 
   /** The file may have changed since the run, so the edits are computed now. */
@@ -136,37 +141,55 @@ class SystemViewer {
     clearTimeout(this.timer);
   }
 
-  /** The view of the current text. It asks again if the text changes in the meantime. */
-  private async current(uri: string): Promise<SystemsView> {
-    for (;;) {
+  /** The views of the current text. It asks again if the text changes in the meantime. */
+  private grow(uri: string, first: SystemViewParams['upTo']): AsyncGenerator<SystemsView> {
+    return growView(first, async (upTo) => {
       const { edits } = this;
-      const plain = await this.server.request<SystemViewResult>(requests.systemView, { uri });
-      const view = plain && (await this.lastCommit.withChanges(uri, plain));
-      if (view === null || edits !== this.edits) continue;
+      const plain = await this.server.request<SystemViewResult>(requests.systemView, { uri, upTo });
+      const view = plain && !plain.isPartial ? await this.lastCommit.withChanges(uri, plain) : plain;
+      if (view === null || edits !== this.edits) return null;
       this.shownEdits = edits;
       return view;
-    }
+    });
   }
 
   private async update(): Promise<void> {
-    const { panel } = this;
-    const before = panel.systems;
-    if (before === undefined || this.isUpdating) return;
-    this.isUpdating = true;
-    const outdated = (why: string): SystemsView => ({ ...before.view, notice: `This shows an earlier version of the file. ${why}` });
-    const slow = setTimeout(() => panel.systems?.uri === before.uri && panel.updateSystems(outdated('Updating…')), 1_000);
-    const view = await this.current(before.uri).catch((error: unknown) => outdated(`Now, ${reasonOf(error)}.`));
-    clearTimeout(slow);
-    this.isUpdating = false;
-    if (panel.systems?.uri !== before.uri) return;
-    // In the middle of an edit, a file often has a syntax error. The last map is then more useful than an empty page.
-    const mapped = ({ systems }: SystemsView): number => systems.filter(({ map }) => map !== null).length;
-    const error = view.systems.find(({ map, topology }) => map === null && topology === null)?.overview.headline;
-    const isKept = error !== undefined && mapped(view) < mapped(before.view);
-    if (isKept) this.shownEdits = -1;
-    panel.updateSystems(
-      isKept ? outdated(`Line ${error.span.line + 1} has an error: ${error.text}.`) : { ...view, chosen: before.view.chosen },
-    );
+    const uri = this.panel.systems?.uri;
+    if (uri !== undefined && !this.followed) await this.follow(uri, this.grow(uri, 'verdict'));
+  }
+
+  /** Shows each view, until the panel shows something else. */
+  private async follow(uri: string, views: AsyncGenerator<SystemsView>): Promise<void> {
+    const findShown = (): SystemsView | undefined =>
+      this.followed === views && this.panel.systems?.uri === uri ? this.panel.systems.view : undefined;
+    this.followed = views;
+    try {
+      for await (const view of views) {
+        const before = findShown();
+        if (!before) return;
+        this.replace(before, view);
+      }
+    } catch (error) {
+      const before = findShown();
+      if (before?.isPartial) this.panel.updateSystems({ systems: [], notice: `There is no result: ${reasonOf(error)}.` }, false);
+      else if (before) this.keep(before, `Now, ${reasonOf(error)}.`);
+    } finally {
+      if (this.followed === views) this.followed = undefined;
+    }
+  }
+
+  /** In the middle of an edit, a file often has a syntax error. The last picture is then more useful than an empty page. */
+  private replace(before: SystemsView, view: SystemsView): void {
+    const isBlank = ({ map, topology }: SystemView): boolean => map === null && topology === null;
+    const countDrawn = ({ systems }: SystemsView): number => systems.filter((system) => !isBlank(system)).length;
+    const error = view.systems.find(isBlank)?.overview.headline;
+    if (error && countDrawn(view) < countDrawn(before)) this.keep(before, `Line ${error.span.line + 1} has an error: ${error.text}.`);
+    else this.panel.updateSystems({ ...view, chosen: before.chosen }, false);
+  }
+
+  private keep(view: SystemsView, why: string): void {
+    this.shownEdits = -1;
+    this.panel.updateSystems({ ...view, notice: `This shows an earlier version of the file. ${why}` }, true);
   }
 }
 

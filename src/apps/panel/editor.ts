@@ -55,8 +55,9 @@ window.addEventListener('message', (event: MessageEvent<unknown>) => {
   if (!isMessage(event.data)) return;
   const message = event.data as ToPanel;
   if (message.type === 'show') show(message.subject, message.origin);
+  else if (message.type === 'empty') showWaiting();
   else if (message.type === 'stale') markStale(root, message.staleness);
-  else follow?.(message.timeMs, message.node, message.message);
+  else if (message.type === 'follow') follow?.(message.timeMs, message.node, message.message);
 });
 
 /** Moves the shown run to the debugger's position. */
@@ -67,7 +68,6 @@ let clickedMs: number | undefined;
 
 const systemChoices = newChoices();
 
-showWaiting();
 post({ type: 'ready' });
 
 function show(subject: PanelSubject, given: Origin): void {
@@ -159,7 +159,7 @@ function rerun(origin: Origin, seed?: number, variant?: string): void {
   post({ type: 'rerun', origin: { ...origin, seed, variant: seed === undefined ? undefined : variant } });
 }
 
-/** Offers to run again. After a reload of the window, the extension no longer has the run and sends nothing. */
+/** Offers to run again. After a reload of the window, the extension no longer has the run. */
 function showWaiting(): void {
   const origin = keptState()?.origin;
   if (!origin) return;

@@ -10,6 +10,7 @@ import type { RunView, StepsView, TopologyView } from './view-model.ts';
 /** Names of the custom requests. */
 export const requests = {
   run: 'dsys/run',
+  shrink: 'dsys/shrink',
   scenarios: 'dsys/scenarios',
   topology: 'dsys/topology',
   systemView: 'dsys/systemView',
@@ -111,6 +112,9 @@ export interface RunParams {
 /** Verdicts over all seeds, and the whole trace of the one seed to show. */
 export type RunResult = RunView;
 
+/** `dsys/shrink` takes the `RunParams` of a failed run, and adds the smallest failing run to its findings. Null if there is none. */
+export type ShrinkResult = { readonly title: string; readonly params: FailureScenarioParams } | null;
+
 /** `dsys/scenarios` lists the scenarios and explorations of a file. */
 export interface ScenariosParams {
   readonly uri: string;
@@ -141,6 +145,8 @@ export type TopologyResult = TopologyView;
 /** `dsys/systemView`: what each system of a file survives, or each cluster of a manifest. */
 export interface SystemViewParams {
   readonly uri: string;
+  /** Answers as soon as it has this much. By default, it waits for the complete view. */
+  readonly upTo?: 'outline' | 'verdict' | undefined;
 }
 
 /** Null if the text has changed in the meantime. */
@@ -172,6 +178,8 @@ export interface FailureScenarioParams {
   readonly isWorstCase?: boolean;
   /** Whether the user has added faults to the replay, so that its prediction no longer applies. */
   readonly isAltered?: boolean;
+  /** The scenario that `dsys/shrink` has written. It takes the place of `failure` and `row`. */
+  readonly shrunk?: { readonly name: string; readonly lines: readonly string[] };
 }
 
 /** `dsys/replays` takes `ScenariosParams`, and lists the runs that dsys can write itself. `simulateCommand` starts one. */

@@ -3,6 +3,7 @@
 
 import type { Fix } from '../../base/finding.ts';
 import type { ReplayFault } from '../../base/replay.ts';
+import type { FailureScenarioParams } from './messages.ts';
 import type { ProofView } from './proof-view.ts';
 import type { ConcreteFailure, Located, SystemsView } from './system-view.ts';
 import type { RunView, SourcePlace, StepsView } from './view-model.ts';
@@ -42,9 +43,13 @@ export type Staleness = 'edited' | 'running';
 
 export type ToPanel = { readonly version: typeof protocolVersion } & (
   | { readonly type: 'show'; readonly subject: PanelSubject; readonly origin: Origin }
+  /** Answers `ready` if there is nothing to show, and nothing is being computed. */
+  | { readonly type: 'empty' }
   /** The debugger has stopped at this point of the shown run. `message` is a row of the message table, or -1. */
   | { readonly type: 'follow'; readonly timeMs: number; readonly node: number; readonly message: number }
   | { readonly type: 'stale'; readonly staleness: Staleness | null }
+  /** A button for the shown run, which sends `request`. */
+  | { readonly type: 'offer'; readonly title: string; readonly request: FromPanelBody }
 );
 
 /** What the user asks for in the system view, or in a run that was started there. */
@@ -53,6 +58,7 @@ export type SystemRequest =
   | { readonly type: 'showSystem'; readonly origin: Origin; readonly isRestore?: true }
   | { readonly type: 'applyFix'; readonly fix: Located<Fix> }
   | { readonly type: 'simulate'; readonly system: string; readonly failure: ConcreteFailure; readonly row: string | null }
+  | { readonly type: 'showShrunk'; readonly params: FailureScenarioParams }
   /** Runs the latest replay again with one more fault. */
   | { readonly type: 'addFault'; readonly fault: ReplayFault }
   /** Saves the scenario that dsys has written, and the lines of `origin`. */

@@ -47,10 +47,14 @@ export interface SystemsView {
   readonly systems: readonly SystemView[];
   /** Results that belong to no system, such as the verdict on a recorded history. */
   readonly summaries?: readonly NamedRun[];
+  /** Set if more will follow, such as fixes and curves. */
+  readonly isPartial?: true;
   /** The system to open. The default is the first. */
   readonly chosen?: string | undefined;
   /** A sentence about the whole page, such as why it is out of date. */
   readonly notice?: string | undefined;
+  /** Set while it only has the parts and links, and no verdict yet. */
+  readonly isChecking?: true;
   /** What wrote the report. */
   readonly footer?: string;
 }

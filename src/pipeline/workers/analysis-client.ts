@@ -1,5 +1,6 @@
 import { startThread } from '#threads';
 import type { DeploymentCard, GrowingCard } from '../api.ts';
+import type { MappedOverview } from '../mapped-overview.ts';
 import type { AnalysisRequest, AnalysisResult, WorkerAnswer, WorkerQuestion } from './analysis-worker.ts';
 import { WorkerBug } from './pool-worker.ts';
 import type { Thread } from './threads.ts';
@@ -14,6 +15,7 @@ export type OnCard = (card: DeploymentCard | GrowingCard) => void;
 
 interface Pending {
   readonly onCard: OnCard | undefined;
+  readonly onVerdict: ((view: MappedOverview) => void) | undefined;
   readonly resolve: (answer: AnalysisAnswer) => void;
   readonly reject: (error: Error) => void;
 }
@@ -51,10 +53,10 @@ export class AnalysisClient {
   }
 
   /** Sends a request. Cards arrive through `onCard` before the promise resolves. Rejects with `WorkerBug` on an internal error. */
-  ask(request: AnalysisRequest, onCard?: OnCard): Promise<AnalysisAnswer> {
+  ask(request: AnalysisRequest, onCard?: OnCard, onVerdict?: Pending['onVerdict']): Promise<AnalysisAnswer> {
     const id = ++this.lastId;
     return new Promise((resolve, reject) => {
-      this.pending.set(id, { onCard, resolve, reject });
+      this.pending.set(id, { onCard, onVerdict, resolve, reject });
       this.start();
       this.worker?.post({ id, request } satisfies WorkerQuestion);
     });
@@ -88,6 +90,10 @@ export class AnalysisClient {
     if (!question) return;
     if (answer.kind === 'card' || answer.kind === 'growing') {
       question.onCard?.(answer.card);
+      return;
+    }
+    if (answer.kind === 'verdict') {
+      question.onVerdict?.(answer.view);
       return;
     }
     this.pending.delete(answer.id);

@@ -44,7 +44,7 @@ export interface AnalysisRequest {
   readonly cutSetSize?: number;
   /** For `services`: how many get an overview, if not all. */
   readonly mostOverviews?: number | undefined;
-  /** Whether to report partial cards while they are being computed. */
+  /** Whether to report partial cards while they are being computed, or the verdict of a `view` before the rest. */
   readonly growing?: boolean;
   /** For `stand`: the exploration, and the keys of the steps that were taken. */
   readonly exploration?: string;
@@ -92,6 +92,7 @@ export interface WorkerQuestion {
 export type WorkerAnswer =
   | { readonly id: number; readonly kind: 'card'; readonly card: DeploymentCard }
   | { readonly id: number; readonly kind: 'growing'; readonly card: GrowingCard }
+  | { readonly id: number; readonly kind: 'verdict'; readonly view: MappedOverview }
   | ({ readonly id: number; readonly kind: 'done' } & AnalysisResult)
   | { readonly id: number; readonly kind: 'bug'; readonly message: string; readonly stack: string };
 
@@ -127,10 +128,11 @@ function perform({ id, request }: WorkerQuestion, answer: (message: WorkerAnswer
     return { overview: advisedOverview({ ...request.report, systems: [checked] }, checked, { constants, effort }) };
   }
   if (kind === 'services') return { overviews: overviewsOf(code, { constants, effort }, request.cutSetSize ?? 2, request.mostOverviews) };
-  if (kind === 'view')
-    return {
-      view: mappedOverviewOfCode(code, request.report ?? request.text ?? '', { constants, effort, severities: request.severities }),
-    };
+  if (kind === 'view') {
+    const { report, text = '', severities, growing } = request;
+    const onVerdict = growing ? (view: MappedOverview): void => answer({ id, kind: 'verdict', view }) : undefined;
+    return { view: mappedOverviewOfCode(code, report ?? text, { constants, effort, severities }, onVerdict) };
+  }
   if (kind === 'stand') return { standing: stepViewOf(code, request.exploration ?? '', request.path ?? [], request.stopsBefore) };
   if (kind === 'design' && request.wish) return { design: designFor(code, request.wish, { constants, effort }) };
   if (kind === 'better') return { fix: quorumFix(code) };

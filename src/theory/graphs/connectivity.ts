@@ -5,7 +5,7 @@ import { complement, mark, marked } from '../node-marks.ts';
 import { hasHostAmong, listSides } from '../paths/sides.ts';
 import { totalPaths } from './all-paths.ts';
 import { GreedyFan } from './fan.ts';
-import { type Graph, reach } from './graph.ts';
+import { type Graph, labelParts, reach } from './graph.ts';
 import { FlowNetwork } from './max-flow.ts';
 import { pack } from './packed.ts';
 
@@ -56,7 +56,17 @@ export function removableCut(
   removable: Uint8Array,
   work: Work,
 ): readonly number[] | null {
-  return graph.complete ? null : cutBelow(graph, members, wanted, work, removable);
+  return graph.complete || isHeldTogether(graph, members, removable) ? null : cutBelow(graph, members, wanted, work, removable);
+}
+
+/** Whether the relays that can't be removed have one part that reaches every member, and that every member reaches. */
+function isHeldTogether(graph: Graph, members: readonly number[], removable: Uint8Array): boolean {
+  const isFirm = (node: number): boolean => !removable[node] && !graph.hosts?.[node];
+  const anchor = members.find(isFirm);
+  if (anchor === undefined) return false;
+  const labels = labelParts(graph, removable);
+  const isInPart = (node: number): boolean => isFirm(node) && labels[node] === labels[anchor];
+  return members.every((node) => isInPart(node) || (graph.out[node]!.some(isInPart) && graph.in[node]!.some(isInPart)));
 }
 
 /**

@@ -38,6 +38,7 @@ export interface OverviewInput extends Omit<CheckResults, 'system'> {
   readonly statements: readonly Statement[];
   /** How many top-level rows get their yearly downtime. */
   readonly mostDowntimes: number;
+  readonly skipsTopology?: boolean | undefined;
 }
 
 export function buildOverview(input: OverviewInput): SystemOverview {
@@ -85,7 +86,7 @@ export function buildOverview(input: OverviewInput): SystemOverview {
         )
       : [];
   const coalitions = system ? coalitionsOf(system, input.effort) : [];
-  const topology = system && describeTopology(system, input.effort);
+  const topology = system && !input.skipsTopology ? describeTopology(system, input.effort) : null;
   return {
     system: code.name,
     span,
@@ -128,9 +129,7 @@ export function buildRowOverview(checked: CheckResults, component: number, risks
   const { columns = [], rows = [] } = graph ? tableOf(checked, graph, component) : {};
   const [row] = rows;
   if (graph === null || row === undefined) return null;
-  const findings = checked.findings.filter(({ service, deployment, span }) =>
-    row.kind === 'deployment' ? deployment !== undefined && span.start === row.span.start : service === row.name,
-  );
+  const findings = checked.findings.filter((finding) => isAbout(finding, row));
   const [problem = null] = headlinesOf({ findings, statements: risks, rows, columns });
   const load = graph.traffic && ifDecided(() => loadOverviewOf(new Engine(checked.system), component));
   return { columns, row, problem, ...(load && { load: [load] }), warnings: externalOutages(checked.code, checked.system, graph, rows) };
@@ -164,8 +163,23 @@ function tableOf(checked: CheckResults, graph: ServiceGraph, only?: number): Pic
       ...own.filter((_, at) => isPlanned[at]).map(severityOf),
     ),
   );
+  const labels = labelRows(system, graph);
+  const places = only === undefined ? forestOf(graph, severities) : [{ component: only, depth: 0, isOptional: false }];
+  const rows = places.map((place): OverviewRow => {
+    const label = labels[place.component] as (typeof labels)[number];
+    const recovery = checked.services.find(({ service }) => service === place.component)?.recovery;
+    return { ...label, ...place, ...(recovery && { recovery }), cells: cells[place.component] ?? [] };
+  });
+  const columns = plans.map(({ id, title, cases }, at) => {
+    const { failure } = rows.map((row) => row.cells[at] as OverviewCell).reduce(worseCell);
+    return { id, title, faultModels: [...new Set(cases.flatMap(({ declared }) => declared?.name ?? []))], failure };
+  });
+  return { columns, rows };
+}
+
+function labelRows(system: System, graph: ServiceGraph): Omit<OverviewRow, keyof Place | 'cells'>[] {
   const ids = new Set<string>();
-  const labels = graph.components.map(({ kind, name, index }) => {
+  return graph.components.map(({ kind, name, index }) => {
     const deployment = kind === 'deployment' ? system.deployments[index] : undefined;
     const own = deployment ? shortName(system, deployment).replaceAll('`', '') : name;
     let id = `${kind}:${own}`;
@@ -181,17 +195,19 @@ function tableOf(checked: CheckResults, graph: ServiceGraph, only?: number): Pic
       span: fixedSpan(nameSpan),
     };
   });
-  const places = only === undefined ? forestOf(graph, severities) : [{ component: only, depth: 0, isOptional: false }];
-  const rows = places.map((place): OverviewRow => {
-    const label = labels[place.component] as (typeof labels)[number];
-    const recovery = checked.services.find(({ service }) => service === place.component)?.recovery;
-    return { ...label, ...place, ...(recovery && { recovery }), cells: cells[place.component] ?? [] };
-  });
-  const columns = plans.map(({ id, title, cases }, at) => {
-    const { failure } = rows.map((row) => row.cells[at] as OverviewCell).reduce(worseCell);
-    return { id, title, faultModels: [...new Set(cases.flatMap(({ declared }) => declared?.name ?? []))], failure };
-  });
-  return { columns, rows };
+}
+
+/** The rows without their cells. Those with errors come first, as they will in the table. */
+export function outlineRows(system: System, findings: readonly Finding[]): OverviewRow[] {
+  const graph = serviceGraphOf(system);
+  const labels = labelRows(system, graph);
+  const errors = findings.filter(({ severity }) => severity === 'error');
+  const severities = labels.map((row) => (errors.some((error) => isAbout(error, row)) ? cellStatuses.length : 0));
+  return forestOf(graph, severities).map((place) => ({ ...labels[place.component]!, ...place, cells: [] }));
+}
+
+function isAbout({ service, deployment, span }: Finding, row: Pick<OverviewRow, 'kind' | 'name' | 'span'>): boolean {
+  return row.kind === 'deployment' ? deployment !== undefined && span.start === row.span.start : service === row.name;
 }
 
 type Place = Pick<OverviewRow, 'component' | 'depth' | 'isOptional' | 'isAlternative'>;

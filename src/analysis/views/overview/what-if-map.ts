@@ -17,7 +17,7 @@ import { serviceGraphOf } from '../../needs/service-graph.ts';
 import { pausesAfter } from '../../needs/what-if.ts';
 import { modelOf, modelsOf } from '../../rules/fault-models.ts';
 import { isUnplaced } from '../../rules/gaps/unplaced-nodes.ts';
-import { componentAt, leavesOf } from '../../services/graph.ts';
+import { componentAt, leavesOf, type ServiceGraph } from '../../services/graph.ts';
 import { uncheckedGoal } from '../../services/unchecked-goal.ts';
 import { Outage } from '../../services/what-if.ts';
 import type { AssessedOutage, GoalFigure } from '../../services/what-if-map.ts';
@@ -31,13 +31,14 @@ import type { OverviewRow } from './system-overview.ts';
 /** The data behind the what-if map of the system view. Throws OutOfWork. */
 export function whatIfMapOf(input: CheckResults, overviewRows: readonly OverviewRow[]): WhatIfMap {
   const { system } = input;
-  const graph = serviceGraphOf(system);
-  const hasByzantine = system.faultModels.some(({ budgets }) => budgets.some(({ kind }) => kind === 'byzantine'));
+  const outline = outlineMap(system, overviewRows);
+  const { graph, hasByzantine } = outline;
   const cells = new Cells(input);
   const outages = plannedOutages(system);
   const crashes = plannedCrashes(system);
   const verdicts = new Map(input.services.map((verdict) => [verdict.service, verdict]));
-  const rows = overviewRows.map(({ component, name, depth, isOptional, isAlternative }): MapRow => {
+  const rows = outline.rows.map((row): MapRow => {
+    const { component } = row;
     const verdict = verdicts.get(component);
     const assess = (cases: readonly FaultCase[]): AssessedOutage => assessedOutage(cells, component, cases, verdict);
     const assessed = Object.fromEntries([...outages].map(([zone, cases]) => [zone, assess(cases)]));
@@ -50,33 +51,35 @@ export function whatIfMapOf(input: CheckResults, overviewRows: readonly Overview
     const unmet = verdict && (verdict.downtime?.holds === false || hasOpenGoal(verdict)) ? [uncheckedGoal(graph, component)] : [];
     const rules = [...conditionsOf(cells.engine, component, 'crash'), ...unmet];
     const byzantineRules = hasByzantine ? [...conditionsOf(cells.engine, component, 'byzantine'), ...unmet] : [];
-    const place = {
-      assessed,
-      assessedNodes,
-      rules,
-      byzantineRules,
+    const judged: MapRow = { ...row, assessed, assessedNodes, rules, byzantineRules, doubt: null };
+    const deployment = findDeployment(system, component);
+    if (deployment) return { ...judged, ...deploymentRow(cells, deployment, component) };
+    return hasByzantine && row.nodes.length > 0
+      ? { ...judged, byzantineRules: [...byzantineRules, uncheckedRule('unsafe', row.nodes)] }
+      : judged;
+  });
+  return { ...outline, rows };
+}
+
+/** A map that has all parts in their places, and says of each that it is not checked. Throws OutOfWork. */
+export function outlineMap(system: System, overviewRows: readonly OverviewRow[]): WhatIfMap {
+  const graph = serviceGraphOf(system);
+  const hasByzantine = system.faultModels.some(({ budgets }) => budgets.some(({ kind }) => kind === 'byzantine'));
+  const rows = overviewRows.map(({ component, name, depth, isOptional, isAlternative }): MapRow => {
+    const deployment = findDeployment(system, component);
+    return {
       component,
       name,
       depth,
       isOptional,
       ...(isAlternative && { isAlternative }),
-    };
-    const { kind, index, needs, prefers } = componentAt(graph, place.component);
-    const deployment = kind === 'deployment' ? system.deployments[index] : undefined;
-    const reach = findOwnHosts(system, deployment);
-    if (deployment) return { ...place, ...reach, ...deploymentRow(cells, deployment, place.component) };
-    const own = kind === 'group' ? [...graph.nodes.keys()].filter((node) => graph.nodes[node]?.component === place.component) : [];
-    const nodes = kind === 'group' ? own : leavesOf([...needs, ...prefers]).nodes.sort((a, b) => a - b);
-    const groups = [...new Set(nodes.map((node) => graph.nodes[node]?.group))];
-    return {
-      ...place,
-      ...reach,
-      note: kind === 'external' ? 'external' : kind === 'service' && groups.length > 0 ? `on ${groups.join(', ')}` : '',
-      nodes,
-      byzantineRules: hasByzantine && nodes.length > 0 ? [...byzantineRules, uncheckedRule('unsafe', nodes)] : byzantineRules,
+      ...findOwnHosts(system, deployment),
+      ...(deployment ? placeDeployment(system, deployment, component) : placeComponent(graph, component)),
+      rules: [],
+      byzantineRules: [],
       violated: [],
       accepted: [],
-      doubt: null,
+      doubt: 'the check is still running',
       pauses: { ofNode: {}, ofDomain: {}, longest: 0 },
     };
   });
@@ -98,6 +101,34 @@ export function whatIfMapOf(input: CheckResults, overviewRows: readonly Overview
     ),
     alreadyDown: [],
     unplaced: { zone: [...system.nodes.keys()].filter((node) => isUnplaced(system, node)) },
+  };
+}
+
+function findDeployment(system: System, component: number): Deployment | undefined {
+  const { kind, index } = componentAt(serviceGraphOf(system), component);
+  return kind === 'deployment' ? system.deployments[index] : undefined;
+}
+
+function placeComponent(graph: ServiceGraph, component: number): Pick<MapRow, 'note' | 'nodes'> {
+  const { kind, needs, prefers } = componentAt(graph, component);
+  if (kind === 'group') return { note: '', nodes: [...graph.nodes.keys()].filter((node) => graph.nodes[node]?.component === component) };
+  const nodes = leavesOf([...needs, ...prefers]).nodes.sort((a, b) => a - b);
+  if (kind === 'external') return { note: 'external', nodes };
+  const groups = [...new Set(nodes.map((node) => graph.nodes[node]?.group))];
+  return { note: groups.length > 0 ? `on ${groups.join(', ')}` : '', nodes };
+}
+
+function placeDeployment(system: System, deployment: Deployment, component: number): Pick<MapRow, 'note' | 'nodes'> {
+  const graph = serviceGraphOf(system);
+  const { needs } = componentAt(graph, component);
+  // Nodes of a deployment that it needs are drawn in that deployment's row.
+  const below = new Set(leavesOf(needs).components.flatMap((other) => componentAt(graph, other).members));
+  const all = nodesOf(deployment, needs);
+  const nodes = all.filter((node) => !below.has(node));
+  const name = displayName(system.protocols[deployment.protocol]);
+  return {
+    note: name === deployment.called ? '' : name,
+    nodes: nodes.length > 0 ? nodes : all,
   };
 }
 
@@ -214,9 +245,9 @@ function deploymentRow(
   cells: Cells,
   deployment: Deployment,
   component: number,
-): Pick<MapRow, 'note' | 'nodes' | 'violated' | 'accepted' | 'doubt' | 'pauses'> {
+): Pick<MapRow, 'violated' | 'accepted' | 'doubt' | 'pauses'> {
   const { system, graph } = cells.engine;
-  const { needs, unmodelled } = componentAt(graph, component);
+  const { unmodelled } = componentAt(graph, component);
   const protocol = system.protocols[deployment.protocol];
   const cases = modelsOf(system).map((declared) => ({ declared, model: declared ?? modelOf(system, []) }));
   // Apart from a quorum that can't form, the rules say when it stops.
@@ -224,14 +255,7 @@ function deploymentRow(
     .problemsOf(component, cases)
     .filter(({ outcome, harm }) => !isRisk(harm) && (outcome !== 'stops' || harm.cause.kind === 'no-quorum'));
   const violated = namesOf(known.filter(({ isAccepted }) => !isAccepted));
-  // Nodes of a deployment that it needs are drawn in that deployment's row.
-  const below = new Set(leavesOf(needs).components.flatMap((other) => componentAt(graph, other).members));
-  const all = nodesOf(deployment, needs);
-  const nodes = all.filter((node) => !below.has(node));
-  const name = displayName(protocol);
   return {
-    note: name === deployment.called ? '' : name,
-    nodes: nodes.length > 0 ? nodes : all,
     violated,
     accepted: namesOf(known).filter((outcome) => !violated.includes(outcome)),
     doubt: unmodelled && !protocol?.requirements.length ? unmodelledText(componentAt(graph, component)) : null,
