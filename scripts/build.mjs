@@ -167,11 +167,19 @@ async function buildReport() {
 /** ELK is copied unchanged. The panel loads it on first use, and a report contains it only if it draws many services. */
 function copyElk() {
   const folder = 'node_modules/elkjs';
-  const script = readFileSync(join(root, folder, 'lib/elk.bundled.js'));
-  write('panel/elk.js', script);
-  write('report/elk.js', script);
-  write('report/elk-notice.txt', noticesOf([folder]));
+  writeOptionalScript('elk.js', readFileSync(join(root, folder, 'lib/elk.bundled.js'), 'utf8'), [folder]);
   packages.push(folder);
+}
+
+async function buildLand() {
+  const result = await bundle('src/apps/panel/land-main.ts', 'report/land.js', { ...forBrowser, write: false });
+  writeOptionalScript('land.js', result.outputFiles[0].text, bundledPackages(result));
+}
+
+/** The copy for reports ends with its notices. */
+function writeOptionalScript(name, script, folders) {
+  write(`panel/${name}`, script);
+  write(`report/${name}`, `${script}\n${noticesOf(folders).replace(/^/gm, '// ')}\n`);
 }
 
 /** The HCL parser has files of its own, which only commands that meet Terraform's source load. */
@@ -208,6 +216,7 @@ await Promise.all([
   bundle('src/apps/extension/main.ts', 'extension/extension.cjs', { ...forNode, external: ['vscode'] }),
   bundle('src/apps/panel/main.ts', 'panel/panel.js', forBrowser),
   buildReport(),
+  buildLand(),
   buildHclParser(),
   isStandalone ? buildWebExtension(shared) : buildForLangium(shared),
 ]);

@@ -1,7 +1,8 @@
 import type { WhatIfMap } from '../analysis/services/what-if-map.ts';
+import { mapLoads, outlineLoads } from '../analysis/views/overview/busiest-links.ts';
 import { headlinesOf, plainHeadline, type ToldFinding } from '../analysis/views/overview/headlines.ts';
 import { outlineRows } from '../analysis/views/overview/index.ts';
-import type { Headline } from '../analysis/views/overview/system-overview.ts';
+import type { Headline, NetworkPlots } from '../analysis/views/overview/system-overview.ts';
 import { outlineMap, whatIfMapOf } from '../analysis/views/overview/what-if-map.ts';
 import type { Finding } from '../base/finding.ts';
 import { fixedSpan } from '../base/source.ts';
@@ -23,7 +24,7 @@ import {
 export type { ToldFinding };
 
 /** What the system view shows of one system. */
-export interface MappedOverview {
+export interface MappedOverview extends NetworkPlots {
   readonly overview: SystemOverview;
   /** Null if the system has errors, or nothing runs on it. */
   readonly map: WhatIfMap | null;
@@ -38,7 +39,13 @@ export function mappedOverview(report: CheckReport, checked: CheckedSystem, opti
   return {
     overview,
     map: hasRows ? ifDecided(() => whatIfMapOf({ code, system, findings, services, effort: options.effort ?? 1 }, rows)) : null,
+    ...plotNetwork(checked, options),
   };
+}
+
+function plotNetwork({ system, runnable }: CheckedSystem, { effort = 1, skipsTopology }: OverviewOptions): NetworkPlots {
+  if (!system || !runnable) return {};
+  return { loads: mapLoads(system, effort, !skipsTopology) };
 }
 
 /**
@@ -59,7 +66,7 @@ export function mappedOverviewOfCode(
   const verdict = mappedOverview(reportOn(first), first, { ...options, skipsTopology: true });
   onVerdict(verdict);
   const checked = checkSystem(code, options);
-  return { ...verdict, overview: advisedOverview(reportOn(checked), checked, options) };
+  return { ...verdict, ...plotNetwork(checked, options), overview: advisedOverview(reportOn(checked), checked, options) };
 }
 
 /** What can be drawn before anything is checked. Known findings only decide the order of its parts. */
@@ -71,13 +78,14 @@ export function outlineOverview(system: System, findings: readonly Finding[]): M
   return {
     overview: { system: system.name, span, headline, rows, ...empty },
     map: rows.length > 0 ? ifDecided(() => outlineMap(system, rows)) : null,
+    loads: outlineLoads(system),
   };
 }
 
 /** Like `mappedOverview`, with the advice of `advisedOverview`. */
 export function advisedMappedOverview(report: CheckReport, checked: CheckedSystem, options: CheckOptions): MappedOverview {
-  const { overview, map } = mappedOverview(report, checked, options);
-  return { overview: withBestSaving(overview, checked.code, options), map };
+  const { overview, ...drawn } = mappedOverview(report, checked, options);
+  return { overview: withBestSaving(overview, checked.code, options), ...drawn };
 }
 
 /** The overview with further findings, such as those of runs. If any is an error, nothing is said to hold. */

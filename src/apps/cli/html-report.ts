@@ -56,9 +56,9 @@ export function htmlOf(systems: readonly ReportedSystem[], places: SourceLocator
 
 export function pageOf(view: SystemsView, command: string): string {
   const read = (name: string): string => readFileSync(installed(`dist/report/${name}`), 'utf8');
-  const withNotices = (code: string, notices: string): string => `${read(code)}\n${read(notices).replace(/^/gm, '// ')}\n`;
-  const elk = view.systems.some(drawsServices) ? withNotices('elk.js', 'elk-notice.txt') : '';
-  const script = `${elk}${withNotices('report.js', 'THIRD-PARTY-NOTICES.txt')}`;
+  const elk = view.systems.some(drawsServices) ? read('elk.js') : '';
+  const land = view.systems.some(({ topology }) => topology?.nodes.some(({ place }) => place)) ? read('land.js') : '';
+  const script = `${elk}${land}${read('report.js')}\n${read('THIRD-PARTY-NOTICES.txt').replace(/^/gm, '// ')}\n`;
   const style = read('report.css');
   return renderHtml({ ...view, footer: `Written by dsys ${command}, version ${toolVersion()}.` }, { script, style });
 }
@@ -80,7 +80,7 @@ export function testedSystems(report: Report, checks: readonly CheckReport[]): R
         (system !== null &&
           !check.systems.some((other) => contains(other.code.span, finding.span)) &&
           !checked.findings.some(({ message }) => message === finding.message));
-      const { overview, map } = mappedOverview(check, checked);
+      const { overview, ...drawn } = mappedOverview(check, checked);
       const tested = withFindings(
         withRunWarnings(
           overview,
@@ -99,7 +99,7 @@ export function testedSystems(report: Report, checks: readonly CheckReport[]): R
           accepted: merged(overview.accepted, 'accepted'),
           assumed: merged(overview.assumed, 'assumed'),
         },
-        map,
+        ...drawn,
         system,
         scenarios,
       };

@@ -7,6 +7,7 @@ import './shared/story-steps.css';
 import './stage/stage.css';
 import './stage/pictures.css';
 import './stage/marks.css';
+import './stage/load/load.css';
 import './stage/components/components.css';
 import './stage/timeline/timeline.css';
 import './report.css';

@@ -2,7 +2,7 @@
 
 import type { Tone } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
-import type { ConcreteFailure, Headline, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
+import type { ConcreteFailure, Headline, NetworkPlots, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
 import type { Explanation } from '../../base/explanation/explanation.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
@@ -35,11 +35,11 @@ export function rangeIn(lines: LineIndex | undefined, { uri, start, end }: Span)
 }
 
 export function systemViewOf(
-  { overview, map }: { readonly overview: SystemOverview; readonly map: WhatIfMap | null },
+  { overview, map, loads }: NetworkPlots & { readonly overview: SystemOverview; readonly map: WhatIfMap | null },
   topology: TopologyView | null,
   rangeOf: (span: Span) => SourceRange,
 ): SystemView {
-  return { overview: located(overview, rangeOf), map, topology };
+  return { overview: located(overview, rangeOf), map, topology, loads };
 }
 
 export interface SystemsView {
@@ -59,7 +59,7 @@ export interface SystemsView {
   readonly footer?: string;
 }
 
-export interface SystemView {
+export interface SystemView extends NetworkPlots {
   readonly overview: Located<SystemOverview>;
   /** Null if the system has errors, or is too large to evaluate. */
   readonly map: WhatIfMap | null;

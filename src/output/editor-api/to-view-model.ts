@@ -15,6 +15,7 @@ import { splitCause } from '../words/cause.ts';
 import { describeFact } from '../words/facts.ts';
 import { buildCodeView } from './code-view.ts';
 import { handlersOf } from './handlers.ts';
+import { mapRunLoads } from './link-loads.ts';
 import { buildScene } from './run-scene.ts';
 import { playbackOf } from './run-story.ts';
 import { noSteps, stepTableOf } from './step-table.ts';
@@ -78,6 +79,7 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
     messages,
     bands,
     playback,
+    loads: mapRunLoads(system, result, topology, bands),
     scene: trace.nodes.length > 0 || playback ? buildScene(system, trace, durationMs || 1) : undefined,
     ...(messages.type.length === 0 && { offeredCalls: writeCalls(system, durationMs) }),
     events: events.table,
@@ -102,6 +104,7 @@ export function toPlayedRun(system: System, result: ScenarioResult, maxMessages:
     durationMs,
     bands,
     playback: playbackOf(system, result, bands, () => null),
+    loads: mapRunLoads(system, result, topology, bands),
     messageTypes: trace.names,
     summary: result.summary && { ...result.summary, links: [], explanation: undefined },
     verdicts: result.verdicts.map((verdict) => verdictView(system, result, verdict, () => null)),

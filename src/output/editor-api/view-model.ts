@@ -1,6 +1,7 @@
 // The panel's view model: plain JSON-serializable data with no references into the rest of dsys. Tables are stored as
 // columns of equal length, indexed by row. Times are simulated milliseconds since the start of the run.
 
+import type { LoadMap } from '../../analysis/views/overview/load-map.ts';
 import type { Explanation } from '../../base/explanation/explanation.ts';
 import type { FaultKind } from '../../base/replay.ts';
 import type { Judged } from '../../base/replayed.ts';
@@ -292,6 +293,8 @@ export interface ExploredView {
 }
 
 export interface RunView {
+  /** Set if the load of links has a goal. */
+  readonly loads?: LoadMap | undefined;
   readonly version: typeof viewVersion;
   readonly scenario: string;
   readonly faultModel: string | null;
@@ -356,7 +359,7 @@ export interface RunView {
 
 /** The part of a run's view that the stage plays. */
 export interface PlayedRun
-  extends Pick<RunView, 'topology' | 'durationMs' | 'bands' | 'messageTypes' | 'summary' | 'verdicts' | 'playback'> {
+  extends Pick<RunView, 'topology' | 'durationMs' | 'bands' | 'messageTypes' | 'summary' | 'verdicts' | 'playback' | 'loads'> {
   readonly scene: Scene;
   readonly cause?: Pick<CauseView, 'sides' | 'timeMs' | 'explanation'> | null;
   readonly messages?: Pick<MessageTable, 'from' | 'to'>;

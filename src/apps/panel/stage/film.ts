@@ -9,6 +9,7 @@ import { Account, explainRun } from './account.ts';
 import { Playback, type Situation } from './components/playback.ts';
 import { bandsAt, Faults } from './faults.ts';
 import { Flights } from './flights.ts';
+import { addLoadPicture } from './load/choice.ts';
 import { isGeographic } from './network/geography.ts';
 import { type Fork, type Label, Shown } from './shown.ts';
 import { findWave, type Wave } from './wave.ts';
@@ -88,7 +89,7 @@ export class Film {
     this.isOnlyLate = verdicts.every(({ timeMs, kind }) => timeMs === null || kind === 'eventually' || kind === 'leads_to');
     this.isWaveStuck = this.isOnlyLate && Boolean(this.wave?.missed.length);
     this.hasFork = this.violationMs !== null && this.momentAt(this.violationMs).fork !== null;
-    this.pictures = listPictures(this);
+    this.pictures = addLoadPicture(listPictures(this), run, system);
   }
 
   momentAt(timeMs: number): Moment {

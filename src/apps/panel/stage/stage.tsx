@@ -12,6 +12,7 @@ import { ForkCards } from './fork-cards.tsx';
 import type { Point } from './geometry.ts';
 import { listMenuItems, type StageHost } from './host.ts';
 import { Icon, icons } from './icons.tsx';
+import { Load } from './load/load.tsx';
 import { Menu } from './menu.tsx';
 import { Network } from './network/network.tsx';
 import type { PictureProps } from './picture.ts';
@@ -27,7 +28,7 @@ import { useSize, useZoom } from './viewport.ts';
 
 const zoomStep = 1.4;
 
-const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = { Places, Services, Network, Swarm };
+const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = { Places, Services, Network, Swarm, Load };
 
 export interface MountedStage {
   /** Follows another view to a time. */

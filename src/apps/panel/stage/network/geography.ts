@@ -4,7 +4,9 @@ import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import { between, boundsOf, centroid, distance, type Point } from '../geometry.ts';
 
 /** The least distance between nodes, as a share of the one that they would have if they filled the picture evenly. */
-const spacing = 0.6;
+const spacing = 0.38;
+const maxLatitude = 85;
+const degree = Math.PI / 180;
 /** How many pairs of nodes may be compared to move them apart. */
 const maxComparisons = 10_000_000;
 
@@ -24,15 +26,37 @@ export function layOutByCoordinates(topology: TopologyView): Point[] {
   );
 }
 
-/** An equirectangular projection, cut open at the widest gap between longitudes, so that a Pacific network stays together. */
-function project({ nodes }: TopologyView): (Point | undefined)[] {
-  const places = nodes.flatMap(({ place }) => place ?? []);
-  const eastward = places.map(({ longitude }) => (longitude + 360) % 360).sort((a, b) => a - b);
-  const gaps = eastward.map((longitude, at) => (longitude - (eastward.at(at - 1) as number) + 360) % 360);
+/** The middle of the map. It lies opposite the widest gap between longitudes, so that a Pacific network stays together. */
+export function findMeridian({ nodes }: TopologyView): number {
+  const eastward = nodes.flatMap(({ place }) => (place ? (place.longitude + 360) % 360 : [])).sort((a, b) => a - b);
+  const gaps = eastward.map((longitude, at) => longitude - (eastward.at(at - 1) as number) + (at === 0 ? 360 : 0));
   const widest = gaps.reduce((most, gap) => Math.max(most, gap));
-  const seam = (eastward[gaps.indexOf(widest)] as number) - widest / 2;
-  const narrowing = Math.cos((places.reduce((sum, { latitude }) => sum + latitude, 0) / places.length) * (Math.PI / 180));
-  return nodes.map(({ place }) => place && { x: ((place.longitude - seam + 720) % 360) * narrowing, y: -place.latitude });
+  return (eastward[gaps.indexOf(widest)] as number) - widest / 2 + 180;
+}
+
+/** Mercator's projection, in radians from the meridian and the equator. */
+export function project(topology: TopologyView): (Point | undefined)[] {
+  const meridian = findMeridian(topology);
+  return topology.nodes.map(({ place }) => {
+    if (!place) return undefined;
+    const longitude = ((place.longitude - meridian + 900) % 360) - 180;
+    const latitude = Math.max(-maxLatitude, Math.min(maxLatitude, place.latitude));
+    return { x: longitude * degree, y: -Math.asinh(Math.tan(latitude * degree)) };
+  });
+}
+
+/** Where the origin of the projection is in a picture, and the pixels of a radian. Nodes have moved apart, so this is a least-squares fit. */
+export function fitProjection(topology: TopologyView, points: readonly Point[]): { readonly origin: Point; readonly scale: Point } {
+  const pairs = project(topology).flatMap((place, node) => (place ? { place, point: points[node] as Point } : []));
+  const from = centroid(pairs.map(({ place }) => place));
+  const to = centroid(pairs.map(({ point }) => point));
+  const sumSquares = (axis: keyof Point): number => pairs.reduce((sum, { place }) => sum + (place[axis] - from[axis]) ** 2, 0);
+  const fitAxis = (axis: keyof Point): number =>
+    pairs.reduce((sum, { place, point }) => sum + (place[axis] - from[axis]) * (point[axis] - to[axis]), 0) / sumSquares(axis);
+  // Nodes in a row say little about the scale across it.
+  const flatness = sumSquares('x') / sumSquares('y');
+  const scale = { x: fitAxis(flatness < 0.01 ? 'y' : 'x'), y: fitAxis(flatness > 100 ? 'x' : 'y') };
+  return { origin: { x: to.x - from.x * scale.x, y: to.y - from.y * scale.y }, scale };
 }
 
 /** Puts each node without coordinates among its neighbors, or in a corner if no path leads to a placed node. */

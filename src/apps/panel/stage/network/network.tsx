@@ -10,6 +10,7 @@ import { Legend } from '../legend.tsx';
 import { measure, prefersStillness } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
 import { drawBacking } from './backing.tsx';
+import { Land } from './land.tsx';
 import { NetworkLayout } from './layout.ts';
 import { drawLinkLabels, drawLinks, drawRift, drawZoneNames, drawZones } from './links.tsx';
 import { drawMessages, mergeFlights } from './messages.tsx';
@@ -54,6 +55,7 @@ export function Network(props: PictureProps): VNode {
     <>
       <svg class="picture" {...size} role="group" aria-label={`The network of ${topology.system}`}>
         <g transform={translate(view)}>
+          {shape.isMap && <Land topology={topology} points={layout.points} width={size.width * view.k} height={size.height * view.k} />}
           <g>{ground}</g>
           <g>{backing}</g>
           <g>{drawMessages(flying, flights.types, layout, isStill)}</g>

@@ -1,0 +1,116 @@
+// The names and figures of the load picture. What the headline is about gets its room first.
+
+import type { VNode } from 'preact';
+import { formatBandwidth } from '../../../../base/units.ts';
+import { gaugeAt } from '../../../../theory/paths/gauges.ts';
+import { listLeaving } from '../../../../theory/paths/link-loads.ts';
+import { type CaptionRequest, type Disc, placeCaptions } from '../captions.ts';
+import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
+import { along, type Box, type Point } from '../geometry.ts';
+import { measure } from '../page.ts';
+import { arrowOffset, type LoadScene, listCrosses, listLoadFacts } from './lines.tsx';
+
+interface Label extends Omit<CaptionRequest, 'sizes'> {
+  readonly text: string;
+  readonly look: string;
+  readonly isPill?: boolean;
+  readonly facts?: readonly number[];
+}
+
+const maxFigures = 5;
+/** The square pixels that each node needs if all are to have names. */
+const areaPerName = 6_000;
+
+export function drawLabels(scene: LoadScene): VNode[] {
+  const { meter, reading, layout, account } = scene;
+  const { points, room, radius } = layout;
+  const figures = reading.busiest.slice(0, maxFigures).map((gauge) => labelGauge(gauge, scene));
+  const ends = [...reading.busiest.slice(0, 1), ...reading.detour]
+    .map((gauge) => gaugeAt(meter.arcs, gauge))
+    .flatMap(({ from, to }) => [from, to]);
+  const named = new Set([...(account?.named ?? []), ...ends]);
+  const visible = [...points.keys()].filter((node) => layout.isInside(points[node]!));
+  const others = visible.length * areaPerName <= room.width * room.height ? visible.filter((node) => !named.has(node)) : [];
+  const labels = [
+    ...figures.slice(0, 1),
+    ...[...named].map((node) => labelNode(node, 'strong', scene)),
+    ...labelDetour(scene),
+    ...figures.slice(1),
+    ...others.map((node) => labelNode(node, 'dim', scene)),
+  ];
+  const requests = labels.map((label) => ({
+    ...label,
+    sizes: [{ width: measureLabel(label) + markSize * (label.facts?.length ?? 0), height: label.isPill ? 20 : 16 }],
+  }));
+  const alongDetour = reading.detour.flatMap((arc) =>
+    [0.25, 0.5, 0.75].map((share) => ({ ...along(layout.curveOf(arc), share, arrowOffset), radius: 0 })),
+  );
+  const dots = points.map((point) => ({ ...point, radius }));
+  const crosses = listCrosses(scene).map((point) => ({ ...point, radius: 8 }));
+  // In a crowd, what matters most may cover arrows, and then dots.
+  const obstacles: Disc[][] = [
+    [...dots, ...crosses, ...alongDetour],
+    [...dots, ...crosses],
+    [...dots.filter((_, node) => named.has(node)), ...crosses],
+  ];
+  const tries = obstacles.map((discs) => placeCaptions(requests, discs, room));
+  const boxes = tries.find((each) => each.slice(0, named.size + 2).every(Boolean)) ?? tries.at(-1)!;
+  return boxes.flatMap((box, at) => (box ? drawLabel(labels[at]!, box) : []));
+}
+
+function measureLabel({ text, look, isPill }: Label): number {
+  return measure(text, look === 'dim' ? '12px' : '600 13px') + (isPill ? 14 : 4);
+}
+
+function drawLabel(label: Label, { x, y, height }: Box): VNode {
+  const { text, look, isPill, facts = [] } = label;
+  const width = measureLabel(label);
+  return (
+    <g class={`load-label ${look}`} {...ofFacts(facts)}>
+      {isPill && <rect {...{ x, y, width, height }} rx={height / 2} />}
+      <text x={x + width / 2} y={y + height / 2}>
+        {text}
+      </text>
+      <FactMarks numbers={facts} x={x + width + markSize / 2 + 1} y={y + height / 2} />
+    </g>
+  );
+}
+
+function labelGauge(gauge: number, scene: LoadScene): Label {
+  const { meter, reading } = scene;
+  const { kind, from } = gaugeAt(meter.arcs, gauge);
+  const share = reading.shares[gauge]!;
+  const look = meter.judge(share);
+  const label = { look, isPill: look !== 'hue-0', facts: gauge === reading.busiest[0] ? listLoadFacts(share, scene) : [] };
+  if (kind !== 'link') return { ...labelNode(from, look, scene), ...label, text: `${kind} ${meter.format(share)}` };
+  return { ...label, ...placeBesideArc(gauge, 0.4, 1, scene), text: meter.format(share) };
+}
+
+function labelDetour(scene: LoadScene): Label[] {
+  const { meter, reading, account } = scene;
+  const [arc = 0] = reading.busiest;
+  if (reading.detour.length === 0) return [];
+  const text = `+${formatBandwidth(reading.load[arc]! - meter.usual.load[arc]!)}`;
+  return [{ ...placeBesideArc(arc, 0.5, arrowOffset, scene), text, look: 'strong', facts: account?.numbersOf('detour') }];
+}
+
+function placeBesideArc(arc: number, share: number, offset: number, { layout }: LoadScene): Omit<CaptionRequest, 'sizes'> {
+  const curve = layout.curveOf(arc);
+  const point = along(curve, share, offset);
+  return { beside: { ...point, radius: 0 }, direction: measureAngle(along(curve, share), point) };
+}
+
+/** In the widest gap between its links. */
+function labelNode(node: number, look: string, { meter, layout: { points, radius } }: LoadScene): Label {
+  const point = points[node]!;
+  const angles = listLeaving(meter.arcs, node)
+    .map((arc) => measureAngle(point, points[meter.arcs.to[arc]!]!))
+    .sort((a, b) => a - b);
+  const gaps = angles.map((angle, at) => ({ angle, size: (angles[at + 1] ?? angles[0]! + 2 * Math.PI) - angle }));
+  const [widest] = gaps.sort((a, b) => b.size - a.size);
+  return { text: meter.nameNode(node), look, beside: { ...point, radius }, direction: widest ? widest.angle + widest.size / 2 : 0 };
+}
+
+function measureAngle(from: Point, to: Point): number {
+  return Math.atan2(to.y - from.y, to.x - from.x);
+}
