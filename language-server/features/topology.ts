@@ -15,6 +15,7 @@ import type { Session } from '../runs/session.ts';
 import type { BackgroundAnalysis } from '../state/background-analysis.ts';
 import type { Manifests } from '../state/manifests.ts';
 import { sectionRows } from './card-markdown.ts';
+import { describeSource } from './source-view.ts';
 
 /** How long the topology view waits for the resilience card. */
 const patienceMs = 1_000;
@@ -72,10 +73,10 @@ export class SystemViews {
     const systems = expansions.flatMap(({ system, findings }) => (system && errorsIn(findings) === 0 ? system : []));
     if (systems.length < file.systems.length) return null;
     const checked = session.isReportAtHand(file.uri) ? session.report(file.uri).systems : [];
-    const outlines = systems.map((system, at) => ({ system, findings: checked[at]?.findings ?? [] }));
+    const outlines = systems.map((system, at) => ({ code: file.systems[at]!, system, findings: checked[at]?.findings ?? [] }));
     outlines.sort((a, b) => Math.sign(errorsIn(b.findings)) - Math.sign(errorsIn(a.findings)));
     return {
-      systems: outlines.map(({ system, findings }) => this.locate(outlineOverview(system, findings), system)),
+      systems: outlines.map((each) => this.locate(outlineOverview(each.system, each.findings), each)),
       isChecking: true,
       isPartial: true,
     };
@@ -107,18 +108,23 @@ export class SystemViews {
       const growing = onVerdict !== undefined && checked === report.systems.at(-1);
       const tell = (view: MappedOverview): void => {
         if (session.workspace.text(uri) === asked)
-          onVerdict?.({ systems: worstFirst([...systems, this.locate(view, system)]), isPartial: true });
+          onVerdict?.({ systems: worstFirst([...systems, this.locate(view, checked)]), isPartial: true });
       };
       const answer = system && (await this.analyst.ask({ ...request, code, growing }, undefined, tell));
       if (session.workspace.text(uri) !== asked) return null;
       if (answer?.kind === 'stopped') throw refuse(`${code.name} needs too much memory; run \`dsys analyze\``);
-      systems.push(this.locate(answer?.view ?? mappedOverview(report, checked), system));
+      systems.push(this.locate(answer?.view ?? mappedOverview(report, checked), checked));
     }
     return { systems: worstFirst(systems) };
   }
 
-  private locate(view: MappedOverview, system: System | null): SystemView {
-    return systemViewOf(view, system && topologyView(system), (span) => rangeIn(this.session.linesOf(span.uri), span));
+  private locate(view: MappedOverview, { code, system }: Pick<CheckedSystem, 'code' | 'system'>): SystemView {
+    const { linesOf } = this.session;
+    const lines = linesOf(code.span.uri);
+    return {
+      ...systemViewOf(view, system && topologyView(system), (span) => rangeIn(linesOf(span.uri), span)),
+      ...(system && lines && { source: describeSource(code, system, view.overview, lines) }),
+    };
   }
 
   dispose(): void {

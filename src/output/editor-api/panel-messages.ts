@@ -6,7 +6,7 @@ import type { ReplayFault } from '../../base/replay.ts';
 import type { FailureScenarioParams } from './messages.ts';
 import type { ProofView } from './proof-view.ts';
 import type { ConcreteFailure, Located, SystemsView } from './system-view.ts';
-import type { RunView, SourcePlace, StepsView } from './view-model.ts';
+import type { RunView, SourcePlace, SourceRange, StepsView } from './view-model.ts';
 
 export const protocolVersion = 1;
 
@@ -45,6 +45,8 @@ export type ToPanel = { readonly version: typeof protocolVersion } & (
   | { readonly type: 'show'; readonly subject: PanelSubject; readonly origin: Origin }
   /** Answers `ready` if there is nothing to show, and nothing is being computed. */
   | { readonly type: 'empty' }
+  /** The user has moved the cursor of the text. */
+  | { readonly type: 'point'; readonly place: SourcePlace }
   /** The debugger has stopped at this point of the shown run. `message` is a row of the message table, or -1. */
   | { readonly type: 'follow'; readonly timeMs: number; readonly node: number; readonly message: number }
   | { readonly type: 'stale'; readonly staleness: Staleness | null }
@@ -73,6 +75,8 @@ export type FromPanelBody =
   | { readonly type: 'drawn'; readonly arrows: number }
   /** Reveals a source location. With `keepsFocus`, the focus stays in the panel. */
   | { readonly type: 'reveal'; readonly place: SourcePlace; readonly keepsFocus: boolean }
+  /** Marks the text of what the user points at. */
+  | { readonly type: 'mark'; readonly range: SourceRange | null }
   /** Reports the cursor's position, so that hovers in the editor can show the values at that time. */
   | { readonly type: 'cursor'; readonly timeMs: number; readonly node: number }
   | { readonly type: 'rerun'; readonly origin: Origin }
