@@ -1,10 +1,10 @@
 import { host } from '#host';
 import type { CheckedFile } from '../../src/language/frontend/check-file.ts';
-import type { System } from '../../src/language/model/system.ts';
 import type { SystemViewParams, SystemViewResult, TopologyParams, TopologyResult } from '../../src/output/editor-api/messages.ts';
 import type { SystemsView } from '../../src/output/editor-api/system-view.ts';
 import { rangeIn, type SystemView, systemViewOf, worstFirst } from '../../src/output/editor-api/system-view.ts';
 import { topologyView } from '../../src/output/editor-api/topology-view.ts';
+import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { thorough } from '../../src/pipeline/api.ts';
 import { errorsIn, expansionOf, soundSystems } from '../../src/pipeline/check.ts';
 import type { MappedOverview } from '../../src/pipeline/mapped-overview.ts';

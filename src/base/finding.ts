@@ -22,6 +22,8 @@ export interface Fix {
   readonly edits: readonly TextEdit[];
   /** The ends of the links that it adds. */
   readonly links?: readonly (readonly [number, number])[];
+  /** The curves of the network after it, if it changes the number of links. */
+  readonly percolation?: Readonly<Record<'random' | 'hubs', readonly number[]>>;
   /** Whether the editor may apply it without asking. This marks the smallest change that was verified to fix the finding. */
   readonly preferred?: boolean;
   /** Set if the help of its finding only asks whether this was meant. */

@@ -3,6 +3,7 @@ import { mapLoads, outlineLoads } from '../analysis/views/overview/busiest-links
 import { headlinesOf, plainHeadline, type ToldFinding } from '../analysis/views/overview/headlines.ts';
 import { outlineRows } from '../analysis/views/overview/index.ts';
 import type { Headline, NetworkPlots } from '../analysis/views/overview/system-overview.ts';
+import { plotRobustness } from '../analysis/views/overview/topology.ts';
 import { outlineMap, whatIfMapOf } from '../analysis/views/overview/what-if-map.ts';
 import type { Finding } from '../base/finding.ts';
 import { fixedSpan } from '../base/source.ts';
@@ -45,7 +46,7 @@ export function mappedOverview(report: CheckReport, checked: CheckedSystem, opti
 
 function plotNetwork({ system, runnable }: CheckedSystem, { effort = 1, skipsTopology }: OverviewOptions): NetworkPlots {
   if (!system || !runnable) return {};
-  return { loads: mapLoads(system, effort, !skipsTopology) };
+  return { loads: mapLoads(system, effort, !skipsTopology), robustness: plotRobustness(system, skipsTopology ? null : effort) };
 }
 
 /**
@@ -79,6 +80,7 @@ export function outlineOverview(system: System, findings: readonly Finding[]): M
     overview: { system: system.name, span, headline, rows, ...empty },
     map: rows.length > 0 ? ifDecided(() => outlineMap(system, rows)) : null,
     loads: outlineLoads(system),
+    robustness: plotRobustness(system, null),
   };
 }
 

@@ -6,6 +6,7 @@ import { ifDecided, OutOfWork, Work } from '../../base/work.ts';
 import type { Sharding } from '../../language/model/shards/sharding.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
+import { minPlottedNodes, percolateRoughly } from '../../theory/graphs/profile.ts';
 import { uncapitalised } from '../wording/words.ts';
 import { type Expand, type FixCandidate, systemWith } from './candidates.ts';
 import { type HarmCheck, maxTrialWork } from './harm.ts';
@@ -175,6 +176,7 @@ export class FixTrials {
           edits,
           ...(caption && { caption }),
           ...(links && { links }),
+          ...(tried && plotChange(this.system, tried)),
           ...(candidate === best && { preferred: true }),
           ...(placements.has(placement) && { isRedundant: true }),
         };
@@ -315,4 +317,9 @@ function withRemainder(candidate: FixCandidate, remainder: string | null): FixCa
 
 function sameEdits(a: readonly TextEdit[], b: readonly TextEdit[]): boolean {
   return a.length === b.length && a.every((edit, i) => edit.span.start === b[i]?.span.start && edit.text === b[i]?.text);
+}
+
+function plotChange(before: System, { network, nodes }: System): Pick<Fix, 'percolation'> {
+  const isPlotted = !network.complete && nodes.length >= minPlottedNodes && network.from.length !== before.network.from.length;
+  return isPlotted ? { percolation: percolateRoughly(network, nodes.length) } : {};
 }

@@ -2,8 +2,11 @@ import type { Fact } from '../../base/explanation/explanation.ts';
 import type { Span } from '../../base/source.ts';
 import type { System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
+import { graphOf } from '../../theory/graphs/graph.ts';
+import { percolateAtRandom } from '../../theory/graphs/percolation.ts';
 import { separateSides } from '../../theory/paths/sides.ts';
 import type { Facts } from '../facts/facts.ts';
+import { listDamage } from '../facts/named-faults.ts';
 import type { NetworkHarm } from '../facts/network-figures.ts';
 import { isSplit, listSidesAfter } from '../facts/network-figures.ts';
 import { countSinglePoints } from '../rules/cut-off.ts';
@@ -25,11 +28,24 @@ export function explainDamage(facts: Facts, harm: JudgedHarm, limit: number | nu
     ...explainSplit(system, sides, !harm.sides),
     ...explainCarriers(facts.carried, harm, harm.sides ? [] : sides, deployment.carriers),
   ];
-  if (figure === 'connected_share') return [...split, { kind: 'connected-share', share: value, limit }, ...draws];
+  if (figure === 'connected_share')
+    return [...split, { kind: 'connected-share', share: value, limit }, ...draws, ...compareWithLuck(facts, harm)];
   if (isSplit(harm)) return [...split, ...draws];
   const names = nodeNames(system, pair ?? []);
   const unit = figure === 'worst_latency' ? 'duration' : 'hops';
   return [{ kind: 'too-far', names, distance: value, limit, unit, nodes: names, span: findLinkLine(system, pair ?? []) }, ...draws];
+}
+
+const luckyDraws = 30;
+
+/** For a crash of hubs alone, in a network whose nodes all count and relay both ways. */
+function compareWithLuck({ system, carried, deployment }: Facts, harm: NetworkHarm): Fact[] {
+  const [fault, ...others] = listDamage(system, harm);
+  if (!fault?.areHubs || fault.kind !== 'crash' || others.length > 0) return [];
+  const graph = graphOf(carried.network, system.nodes.length);
+  if (graph.directed || graph.hosts || deployment.members.length < graph.nodeCount) return [];
+  const lost = fault.names.length;
+  return [{ kind: 'random-share', share: percolateAtRandom(graph, luckyDraws)[lost]! / (graph.nodeCount - lost) }];
 }
 
 /** @param blamesLinks false for a partition, which no links prevent. */

@@ -8,6 +8,7 @@ import './stage/stage.css';
 import './stage/pictures.css';
 import './stage/marks.css';
 import './stage/load/load.css';
+import './stage/robustness/robustness.css';
 import './stage/components/components.css';
 import './stage/timeline/timeline.css';
 import './frame/frame.css';

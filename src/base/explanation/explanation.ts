@@ -83,8 +83,8 @@ export function moveExplanation(explanation: Explanation, move: (span: Span) => 
   };
 }
 
-/** The last fact. That a need is down goes without saying, so the need itself then decides. */
+/** The last fact that is no comparison. That a need is down goes without saying, so the need itself then decides. */
 export function findDecisiveFact({ facts }: Pick<Explanation, 'facts'>): Fact | undefined {
-  const last = facts.at(-1);
+  const last = facts.findLast(({ kind }) => kind !== 'random-share');
   return last?.kind === 'down' && last.state === 'down' ? (facts.at(-2) ?? last) : last;
 }

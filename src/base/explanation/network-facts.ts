@@ -16,6 +16,8 @@ export type NetworkFact =
   | { readonly kind: 'one-way' }
   | { readonly kind: 'unhealed' }
   | { readonly kind: 'connected-share'; readonly share: number; readonly limit: number | null }
+  /** The mean `connected_share` if as many nodes crash at random. */
+  | { readonly kind: 'random-share'; readonly share: number }
   /** Without names, the distance is the mean of all pairs. */
   | {
       readonly kind: 'too-far';

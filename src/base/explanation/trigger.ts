@@ -43,6 +43,8 @@ export interface Fault {
   readonly names: readonly string[];
   /** `link`, `zone`, or the user's word for another failure domain. */
   readonly noun?: string | undefined;
+  /** Set if they are too many to list, and have the most neighbors in their groups. */
+  readonly areHubs?: true;
   /** How many times slower. */
   readonly factor?: number | undefined;
   /** In ns. They are set only if they matter. */

@@ -2,7 +2,7 @@
 
 import type { Diagram } from './diagram.ts';
 
-export type PictureName = 'Places' | 'Services' | 'Network' | 'Swarm' | 'Load';
+export type PictureName = 'Places' | 'Services' | 'Network' | 'Swarm' | 'Load' | 'Robustness';
 
 /** More rows don't fit the panel. */
 const maxRowsAtOnce = 6;

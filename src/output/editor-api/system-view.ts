@@ -31,11 +31,11 @@ export function rangeIn(lines: LineIndex | undefined, { uri, start, end }: Span)
 }
 
 export function systemViewOf(
-  { overview, map, loads }: NetworkPlots & { readonly overview: SystemOverview; readonly map: WhatIfMap | null },
+  { overview, map, loads, robustness }: NetworkPlots & { readonly overview: SystemOverview; readonly map: WhatIfMap | null },
   topology: TopologyView | null,
   rangeOf: (span: Span) => SourceRange,
 ): SystemView {
-  return { overview: located(overview, rangeOf), map, topology, loads };
+  return { overview: located(overview, rangeOf), map, topology, loads, robustness };
 }
 
 /** Only for a specification, because the lines of a manifest can have secrets. */

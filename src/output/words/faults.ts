@@ -52,7 +52,8 @@ export function phraseFault(fault: Fault, naming: Naming = inFull): string {
   return `${what} for ${lasts === Infinity ? 'good' : formatTime(lasts)}`;
 }
 
-function nameVictims({ names, noun }: Fault, { most, beyond }: Naming): string {
+function nameVictims({ names, noun, areHubs }: Fault, { most, beyond }: Naming): string {
+  if (areHubs) return `its ${counted(names.length, 'hub')}`;
   if (names.length > most && beyond === 'count') return `${formatCount(names.length)} ${pluralOf(noun ?? 'node')}`;
   return noun === undefined ? listed(names, most) : `${agree(names, noun, pluralOf(noun))} ${listed(names, most)}`;
 }

@@ -18,6 +18,6 @@ export function listRunEndings({ faults, run }: Trigger): string[] {
 }
 
 function joinAlike(faults: readonly Fault[]): Fault[] {
-  const groups = groupBy(faults, ({ kind, noun, factor }) => `${kind} ${noun} ${factor}`);
+  const groups = groupBy(faults, ({ kind, noun, factor, areHubs }) => `${kind} ${noun} ${factor} ${areHubs}`);
   return [...groups.values()].map((alike) => ({ ...(alike[0] as Fault), names: [...new Set(alike.flatMap(({ names }) => names))] }));
 }

@@ -58,13 +58,16 @@ export interface Percolation {
   readonly hubs: readonly number[];
 }
 
+/** With fewer nodes, the curves are only a few steps. */
+export const minPlottedNodes = 10;
+
 const maxExactNodes = 20_000;
 const sampledSources = 256;
 
 /** The links must be listed. With `isQuick`, a large network gets samples and bounds instead of a second of work. */
 export function profileNetwork(network: Network, nodeCount: number, isQuick: boolean): Profile {
   const graph = graphOf(network, nodeCount);
-  const twoWay = graph.directed ? graphWith(graph.out.map((targets, node) => [...targets, ...graph.in[node]!])) : graph;
+  const twoWay = dropDirections(graph);
   const everyone = [...graph.out.keys()];
   const sides = sidesOf(graph, everyone, []);
   const hosts = everyone.filter((node) => graph.hosts?.[node]);
@@ -88,6 +91,15 @@ export function profileNetwork(network: Network, nodeCount: number, isQuick: boo
     paths: measurePaths(network, graph, parts[0]!, isQuick ? 2_000 : maxExactNodes),
     percolation: percolate(twoWay, isQuick ? 2_000_000 : 10_000_000),
   };
+}
+
+/** With few draws, for a network that is only tried. */
+export function percolateRoughly(network: Network, nodeCount: number): Percolation {
+  return percolate(dropDirections(graphOf(network, nodeCount)), 50_000);
+}
+
+function dropDirections(graph: Graph): Graph {
+  return graph.directed ? graphWith(graph.out.map((targets, node) => [...targets, ...graph.in[node]!])) : graph;
 }
 
 function findWorstNode(graph: Graph): Profile['worstNode'] {

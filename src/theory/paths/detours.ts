@@ -1,13 +1,25 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import type { Arcs } from './arcs.ts';
-import { type LoadedNetwork, roundingError } from './gauges.ts';
+import { arcsOf } from './arcs.ts';
+import { type LoadedNetwork, measureGauges, roundingError } from './gauges.ts';
 import { listLeaving } from './link-loads.ts';
 import { type PathFaults, Paths } from './paths.ts';
 
-/** A path through an arc, along which every arc has gained at least half as much load. Empty if that arc has gained none. */
-export function traceDetour(arcs: Arcs, before: Float64Array, after: Float64Array, through: number): number[] {
-  const gainOf = (arc: number): number => after[arc]! - before[arc]!;
-  if (through >= arcs.to.length || gainOf(through) <= roundingError * after[through]!) return [];
+/**
+ * A path through an arc, along which every arc carries some of the same demands, and has gained at least half as much load from the
+ * faults. Empty if that arc has gained none.
+ */
+export function traceDetour(sent: Omit<LoadedNetwork, 'capacity'>, faults: PathFaults, gains: Float64Array, through: number): number[] {
+  const { network, nodeCount, flows } = sent;
+  const arcs = arcsOf(network, nodeCount);
+  if (through >= arcs.to.length) return [];
+  const pairs = new Set(listCrossings(sent, faults, through).map(({ from, to }) => from * nodeCount + to));
+  const own = flows.map((flow) => ({
+    ...flow,
+    rate: flow.rate.map((rate, at) => (pairs.has(flow.from[at]! * nodeCount + flow.to[at]!) ? rate : 0)),
+  }));
+  const carried = measureGauges({ ...sent, flows: own }, faults);
+  const gainOf = (arc: number): number => Math.min(gains[arc]!, carried[arc]!);
+  if (gainOf(through) <= roundingError * carried[through]!) return [];
   const seen = new Set([arcs.from[through], arcs.to[through]]);
   const extend = (last: number, ends: Int32Array, listNext: (node: number) => number[]): number[] => {
     const open = listNext(ends[last]!).filter((arc) => !seen.has(ends[arc]) && gainOf(arc) >= gainOf(through) / 2);

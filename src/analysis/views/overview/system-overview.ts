@@ -38,6 +38,25 @@ export interface SystemOverview {
 /** What only the pictures of a network need. */
 export interface NetworkPlots {
   readonly loads?: LoadMap | undefined;
+  readonly robustness?: Robustness | undefined;
+}
+
+export interface Robustness {
+  /** The least `connected_share` that all nodes must keep, by fault model. */
+  readonly goals: readonly { readonly model: string | null; readonly share: number }[];
+  /** Empty until the system is checked. */
+  readonly cases: readonly RobustnessCase[];
+}
+
+/** The worst faults that are known of a fault model, or the draw that decides. */
+export interface RobustnessCase {
+  readonly model: string;
+  /** Of the parts that the working nodes fall into, descending. */
+  readonly sizes: readonly number[];
+  /** The mean `connected_share` of random faults. */
+  readonly mean: number | null;
+  /** If not, other faults may do worse. */
+  readonly isExact: boolean;
 }
 
 export interface Headline {

@@ -1,15 +1,20 @@
 import { Memo } from '../../../base/memo.ts';
+import { ifDecided } from '../../../base/work.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
-import { type Profile, profileNetwork } from '../../../theory/graphs/profile.ts';
+import type { Sample } from '../../../theory/graphs/faults/figures.ts';
+import { minPlottedNodes, type Profile, profileNetwork } from '../../../theory/graphs/profile.ts';
 import { listMeanLatencies } from '../../../theory/paths/arcs.ts';
+import { separateSides } from '../../../theory/paths/sides.ts';
 import { classesFingerprint } from '../../facts/links.ts';
-import { countUnmeasuredLinks } from '../../facts/network-figures.ts';
+import { countUnmeasuredLinks, listSidesAfter } from '../../facts/network-figures.ts';
+import { modelsOf } from '../../rules/fault-models.ts';
 import { factsOfNetwork } from '../../rules/whole-network.ts';
 import { describeDamage } from '../../wording/network-words.ts';
 import { listBusiestLinks } from './busiest-links.ts';
 import { concreteFailure } from './columns.ts';
-import type { TopologyOverview, TopologyUnderFaults } from './system-overview.ts';
+import { listLimits } from './network-limits.ts';
+import type { Robustness, RobustnessCase, TopologyOverview, TopologyUnderFaults } from './system-overview.ts';
 
 const profiles = new Memo<Profile>(2_000);
 
@@ -46,10 +51,34 @@ function describeUnder(system: System, model: FaultModel, members: readonly numb
     ...(sample && {
       draws: {
         count: sample.values.length,
-        mean: sample.values.reduce((sum, each) => sum + each, 0) / sample.values.length,
+        mean: averageDraws(sample),
         worst: sample.values.reduce((least, each) => Math.min(least, each), 1),
         isExact: sample.isExact,
       },
     }),
   };
+}
+
+/** Without an effort, it only has the goals. */
+export function plotRobustness(system: System, effort: number | null): Robustness | undefined {
+  const { network, nodes, faultModels } = system;
+  if (network.complete || network.from.length === 0 || nodes.length < minPlottedNodes) return undefined;
+  const goals = modelsOf(system).flatMap((each) => {
+    const model = each?.name ?? null;
+    const limits = listLimits(system, 'connected_share', model);
+    return limits.length > 0 ? { model, share: Math.max(...limits) } : [];
+  });
+  return { goals, cases: effort === null ? [] : faultModels.flatMap((model) => ifDecided(() => plotCase(system, model, effort)) ?? []) };
+}
+
+function plotCase(system: System, model: FaultModel, effort: number): RobustnessCase {
+  const facts = factsOfNetwork(system, model, { effort });
+  const harm = facts.figures.get('connected_share');
+  const { sample, value, bound } = harm;
+  const sizes = separateSides(listSidesAfter(facts, harm)).map(({ length }) => length);
+  return { model: model.name, sizes, mean: sample ? averageDraws(sample) : null, isExact: sample?.isExact ?? value === bound };
+}
+
+function averageDraws({ values }: Sample): number {
+  return values.reduce((sum, each) => sum + each, 0) / values.length;
 }

@@ -11,6 +11,7 @@ import { bandsAt, Faults } from './faults.ts';
 import { Flights } from './flights.ts';
 import { addLoadPicture } from './load/choice.ts';
 import { isGeographic } from './network/geography.ts';
+import { addRobustnessPicture } from './robustness/choice.ts';
 import { type Fork, type Label, Shown } from './shown.ts';
 import { findWave, type Wave } from './wave.ts';
 
@@ -89,7 +90,7 @@ export class Film {
     this.isOnlyLate = verdicts.every(({ timeMs, kind }) => timeMs === null || kind === 'eventually' || kind === 'leads_to');
     this.isWaveStuck = this.isOnlyLate && Boolean(this.wave?.missed.length);
     this.hasFork = this.violationMs !== null && this.momentAt(this.violationMs).fork !== null;
-    this.pictures = addLoadPicture(listPictures(this), run, system);
+    this.pictures = addRobustnessPicture(addLoadPicture(listPictures(this), run, system), this.account, system);
   }
 
   momentAt(timeMs: number): Moment {

@@ -12,12 +12,13 @@ import { ForkCards } from './fork-cards.tsx';
 import type { Point } from './geometry.ts';
 import { listMenuItems, type StageHost } from './host.ts';
 import { Icon, icons } from './icons.tsx';
-import { Load } from './load/load.tsx';
 import { LinkDraft } from './link-draft.tsx';
+import { Load } from './load/load.tsx';
 import { Menu } from './menu.tsx';
 import { Network } from './network/network.tsx';
 import type { PictureProps } from './picture.ts';
 import { Places } from './places/places.tsx';
+import { Robustness } from './robustness/robustness.tsx';
 import { Services } from './services/services.tsx';
 import { StateView } from './state/state-view.tsx';
 import { Status } from './status.tsx';
@@ -29,7 +30,7 @@ import { useSize, useZoom } from './viewport.ts';
 
 const zoomStep = 1.4;
 
-const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = { Places, Services, Network, Swarm, Load };
+const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = { Places, Services, Network, Swarm, Load, Robustness };
 
 export interface MountedStage {
   /** Follows another view to a time. */

@@ -8,5 +8,6 @@ export function addLoadPicture(others: readonly PictureName[], run: PlayedRun, s
   const facts = (system?.overview.headline ?? run.summary)?.explanation?.facts ?? [];
   const isAboutLoad = facts.some(({ kind }) => kind === 'link-load' || kind === 'line-load');
   const isCalm = system ? facts.length === 0 : run.verdicts.every(({ passed }) => passed);
-  return isAboutLoad || (isCalm && !run.playback?.diagram.boxes.length) ? ['Load', ...others] : [...others, 'Load'];
+  const isBare = system ? system.map === null : run.scene.sent.timesMs.length + run.scene.requests.length === 0;
+  return isAboutLoad || (isCalm && isBare) ? ['Load', ...others] : [...others, 'Load'];
 }

@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { formatBandwidth } from '../../../../base/units.ts';
 import { gaugeAt } from '../../../../theory/paths/gauges.ts';
 import { listLeaving } from '../../../../theory/paths/link-loads.ts';
-import { type CaptionRequest, type Disc, placeCaptions } from '../captions.ts';
+import { type CaptionRequest, CaptionRoom } from '../captions.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import { along, type Box, type Point } from '../geometry.ts';
 import { measure } from '../page.ts';
@@ -31,31 +31,20 @@ export function drawLabels(scene: LoadScene): VNode[] {
   const named = new Set([...(account?.named ?? []), ...ends]);
   const visible = [...points.keys()].filter((node) => layout.isInside(points[node]!));
   const others = visible.length * areaPerName <= room.width * room.height ? visible.filter((node) => !named.has(node)) : [];
-  const labels = [
-    ...figures.slice(0, 1),
-    ...[...named].map((node) => labelNode(node, 'strong', scene)),
-    ...labelDetour(scene),
-    ...figures.slice(1),
-    ...others.map((node) => labelNode(node, 'dim', scene)),
-  ];
-  const requests = labels.map((label) => ({
-    ...label,
-    sizes: [{ width: measureLabel(label) + markSize * (label.facts?.length ?? 0), height: label.isPill ? 20 : 16 }],
-  }));
   const alongDetour = reading.detour.flatMap((arc) =>
-    [0.25, 0.5, 0.75].map((share) => ({ ...along(layout.curveOf(arc), share, arrowOffset), radius: 0 })),
+    [0.2, 0.35, 0.5, 0.65, 0.8].map((share) => ({ ...along(layout.curveOf(arc), share, arrowOffset), radius: 0 })),
   );
   const dots = points.map((point) => ({ ...point, radius }));
   const crosses = listCrosses(scene).map((point) => ({ ...point, radius: 8 }));
-  // In a crowd, what matters most may cover arrows, and then dots.
-  const obstacles: Disc[][] = [
-    [...dots, ...crosses, ...alongDetour],
-    [...dots, ...crosses],
-    [...dots.filter((_, node) => named.has(node)), ...crosses],
-  ];
-  const tries = obstacles.map((discs) => placeCaptions(requests, discs, room));
-  const boxes = tries.find((each) => each.slice(0, named.size + 2).every(Boolean)) ?? tries.at(-1)!;
-  return boxes.flatMap((box, at) => (box ? drawLabel(labels[at]!, box) : []));
+  const captions = new CaptionRoom([...dots, ...crosses, ...alongDetour], room);
+  const needed = [...figures.slice(0, 1), ...labelDetour(scene), ...[...named].map((node) => labelNode(node, 'strong', scene))];
+  return [...needed, ...figures.slice(1), ...others.map((node) => labelNode(node, 'dim', scene))].flatMap((label) => {
+    if (!layout.isInside(label.beside)) return [];
+    const size = { width: measureLabel(label) + markSize * (label.facts?.length ?? 0), height: label.isPill ? 20 : 16 };
+    const request = { ...label, sizes: [size] };
+    const box = needed.includes(label) ? (captions.insist(request) ?? captions.placeNear(label.beside, size)) : captions.place(request);
+    return box ? drawLabel(label, box) : [];
+  });
 }
 
 function measureLabel({ text, look, isPill }: Label): number {
@@ -78,12 +67,13 @@ function drawLabel(label: Label, { x, y, height }: Box): VNode {
 
 function labelGauge(gauge: number, scene: LoadScene): Label {
   const { meter, reading } = scene;
-  const { kind, from } = gaugeAt(meter.arcs, gauge);
+  const { kind, from, to } = gaugeAt(meter.arcs, gauge);
   const share = reading.shares[gauge]!;
   const look = meter.judge(share);
   const label = { look, isPill: look !== 'hue-0', facts: gauge === reading.busiest[0] ? listLoadFacts(share, scene) : [] };
   if (kind !== 'link') return { ...labelNode(from, look, scene), ...label, text: `${kind} ${meter.format(share)}` };
-  return { ...label, ...placeBesideArc(gauge, 0.4, 1, scene), text: meter.format(share) };
+  const isAgainstDetour = reading.detour.some((arc) => meter.arcs.from[arc] === to && meter.arcs.to[arc] === from);
+  return { ...label, ...placeBesideArc(gauge, 0.4, isAgainstDetour ? -1 : 1, scene), text: meter.format(share) };
 }
 
 function labelDetour(scene: LoadScene): Label[] {

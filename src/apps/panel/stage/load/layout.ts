@@ -1,6 +1,9 @@
 // Where the nodes and links of the load picture are, and how wide.
 
+import { groupBy } from '../../../../base/group-by.ts';
+import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import { along, boundsOf, type Curve, distance, type Point, type Size, straight } from '../geometry.ts';
+import { isGeographic } from '../network/geography.ts';
 import type { Shape } from '../network/shape.ts';
 import type { Meter } from './readings.ts';
 
@@ -8,8 +11,9 @@ const margin: Size = { width: 64, height: 34 };
 /** How much a picture may be stretched in one direction, unless it is a map. */
 const maxStretch = 1.8;
 /** The share of the room that the nodes in focus take at most, and how far it zooms for that. */
-const focusShare = 0.55;
+const focusShare = 0.45;
 const maxZoom = 3;
+const maxInTier = 128;
 
 export class LoadLayout {
   readonly points: readonly Point[];
@@ -50,6 +54,19 @@ export class LoadLayout {
   isInside({ x, y }: Point): boolean {
     return x >= 0 && y >= 0 && x <= this.room.width && y <= this.room.height;
   }
+}
+
+/** If links only join one group to the next, as in a data center, each group is a row. */
+export function arrangeInTiers(topology: TopologyView): Shape | null {
+  const { nodes, links } = topology;
+  const groups = [...groupBy([...nodes.keys()], (node) => nodes[node]!.group).values()];
+  const widest = Math.max(...groups.map(({ length }) => length));
+  const points: Point[] = [];
+  for (const [y, members] of groups.entries()) {
+    for (const [at, node] of members.entries()) points[node] = { x: (groups.length * (at + 0.5)) / members.length, y };
+  }
+  const isTiered = links.every(({ from, to }) => Math.abs(points[from]!.y - points[to]!.y) === 1);
+  return isTiered && widest > 1 && widest <= maxInTier && !isGeographic(topology) ? { points, ring: null } : null;
 }
 
 function fitPoints({ points, isMap }: Shape, room: Size, focus: readonly number[]): Point[] {

@@ -2,9 +2,10 @@
 
 import type { VNode } from 'preact';
 import { formatBandwidth } from '../../../../base/units.ts';
+import type { LinkView } from '../../../../output/editor-api/view-model.ts';
 import type { Account } from '../account.ts';
 import { ofFacts } from '../fact-mark.tsx';
-import { along, coordinates, distance, type Point, pathOf, translate } from '../geometry.ts';
+import { along, coordinates, distance, type Point, pathOf, straight, translate } from '../geometry.ts';
 import { drawCross } from '../network/links.tsx';
 import { classes } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
@@ -17,6 +18,8 @@ export interface LoadScene extends Pick<PictureProps, 'choose'> {
   readonly layout: LoadLayout;
   /** Null unless the reading is what its facts describe. */
   readonly account: Account | null;
+  /** The links that the fix adds. */
+  readonly proposed: readonly LinkView[];
 }
 
 const maxTabStops = 60;
@@ -31,6 +34,14 @@ export function drawLines(scene: LoadScene): VNode[] {
   const shareOf = (link: readonly number[]): number => Math.max(...link.map((arc) => reading.shares[arc]!));
   const links = meter.links.toSorted((a, b) => shareOf(a) - shareOf(b));
   return [...links.map((link) => drawLine(link, shareOf(link), scene)), ...listCrosses(scene).map((point) => drawCross(point, 0.85))];
+}
+
+/** They bend, because most are parallel to an old link. */
+export function drawProposed({ proposed, layout: { points } }: LoadScene): VNode[] {
+  return proposed.map(({ from, to }) => {
+    const line = straight(points[from]!, points[to]!);
+    return <path class="new-link proposed bold" d={pathOf({ ...line, control: along(line, 0.5, 18) })} />;
+  });
 }
 
 export function listCrosses({ meter, reading, layout }: LoadScene): Point[] {
@@ -119,7 +130,7 @@ export function drawDetour({ reading, layout, account }: LoadScene): VNode {
 }
 
 /** A ring shows that a node's own line is too busy. */
-export function drawDots({ meter, reading, layout, account, choose }: LoadScene): VNode[] {
+export function drawDots({ meter, reading, layout, choose }: LoadScene): VNode[] {
   const { nodes } = meter.topology;
   return nodes.map(({ name, isHost }, node) => {
     const point = layout.points[node]!;
@@ -129,7 +140,7 @@ export function drawDots({ meter, reading, layout, account, choose }: LoadScene)
     return (
       <g
         key={node}
-        class={classes('stage-node load-node', isHost && 'host', isDown && 'crash', account?.named.has(node) && 'named')}
+        class={classes('stage-node load-node', isHost && 'host', isDown && 'crash')}
         transform={translate(point)}
         {...asButton(isDown ? `${name}, down` : name, { kind: 'node', node }, choose)}
         tabindex={layout.isInside(point) ? 0 : -1}

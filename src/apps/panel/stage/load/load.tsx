@@ -8,11 +8,12 @@ import type { Film } from '../film.ts';
 import { translate } from '../geometry.ts';
 import { icons, Key } from '../icons.tsx';
 import { Land } from '../network/land.tsx';
+import { listNewLinks } from '../network/parts.tsx';
 import { chooseShape } from '../network/shape.ts';
 import type { PictureProps } from '../picture.ts';
 import { drawLabels } from './labels.tsx';
-import { LoadLayout } from './layout.ts';
-import { drawDetour, drawDots, drawLines, type LoadScene } from './lines.tsx';
+import { arrangeInTiers, LoadLayout } from './layout.ts';
+import { drawDetour, drawDots, drawLines, drawProposed, type LoadScene } from './lines.tsx';
 import { Meter, type Reading } from './readings.ts';
 
 type Mode = 'No fault' | 'This fault' | 'Worst for each link';
@@ -28,9 +29,9 @@ export function Load({ film, moment: { faults }, size, view, choose }: PicturePr
   const { topology } = film.run;
   const map = (film.system ?? film.run).loads as LoadMap;
   const meter = useMemo(() => new Meter(map, topology), [map]);
-  const shape = useMemo(() => chooseShape(topology, undefined), [map]);
+  const shape = useMemo(() => arrangeInTiers(topology) ?? chooseShape(topology, undefined), [map]);
   // A click takes the account away, but must not move the map.
-  const named = useMemo(() => [...film.account.named], [map]);
+  const named = useMemo(() => [...film.account.named], [map, film.system?.overview.headline.text]);
   const [isWhole, setWhole] = useState(false);
   const [wanted, setWanted] = useState<Mode>('This fault');
   useLayoutEffect(() => setWanted('This fault'), [faults]);
@@ -42,15 +43,15 @@ export function Load({ film, moment: { faults }, size, view, choose }: PicturePr
   const canFocus = !isWide && shape.isMap === true && named.length > 1;
   const frame = { width: size.width - (isWide ? listWidth : 0), height: size.height - switchHeight };
   const room = { width: frame.width + size.width * (view.k - 1), height: frame.height + size.height * (view.k - 1) };
-  const layout = useMemo(() => new LoadLayout(meter, shape, room, canFocus && !isWhole ? named : []), [meter, size, view.k, isWhole]);
+  const layout = useMemo(() => new LoadLayout(meter, shape, room, canFocus && !isWhole ? named : []), [named, size, view.k, isWhole]);
   const reading = useMemo(() => {
     if (mode === 'No fault') return meter.usual;
     return mode === 'This fault' ? meter.read(faults) : meter.readWorst();
   }, [meter, faults, mode]);
   const account = mode !== 'Worst for each link' && isDescribed(reading, film) ? film.account : null;
-  const scene: LoadScene = { meter, reading, layout, account, choose };
+  const scene: LoadScene = { meter, reading, layout, account, choose, proposed: film.isPredicted ? listNewLinks(film) : [] };
   const layers = useMemo(
-    () => [drawLines, drawDetour, drawDots, drawLabels].map((draw) => <g>{draw(scene)}</g>),
+    () => [drawProposed, drawLines, drawDetour, drawDots, drawLabels].map((draw) => <g>{draw(scene)}</g>),
     [layout, reading, account, choose],
   );
   return (
@@ -110,7 +111,7 @@ function drawBusiest({ meter, reading }: LoadScene, count: number): VNode {
   );
 }
 
-function drawLegend({ meter, reading, layout }: LoadScene): VNode {
+function drawLegend({ meter, reading, layout, proposed }: LoadScene): VNode {
   const goal = Math.min(1, meter.map.goal ?? 1);
   const extremes = layout.bandwidths.filter((_, at, { length }) => at === 0 || at === length - 1);
   const traceBar = (width: number): string => `M-8 ${-width / 2}h16v${width}h-16Z`;
@@ -120,6 +121,7 @@ function drawLegend({ meter, reading, layout }: LoadScene): VNode {
       <Key path={traceBar(4)} look="fill hue-0" text={`sends up to ${meter.format(goal)}`} />
       {goal < 1 && <Key path={traceBar(4)} look="fill warn" text="above the goal" />}
       <Key path={traceBar(4)} look="fill bad" text="overloaded" />
+      {proposed.length > 0 && <Key path={icons.line} look="good" text="the fix" />}
       {extremes.map((each) => (
         <Key path={traceBar(layout.widthOf(each))} look="fill plain" text={formatBandwidth(each)} />
       ))}

@@ -46,10 +46,7 @@ export class Meter {
   }
 
   read(faults: Faults): Reading {
-    if (faults.bands.length === 0) return this.usual;
-    const reading = this.measure(faults);
-    const [busiest] = reading.busiest;
-    return busiest === undefined ? reading : { ...reading, detour: traceDetour(this.arcs, this.usual.load, reading.load, busiest) };
+    return faults.bands.length === 0 ? this.usual : this.measure(faults, this.usual);
   }
 
   readWorst(): Reading {
@@ -79,7 +76,7 @@ export class Meter {
     return kind === 'link' ? `${this.nameNode(from)} → ${this.nameNode(to)}` : `${kind} of ${this.nameNode(from)}`;
   }
 
-  private measure(faults: Faults): Reading {
+  private measure(faults: Faults, usual?: Reading): Reading {
     const { network, topology } = this;
     const { traffic, members } = this.map;
     const down = [...topology.nodes.keys()].filter((node) => silent.includes(faults.conditionOf(node)));
@@ -88,12 +85,14 @@ export class Meter {
     const avoided = { down, isCut: this.findCuts(faults) };
     const lack = own ? "without the messages that can't be counted" : 'without the calls that move to other members';
     const doubt = own?.isKnown || traffic.length === 0 ? null : lack;
+    const ranked = this.rank(measureGauges(sent, avoided));
+    const gains = usual && ranked.load.map((rate, gauge) => rate - usual.load[gauge]!);
     return {
       faults,
       down,
       doubt,
-      detour: [],
-      ...this.rank(measureGauges(sent, avoided)),
+      detour: gains ? traceDetour(sent, avoided, gains, ranked.busiest[0] ?? Infinity) : [],
+      ...ranked,
       listCrossings: (arc) => listCrossings(sent, avoided, arc),
     };
   }
