@@ -47,7 +47,7 @@ export const networkFacts: FactTable<NetworkFact> = {
     sentence: ({ share, limit }) =>
       `only ${formatShareDown(share)} of the working nodes stay connected${limit === null ? '' : `, and the goal is ${formatRatio(limit)}`}`,
   },
-  'random-share': { sentence: ({ share }) => `after as many crashes at random, about ${formatShareDown(share)} stay connected` },
+  'random-share': { sentence: ({ share }) => `after as many crashes at random, about ${Math.floor(100 * share)}% stay connected` },
   'too-far': {
     sentence({ names, distance, limit, unit }) {
       const [apart, most] = formatApart(distance, limit ?? distance, unit === 'hops' ? formatHops : formatTime);

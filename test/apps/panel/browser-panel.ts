@@ -112,5 +112,5 @@ export async function openPanel(screen: { width: number; height: number }) {
     expect(errors).toEqual([]);
   }
 
-  return { client, page, showSystem, showScenario, showReplay, settle, expectTidy, expectTidyAtBothWidths, close };
+  return { client, page, show, showSystem, showScenario, showReplay, settle, expectTidy, expectTidyAtBothWidths, close };
 }

@@ -1,3 +1,4 @@
+import { areHubs } from '../../../analysis/facts/named-faults.ts';
 import type { Fault, FaultKind } from '../../../base/explanation/trigger.ts';
 import type { Span } from '../../../base/source.ts';
 import { counted, enumerated } from '../../../base/units.ts';
@@ -54,7 +55,7 @@ export function faultPeriods(system: System, applied: readonly FaultAction[], en
 }
 
 type Effect = Omit<InjectedFault, 'from' | 'to' | 'span'>;
-type Victims = Pick<Fault, 'names' | 'noun'>;
+type Victims = Pick<Fault, 'names' | 'noun' | 'areHubs'>;
 
 /** A cut of more links counts as a partition. */
 const maxNamedLinks = 100;
@@ -66,7 +67,7 @@ function describeAction(system: System, action: PlainAction, left: number): Effe
     nodes: readonly number[],
     kind: FaultKind,
     condition: string,
-    victims: Victims = { names: nodeNames(system, nodes) },
+    victims: Victims = { names: nodeNames(system, nodes), ...(areHubs(system, nodes) && { areHubs: true }) },
   ): Effect => ({
     label: `${listVictims(victims)} ${victims.names.length === 1 ? 'is' : 'are'} ${condition}`,
     fault: { kind, ...victims },

@@ -28,7 +28,7 @@ export function drawLabels(scene: LoadScene): VNode[] {
   const ends = [...reading.busiest.slice(0, 1), ...reading.detour]
     .map((gauge) => gaugeAt(meter.arcs, gauge))
     .flatMap(({ from, to }) => [from, to]);
-  const named = new Set([...(account?.named ?? []), ...ends]);
+  const named = new Set([...(account?.named ?? []), ...ends, ...(reading.down.length <= maxFigures ? reading.down : [])]);
   const visible = [...points.keys()].filter((node) => layout.isInside(points[node]!));
   const others = visible.length * areaPerName <= room.width * room.height ? visible.filter((node) => !named.has(node)) : [];
   const alongDetour = reading.detour.flatMap((arc) =>

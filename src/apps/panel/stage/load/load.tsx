@@ -33,8 +33,9 @@ export function Load({ film, moment: { faults }, size, view, choose }: PicturePr
   // A click takes the account away, but must not move the map.
   const named = useMemo(() => [...film.account.named], [map, film.system?.overview.headline.text]);
   const [isWhole, setWhole] = useState(false);
-  const [wanted, setWanted] = useState<Mode>('This fault');
-  useLayoutEffect(() => setWanted('This fault'), [faults]);
+  const opening: Mode = film.isPredicted && film.account.explanation?.trigger.faults.length === 0 ? 'No fault' : 'This fault';
+  const [wanted, setWanted] = useState<Mode>(opening);
+  useLayoutEffect(() => setWanted(opening), [faults]);
   const modes = (['No fault', faults.bands.length > 0 && 'This fault', map.worst && 'Worst for each link'] as const).flatMap(
     (each) => each || [],
   );

@@ -26,6 +26,9 @@ export interface Reading {
   readonly listCrossings?: (arc: number) => Crossing[];
 }
 
+/** If the only group has a longer name, links are named by indices alone. */
+const maxGroupName = 8;
+
 const silent: readonly (Condition | undefined)[] = ['crash', 'pause', 'omission', 'byzantine'];
 
 export class Meter {
@@ -73,7 +76,11 @@ export class Meter {
 
   nameGauge(gauge: number): string {
     const { kind, from, to } = gaugeAt(this.arcs, gauge);
-    return kind === 'link' ? `${this.nameNode(from)} → ${this.nameNode(to)}` : `${kind} of ${this.nameNode(from)}`;
+    if (kind !== 'link') return `${kind} of ${this.nameNode(from)}`;
+    const { nodes } = this.topology;
+    const { group } = nodes[0]!;
+    const isShortened = group.length > maxGroupName && nodes.at(-1)?.group === group;
+    return [from, to].map((node) => (isShortened ? this.nameNode(node).replace(`${group}[`, '[') : this.nameNode(node))).join(' → ');
   }
 
   private measure(faults: Faults, usual?: Reading): Reading {

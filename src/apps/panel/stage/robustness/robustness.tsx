@@ -6,7 +6,7 @@ import { counted, formatRatio, formatShareDown } from '../../../../base/units.ts
 import { CaptionRoom } from '../captions.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import type { Film } from '../film.ts';
-import { between, coordinates, type Point, type Size, translate } from '../geometry.ts';
+import { between, coordinates, distance, type Point, type Size, translate } from '../geometry.ts';
 import { measure, wrap } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
 import { listOutcomes, type ModelOutcome } from './outcomes.ts';
@@ -156,9 +156,7 @@ function drawAxes({ topology }: Film, { place, most, width, height }: Plot, hasT
 
 /** Each label is beside its point, and off the lines. */
 function drawMarks(points: readonly Mark[], lines: readonly Line[], plot: Plot): VNode[] {
-  const onLines = lines.flatMap((line) =>
-    line.points.flatMap((point, at) => [0, 0.25, 0.5, 0.75].map((share) => between(point, line.points[at + 1] ?? point, share))),
-  );
+  const onLines = lines.flatMap((line) => line.points.slice(1).flatMap((point, at) => listSteps(line.points[at]!, point)));
   const room = new CaptionRoom(
     [...onLines.map((point) => ({ ...point, radius: 0 })), ...points.map(({ point }) => ({ ...point, radius: 6 }))],
     plot,
@@ -182,4 +180,10 @@ function drawMarks(points: readonly Mark[], lines: readonly Line[], plot: Plot):
       </g>
     );
   });
+}
+
+/** Points that are too close for a label to pass between them. */
+function listSteps(from: Point, to: Point): Point[] {
+  const length = Math.ceil(distance(from, to) / 8);
+  return Array.from({ length }, (_, at) => between(from, to, at / length));
 }

@@ -5,7 +5,7 @@ import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { formatCount } from '../../../../base/units.ts';
 import { lossType } from '../../../../output/editor-api/scene.ts';
 import { sizeCanvas } from '../../shared/dom.ts';
-import { anchorX, type Caption, type CaptionRequest, placeCaptions } from '../captions.ts';
+import { anchorX, type Caption, type CaptionRequest, CaptionRoom } from '../captions.ts';
 import type { Faults } from '../faults.ts';
 import type { Film } from '../film.ts';
 import { type Flight, maxDrawn } from '../flights.ts';
@@ -15,6 +15,7 @@ import { Legend } from '../legend.tsx';
 import { drawCross } from '../network/links.tsx';
 import { classes, measure, prefersStillness } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
+import { drawCallouts } from './callouts.tsx';
 import { findClusters, layOutSwarm, orderByLinks, type SwarmLayout } from './discs.ts';
 import { paintDots, showsStranded } from './dots.ts';
 
@@ -33,7 +34,7 @@ export function Swarm(props: PictureProps): VNode {
     const links = (film.topology.bridges ?? []).map(({ zones }) => zones);
     return orderByLinks(findClusters(film.topology, film.wave?.heardMs), links);
   }, [film]);
-  const { layout, bridges, captions } = useMemo(() => {
+  const { layout, bridges, captions, callouts } = useMemo(() => {
     const room = { width: size.width * view.k, height: size.height * view.k };
     return arrange(film, layOutSwarm(clusters, room), room);
   }, [clusters, size, view.k]);
@@ -66,6 +67,7 @@ export function Swarm(props: PictureProps): VNode {
         <g transform={translate(view)}>
           {drawMessages(flying, film, layout)}
           {selected >= 0 && <circle class="chosen-dot" transform={translate(points[selected] as Point)} r={Math.max(5, spacing)} />}
+          {callouts}
           {discs.map((disc, at) => drawName(disc, captions[at], props))}
           {bridges.map(({ label }, at) => drawText('link-label', label, captions[discs.length + at]))}
         </g>
@@ -83,7 +85,12 @@ function arrange(
   film: Film,
   layout: SwarmLayout,
   room: Size,
-): { readonly layout: SwarmLayout; readonly bridges: readonly PlacedBridge[]; readonly captions: readonly (Caption | null)[] } {
+): {
+  readonly layout: SwarmLayout;
+  readonly bridges: readonly PlacedBridge[];
+  readonly captions: readonly (Caption | null)[];
+  readonly callouts: VNode[];
+} {
   const { discs } = layout;
   const bridges = (film.topology.bridges ?? []).flatMap(({ zones, label }): PlacedBridge | [] => {
     const [a, b] = zones.map((zone) => discs.find((disc) => disc.zone === zone));
@@ -99,7 +106,9 @@ function arrange(
     const direction = Math.atan2(aside.y - middle.y, aside.x - middle.x);
     return { beside: { ...middle, radius: 9 }, direction, sizes: label ? [{ width: measure(label) + 2, height: 16 }] : [] };
   });
-  return { layout, bridges, captions: placeCaptions([...ofDiscs, ...ofBridges], discs, room) };
+  const free = new CaptionRoom(discs, room);
+  const captions = [...ofDiscs, ...ofBridges].map((request) => free.place(request));
+  return { layout, bridges, captions, callouts: drawCallouts(film, layout, free) };
 }
 
 function curveBetween(a: PlacedDisc, b: PlacedDisc): Curve {

@@ -1,0 +1,65 @@
+// The pictures of load and robustness, and what is drawn before the verdict, in Chromium.
+
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { requests } from '../../../../src/output/editor-api/messages.ts';
+import type { SystemsView } from '../../../../src/output/editor-api/system-view.ts';
+import { hasBrowser, narrow, openPanel, type Panel, uri } from '../browser-panel.ts';
+
+const read = (name: string) => readFileSync(new URL(`../../../../examples/${name}.dsys`, import.meta.url), 'utf8');
+
+describe.runIf(hasBrowser)('the panel', () => {
+  let panel: Panel;
+  beforeAll(async () => {
+    panel = await openPanel(narrow);
+  });
+  afterAll(() => panel.close());
+  const texts = (selector: string): Promise<string[]> => panel.page.locator(selector).allTextContents();
+
+  /** The outline must have the same first picture, and no verdict. */
+  async function showGrowing(name: string, text: string) {
+    await panel.client.change(uri, text);
+    const view = await panel.client.request<SystemsView>(requests.systemView, { uri, upTo: 'outline' });
+    await panel.show(`${name}-outline`, { kind: 'system', view, isUpdate: false });
+    const readPicture = () => panel.page.locator('.stage-frame [role=group]').first().getAttribute('aria-label');
+    const first = await readPicture();
+    expect((await texts('h1')).join()).toContain('Checking…');
+    await panel.showSystem(name, text, true);
+    expect(await readPicture()).toBe(first);
+  }
+
+  test('draws the loads and the detour of the facts, also in their replay', async () => {
+    await showGrowing('duct', read('shared-duct').replace('expect finding DS3603', ''));
+    expect(await texts('.load-label[data-facts] > text')).toEqual(['175%', '+70Gbps']);
+    await panel.expectTidyAtBothWidths();
+    await panel.page.getByRole('button', { name: 'No fault' }).press('Enter');
+    await panel.settle();
+    expect(await texts('.load-label:not(.strong, .dim)')).toEqual(['35%', '35%']);
+    await panel.page.locator('.load-link').last().focus();
+    expect((await texts('.load-link title')).at(-1)).toMatch(/35Gbps from site\[0\] to site\[1\]\n +70% if link \w+ is cut/);
+    await panel.showReplay('duct-replay');
+    expect(await texts('.load-label.bad > text')).toEqual(['175%', '175%']);
+  });
+
+  test('leads with the curves for a goal on a large network', async () => {
+    await showGrowing(
+      'hubs',
+      read('hubs')
+        .replace('[500]', '[600]')
+        .replace(/accept .*/, ''),
+    );
+    expect((await texts('h1')).join()).toContain('if its 90 hubs crash');
+    const share = /Only ([\d.]+%)/.exec((await texts('.frame-words')).join())?.[1];
+    expect(await texts('.plot-label > text')).toEqual(
+      expect.arrayContaining([`Attack ≤ ${share}`, 'goal 90%', 'hubs first, with the fix']),
+    );
+    expect((await texts('.robustness .fact-mark')).sort()).toEqual(['1', '2', '3']);
+    await panel.expectTidyAtBothWidths();
+  });
+
+  test('labels the node that the headline names in a swarm', async () => {
+    await showGrowing('line', 'system Long { node p[600]  link line(p)  faults One { crash 1 of p[300] } }');
+    expect(await texts('.stage-frame .title')).toContain('p[300]');
+    await panel.expectTidy();
+  });
+});
