@@ -73,10 +73,15 @@ export class SystemViews {
     const systems = expansions.flatMap(({ system, findings }) => (system && errorsIn(findings) === 0 ? system : []));
     if (systems.length < file.systems.length) return null;
     const checked = session.isReportAtHand(file.uri) ? session.report(file.uri).systems : [];
-    const outlines = systems.map((system, at) => ({ code: file.systems[at]!, system, findings: checked[at]?.findings ?? [] }));
+    const outlines = systems.map((system, at) => ({
+      code: file.systems[at]!,
+      system,
+      findings: checked[at]?.findings ?? [],
+      services: checked[at]?.services ?? [],
+    }));
     outlines.sort((a, b) => Math.sign(errorsIn(b.findings)) - Math.sign(errorsIn(a.findings)));
     return {
-      systems: outlines.map((each) => this.locate(outlineOverview(each.system, each.findings), each)),
+      systems: outlines.map((each) => this.locate(outlineOverview(each.system, each), each)),
       isChecking: true,
       isPartial: true,
     };

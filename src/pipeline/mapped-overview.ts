@@ -5,7 +5,6 @@ import { outlineRows } from '../analysis/views/overview/index.ts';
 import type { Headline, NetworkPlots } from '../analysis/views/overview/system-overview.ts';
 import { plotRobustness } from '../analysis/views/overview/topology.ts';
 import { outlineMap, whatIfMapOf } from '../analysis/views/overview/what-if-map.ts';
-import type { Finding } from '../base/finding.ts';
 import { fixedSpan } from '../base/source.ts';
 import { ifDecided } from '../base/work.ts';
 import type { ScenarioResult } from '../execution/simulator/result.ts';
@@ -70,12 +69,12 @@ export function mappedOverviewOfCode(
   return { ...verdict, ...plotNetwork(checked, options), overview: advisedOverview(reportOn(checked), checked, options) };
 }
 
-/** What can be drawn before anything is checked. Known findings only decide the order of its parts. */
-export function outlineOverview(system: System, findings: readonly Finding[]): MappedOverview {
+/** What can be drawn before anything is checked. What is `known` only decides the order of its parts. */
+export function outlineOverview(system: System, known: Pick<CheckedSystem, 'findings' | 'services'>): MappedOverview {
   const span = fixedSpan(system.nameSpan);
   const headline: Headline = { ...plainHeadline, verdict: 'not-checked', text: 'Checking…', span };
   const empty = { others: [], columns: [], downtime: [], accepted: [], assumed: [], notChecked: [] };
-  const rows = ifDecided(() => outlineRows(system, findings).filter(({ isGoal }) => !isGoal)) ?? [];
+  const rows = ifDecided(() => outlineRows(system, known).filter(({ isGoal }) => !isGoal)) ?? [];
   return {
     overview: { system: system.name, span, headline, rows, ...empty },
     map: rows.length > 0 ? ifDecided(() => outlineMap(system, rows)) : null,

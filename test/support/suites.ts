@@ -30,6 +30,7 @@ const needingPrograms = [
   'test/apps/cli/html-report.test.ts',
   'test/apps/panel/stage/examples.test.ts',
   'test/apps/panel/stage/components.test.ts',
+  'test/apps/panel/stage/network-pictures.test.ts',
   'test/apps/panel/stage/stage.test.ts',
   'test/output/editor-api/run-story.test.ts',
   'test/apps/cli/mcp.test.ts',

@@ -64,7 +64,7 @@ export async function openPanel(screen: { width: number; height: number }) {
   await page.evaluate('window.acquireVsCodeApi = () => ({ postMessage: (sent) => posted.push(sent), getState() {}, setState() {} })');
   await page.evaluate('posted = []');
   await page.addStyleTag({ path: join(bundles, 'panel.css') });
-  for (const name of ['elk.js', 'panel.js']) await page.addScriptTag({ path: join(bundles, name) });
+  for (const name of ['elk.js', 'land.js', 'panel.js']) await page.addScriptTag({ path: join(bundles, name) });
 
   /** Waits until the picture has its layout, and is drawn. */
   async function settle() {
@@ -132,5 +132,5 @@ export async function openPanel(screen: { width: number; height: number }) {
     expect(errors).toEqual([]);
   }
 
-  return { client, page, showSystem, showScenario, showReplay, settle, expectLabelled, expectTidy, expectTidyAtBothWidths, close };
+  return { client, page, show, showSystem, showScenario, showReplay, settle, expectLabelled, expectTidy, expectTidyAtBothWidths, close };
 }

@@ -197,12 +197,16 @@ function labelRows(system: System, graph: ServiceGraph): Omit<OverviewRow, keyof
   });
 }
 
-/** The rows without their cells. Those with errors come first, as they will in the table. */
-export function outlineRows(system: System, findings: readonly Finding[]): OverviewRow[] {
+/** The rows without their cells. Those with errors come first and then those with goals, as they will in the table. */
+export function outlineRows(system: System, { findings, services }: Pick<CheckResults, 'findings' | 'services'>): OverviewRow[] {
   const graph = serviceGraphOf(system);
   const labels = labelRows(system, graph);
   const errors = findings.filter(({ severity }) => severity === 'error');
-  const severities = labels.map((row) => (errors.some((error) => isAbout(error, row)) ? cellStatuses.length : 0));
+  const goals = new Set(services.flatMap(({ service, statesGoals }) => (statesGoals ? service : [])));
+  const severities = labels.map((row, component) => {
+    if (errors.some((error) => isAbout(error, row))) return cellStatuses.length;
+    return goals.size > 0 && neededBy(graph, component).some((each) => goals.has(each)) ? goalSeverity : 0;
+  });
   return forestOf(graph, severities).map((place) => ({ ...labels[place.component]!, ...place, cells: [] }));
 }
 

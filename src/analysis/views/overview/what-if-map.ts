@@ -51,14 +51,14 @@ export function whatIfMapOf(input: CheckResults, overviewRows: readonly Overview
     const unmet = verdict && (verdict.downtime?.holds === false || hasOpenGoal(verdict)) ? [uncheckedGoal(graph, component)] : [];
     const rules = [...conditionsOf(cells.engine, component, 'crash'), ...unmet];
     const byzantineRules = hasByzantine ? [...conditionsOf(cells.engine, component, 'byzantine'), ...unmet] : [];
-    const judged: MapRow = { ...row, assessed, assessedNodes, rules, byzantineRules, doubt: null };
     const deployment = findDeployment(system, component);
+    const judged: MapRow = { ...row, ...findOwnHosts(system, deployment), assessed, assessedNodes, rules, byzantineRules, doubt: null };
     if (deployment) return { ...judged, ...deploymentRow(cells, deployment, component) };
     return hasByzantine && row.nodes.length > 0
       ? { ...judged, byzantineRules: [...byzantineRules, uncheckedRule('unsafe', row.nodes)] }
       : judged;
   });
-  return { ...outline, rows };
+  return { ...outline, ...(isShaped(system) && describeNetwork(addCallers(system, graph))), rows };
 }
 
 /** A map that has all parts in their places, and says of each that it is not checked. Throws OutOfWork. */
@@ -73,7 +73,6 @@ export function outlineMap(system: System, overviewRows: readonly OverviewRow[])
       depth,
       isOptional,
       ...(isAlternative && { isAlternative }),
-      ...findOwnHosts(system, deployment),
       ...(deployment ? placeDeployment(system, deployment, component) : placeComponent(graph, component)),
       rules: [],
       byzantineRules: [],
@@ -87,7 +86,7 @@ export function outlineMap(system: System, overviewRows: readonly OverviewRow[])
   const columns = columnsOf(system);
   return {
     graph,
-    ...(isShaped(system) ? describeNetwork(addCallers(system, graph)) : { network: null }),
+    network: null,
     rows,
     columns,
     elsewhere: columns.length > 0 ? 'in no zone' : 'nodes',

@@ -24,7 +24,7 @@ export { rich };
 
 /** @param keepsCase whether it can start with the name of a service. */
 export function sentence(text: string, keepsCase = false): (Node | string)[] {
-  return rich(`${keepsCase ? text : text.charAt(0).toUpperCase() + text.slice(1)}${/[.!?]["”]?$/.test(text) ? '' : '.'}`);
+  return rich(`${keepsCase ? text : text.charAt(0).toUpperCase() + text.slice(1)}${/[.!?…]["”]?$/.test(text) ? '' : '.'}`);
 }
 
 /** "line 21" as a link in an editor, and "shop.dsys:21" elsewhere. */

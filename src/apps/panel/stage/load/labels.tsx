@@ -73,7 +73,11 @@ function labelGauge(gauge: number, scene: LoadScene): Label {
   const label = { look, isPill: look !== 'hue-0', facts: gauge === reading.busiest[0] ? listLoadFacts(share, scene) : [] };
   if (kind !== 'link') return { ...labelNode(from, look, scene), ...label, text: `${kind} ${meter.format(share)}` };
   const isAgainstDetour = reading.detour.some((arc) => meter.arcs.from[arc] === to && meter.arcs.to[arc] === from);
-  return { ...label, ...placeBesideArc(gauge, 0.4, isAgainstDetour ? -1 : 1, scene), text: meter.format(share) };
+  return {
+    ...label,
+    ...placeBesideArc(gauge, meter.arcs.copyOf(gauge) % 2 === 0 ? 0.4 : 0.25, isAgainstDetour ? -1 : 1, scene),
+    text: meter.format(share),
+  };
 }
 
 function labelDetour(scene: LoadScene): Label[] {

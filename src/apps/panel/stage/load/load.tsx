@@ -20,6 +20,7 @@ type Mode = 'No fault' | 'This fault' | 'Worst for each link';
 
 /** A wider picture lists the busiest links, and a narrower map zooms to the nodes that the words name. */
 const minWide = 800;
+const minZoomed = 12;
 const listWidth = 210;
 const maxListed = 10;
 const rowHeight = 40;
@@ -41,7 +42,7 @@ export function Load({ film, moment: { faults }, size, view, choose }: PicturePr
   );
   const mode = modes.includes(wanted) ? wanted : 'No fault';
   const isWide = size.width >= minWide;
-  const canFocus = !isWide && shape.isMap === true && named.length > 1;
+  const canFocus = !isWide && shape.isMap === true && named.length > 1 && topology.nodes.length >= minZoomed;
   const frame = { width: size.width - (isWide ? listWidth : 0), height: size.height - switchHeight };
   const room = { width: frame.width + size.width * (view.k - 1), height: frame.height + size.height * (view.k - 1) };
   const layout = useMemo(() => new LoadLayout(meter, shape, room, canFocus && !isWhole ? named : []), [named, size, view.k, isWhole]);

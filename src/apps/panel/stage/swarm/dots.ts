@@ -35,7 +35,8 @@ const campLooks: readonly Look[] = ['--stage-blue', '--stage-orange', '--stage-g
 }));
 
 export function paintDots(context: CanvasRenderingContext2D, { points, spacing }: SwarmLayout, props: PictureProps): void {
-  const style = getComputedStyle(context.canvas);
+  // A new version of the view paints before its canvas is back in the page.
+  const style = getComputedStyle(document.body);
   const lookOf = chooseLooks(props);
   context.translate(props.view.x, props.view.y);
   for (const [look, nodes] of groupBy([...points.keys()], lookOf)) {
