@@ -7,6 +7,8 @@ import './shared/story-steps.css';
 import './stage/stage.css';
 import './stage/pictures.css';
 import './stage/marks.css';
+import './stage/load/load.css';
+import './stage/robustness/robustness.css';
 import './stage/components/components.css';
 import './stage/figure/figure.css';
 import './stage/decisions/decisions.css';

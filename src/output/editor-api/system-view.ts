@@ -2,7 +2,7 @@
 
 import type { Tone } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
-import type { ConcreteFailure, Headline, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
+import type { ConcreteFailure, Headline, NetworkPlots, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
 import type { Explanation } from '../../base/explanation/explanation.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
@@ -30,11 +30,11 @@ export function rangeIn(lines: LineIndex | undefined, { uri, start, end }: Span)
 }
 
 export function systemViewOf(
-  { overview, map }: { readonly overview: SystemOverview; readonly map: WhatIfMap | null },
+  { overview, map, loads, robustness }: NetworkPlots & { readonly overview: SystemOverview; readonly map: WhatIfMap | null },
   topology: TopologyView | null,
   rangeOf: (span: Span) => SourceRange,
 ): SystemView {
-  return { overview: located(overview, rangeOf), map, topology };
+  return { overview: located(overview, rangeOf), map, topology, loads, robustness };
 }
 
 export interface SystemsView {
@@ -42,15 +42,19 @@ export interface SystemsView {
   readonly systems: readonly SystemView[];
   /** Results that belong to no system, such as the verdict on a recorded history. */
   readonly summaries?: readonly NamedRun[];
+  /** Set if more will follow, such as fixes and curves. */
+  readonly isPartial?: true;
   /** The system to open. The default is the first. */
   readonly chosen?: string | undefined;
   /** A sentence about the whole page, such as why it is out of date. */
   readonly notice?: string | undefined;
+  /** Set while it only has the parts and links, and no verdict yet. */
+  readonly isChecking?: true;
   /** What wrote the report. */
   readonly footer?: string;
 }
 
-export interface SystemView {
+export interface SystemView extends NetworkPlots {
   readonly overview: Located<SystemOverview>;
   /** Null if the system has errors, or is too large to evaluate. */
   readonly map: WhatIfMap | null;

@@ -14,6 +14,7 @@ import { listStandings } from '../standings.ts';
 import { drawArrows, listArrowKeys } from './arrows.tsx';
 import { drawBacking } from './backing.tsx';
 import { NetworkLabels } from './labels.ts';
+import { Land } from './land.tsx';
 import { NetworkLayout } from './layout.ts';
 import { drawLinkLabels, drawLinks, drawRift, drawZoneNames, drawZones } from './links.tsx';
 import { drawMessages, mergeFlights } from './messages.tsx';
@@ -84,6 +85,7 @@ export function Network(props: PictureProps): VNode {
     <>
       <svg class="picture" {...size} role="group" aria-label={`The network of ${topology.system}`}>
         <g transform={translate(view)}>
+          {shape.isMap && <Land topology={topology} points={layout.points} width={size.width * view.k} height={size.height * view.k} />}
           <g>{ground}</g>
           <g>{backing}</g>
           <g>{arrows}</g>
