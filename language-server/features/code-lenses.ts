@@ -1,12 +1,14 @@
-import type { CodeLens, Range } from 'vscode-languageserver';
+import type { CodeLens, Command, Range } from 'vscode-languageserver';
 import type { Finding } from '../../src/base/finding.ts';
 import type { OutcomeName } from '../../src/base/outcomes.ts';
 import type { Alternative } from '../../src/language/model/alternative.ts';
+import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { lensCommands } from '../../src/output/editor-api/messages.ts';
 import { toPlainText } from '../../src/output/words/grammar.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { withAcceptedMarked } from '../../src/pipeline/overview.ts';
 import { toRange } from '../host/convert.ts';
+import { listComparable } from '../runs/compare.ts';
 import { failingRuns } from '../runs/explorations.ts';
 import type { Session } from '../runs/session.ts';
 import type { BackgroundAnalysis } from '../state/background-analysis.ts';
@@ -53,17 +55,26 @@ export function codeLenses(session: Session, analysis: BackgroundAnalysis, uri: 
         command: { title: stepThrough, command: lensCommands.step, arguments: [uri, { system: code.name, scenario: name }] },
       });
     }
+    const shared: CodeLens[] = [];
     for (const scenario of code.scenarios) {
       const range = toRange(scenario.nameSpan, lines);
-      lenses.push(runLens(scenario.name, range, '$(play) Simulate'));
+      const compared = listComparable(session.file(uri), code.alternative?.system, scenario.name);
+      if (compared[0]?.name === code.name) shared.push({ range, command: offerComparison(compared, scenario.name) });
+      if (compared.length === 0) lenses.push(runLens(scenario.name, range, '$(play) Simulate'));
       const last = session.runOf(uri, code.name, scenario.name);
       if (last) {
         const title = `${lastVerdict(last.passed, last.seeds)}${notCheckedSuffix(last.notChecked)}`;
         lenses.push({ range, command: { title, command: lensCommands.showProblems, arguments: [uri, code.name] } });
       }
     }
-    return code.alternative ? nameLenses(lenses, code.alternative) : lenses;
+    return code.alternative ? [...shared, ...nameLenses(lenses, code.alternative)] : lenses;
   });
+}
+
+function offerComparison(compared: readonly SystemCode[], scenario: string): Command {
+  const { uri, alternative } = compared[0]!;
+  const choice = { system: alternative!.system, scenario, compares: true };
+  return { title: `$(play) Compare ${compared.length} protocols`, command: lensCommands.run, arguments: [uri, choice] };
 }
 
 /** Puts the alternative after the icon of each lens. The system view has a menu for them. */

@@ -16,6 +16,7 @@ import './stage/sides/sides.css';
 import './stage/workers/workers.css';
 import './stage/timeline/timeline.css';
 import './frame/frame.css';
+import './compare/compare.css';
 import './report.css';
 import { showReport } from './report.ts';
 

@@ -6,6 +6,7 @@ import type { ConcreteFailure, Headline, NetworkPlots, SystemOverview } from '..
 import type { Explanation } from '../../base/explanation/explanation.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
+import type { ComparisonView } from './comparison-view.ts';
 import type { SourceView } from './source-view.ts';
 import type { PlayedRun, SourceRange, TopologyView } from './view-model.ts';
 
@@ -40,6 +41,7 @@ export function systemViewOf(
 export interface SystemsView {
   /** The worst first. */
   readonly systems: readonly SystemView[];
+  readonly comparisons?: readonly ComparisonView[];
   /** Results that belong to no system, such as the verdict on a recorded history. */
   readonly summaries?: readonly NamedRun[];
   /** Set if more will follow, such as fixes and curves. */
