@@ -145,7 +145,7 @@ export async function shrink(session: Session, params: RunParams, token: Cancell
   const lines = smallest.text.split('\n').map((line) => line.replace(/^ {2}/, ''));
   // It runs as a single line, which a comment would end.
   const shrunk = { name: smallest.name, lines: lines.filter((line) => !line.trimStart().startsWith('//')) };
-  return { title: 'Show the smallest failing run', params: { uri, system: code.name, failure: noFailure, row: null, shrunk } };
+  return { title: 'Smallest run', params: { uri, system: code.name, failure: noFailure, row: null, shrunk } };
 }
 
 function listFindings(report: RunReport): Finding[] {

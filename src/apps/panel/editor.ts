@@ -16,7 +16,7 @@ import { type ShownRun, showRun } from './app.ts';
 import { ComparisonPage } from './compare/in-editor.ts';
 import { type Declared, Pointing } from './pointing.ts';
 import { showProof } from './proof/proof.ts';
-import { markStale, offerToSave } from './run-notices.ts';
+import { markStale, offerToSave, showOffer } from './run-notices.ts';
 import { PreviousRuns } from './runs/previous-run.ts';
 import { button, h } from './shared/dom.ts';
 import { pictureOf } from './shared/picture.ts';
@@ -63,6 +63,7 @@ window.addEventListener('message', (event: MessageEvent<unknown>) => {
   else if (message.type === 'empty') showWaiting();
   else if (message.type === 'follow') follow?.(message.timeMs, message.node, message.message);
   else if (message.type === 'stale') showStaleness(message.staleness);
+  else if (message.type === 'offer') showOffer(root, { title: message.title, act: () => post(message.request) });
   else if (message.type === 'point') followCursor(message.place);
 });
 

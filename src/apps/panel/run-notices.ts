@@ -1,7 +1,7 @@
 // What isn't saved, and why the page may be out of date.
 
 import type { FromPanelBody, Origin, Staleness } from '../../output/editor-api/panel-messages.ts';
-import { buildButton } from './frame/frame.ts';
+import { type Action, buildButton } from './frame/frame.ts';
 import { button, h } from './shared/dom.ts';
 
 const reasons: Readonly<Record<Staleness, string>> = {
@@ -14,8 +14,13 @@ export function markStale(root: HTMLElement, staleness: Staleness | null): void 
   root.querySelector('.stale-notice')?.remove();
   root.querySelector('.first-screen, .run-head')?.classList.toggle('stale', staleness !== null);
   if (staleness === null) return;
-  const reason = root.querySelector('.systems') ? 'Checking…' : reasons[staleness];
+  const reason = root.querySelector('.systems') ? 'Out of date' : reasons[staleness];
   root.querySelector('.frame-path, .run-head')?.prepend(h('span', { class: 'stale-notice', role: 'status' }, reason));
+}
+
+export function showOffer(root: HTMLElement, action: Action): void {
+  root.querySelector('.offer')?.remove();
+  root.querySelector('.frame-path')?.after(h('span', { class: 'offer' }, buildButton(action)));
 }
 
 export type UnsavedParts = Readonly<Record<'path' | 'buttons' | 'words', readonly HTMLElement[]>>;

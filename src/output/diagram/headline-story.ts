@@ -1,7 +1,7 @@
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import { toneOfStatus } from '../../analysis/views/overview/signs.ts';
 import type { ConcreteFailure } from '../../analysis/views/overview/system-overview.ts';
-import { predicateOf } from '../../base/outcomes.ts';
+import { phrasePredicate } from '../words/headline.ts';
 import type { Box, Diagram } from './diagram.ts';
 import { type Overview, selectionOf } from './opening.ts';
 import type { Fault, Status, Story } from './story.ts';
@@ -18,7 +18,7 @@ export function tellHeadline({ headline, rows, columns }: Overview, map: WhatIfM
     const tone = headline.verdict === 'breaks' ? 'stops' : 'risk';
     if (row?.id === headline.row && status && (headline.verdict === 'holds' || headline.verdict === 'not-checked'))
       return { tone: toneOfStatus[status], text };
-    const harm = headline.harm ? predicateOf(headline.harm.outcomes) : 'misses a goal';
+    const harm = headline.harm && headline.explanation ? phrasePredicate(headline.explanation.outcome) : 'misses a goal';
     if (row?.id === headline.row) return (status ?? 'fine') === 'fine' ? { tone, text: harm, isOut: false } : { tone, text };
     const isSlow = slow.has(graph.components[component]?.name) || (!isService && nodes.some((node) => slow.has(graph.nodes[node]?.name)));
     return isSlow ? { tone: 'degraded', text: 'slow' } : { tone: 'unknown', text: 'a run can tell' };

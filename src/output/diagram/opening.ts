@@ -2,6 +2,7 @@ import type { Failures } from '../../analysis/services/graph.ts';
 import type { Answer, Selection, WhatIfResult } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import type { ConcreteFailure, FailureColumn, Headline, OverviewRow } from '../../analysis/views/overview/system-overview.ts';
+import type { Outcome } from '../../base/explanation/explanation.ts';
 import type { Trigger } from '../../base/explanation/trigger.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { predicateOf } from '../../base/outcomes.ts';
@@ -19,7 +20,7 @@ export interface NamedFailures {
 
 export interface Overview {
   readonly headline: Pick<Headline, 'row' | 'column' | 'verdict' | 'failure' | 'harm'> & {
-    readonly explanation?: { readonly trigger: Pick<Trigger, 'faults' | 'model'> } | undefined;
+    readonly explanation?: { readonly outcome: Outcome; readonly trigger: Pick<Trigger, 'faults' | 'model'> } | undefined;
   };
   readonly rows: readonly Omit<OverviewRow, 'span'>[];
   readonly columns: readonly FailureColumn[];

@@ -26,14 +26,14 @@ export default async function stage(workbench) {
   await workbench.openFile('cluster.dsys');
   await page.locator('.codelens-decoration a', { hasText: 'Simulate' }).first().click();
   const panel = await workbench.webview();
-  await panel.getByText('2 of 5, needs 3').waitFor();
+  await panel.getByText('2 of 5').waitFor();
   await workbench.picture('stage-split');
 
   await panel.getByRole('button', { name: /^v\[4\]: up/ }).click();
   await workbench.picture('stage-menu');
   await panel.getByRole('menuitem', { name: /^Crash it/ }).click();
   await panel.getByRole('button', { name: /^v\[4\]: crashed/ }).waitFor();
-  assert.equal(await panel.getByText('2 of 5, needs 3').count(), 2);
+  assert.equal(await panel.locator('.stage-frame').getByText('2 of 5').count(), 2);
   await workbench.picture('stage-added');
   await panel.getByRole('button', { name: 'Save in the scenario' }).click();
   await page.locator('.view-line', { hasText: /at\s[\d.]+s\scrash\(v\[4\]\)/ }).waitFor();

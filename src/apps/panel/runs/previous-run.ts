@@ -1,11 +1,13 @@
 // The run before an edit, which shows behind the new one.
 
+import { uniqueBy } from '../../../base/group-by.ts';
 import type { Origin } from '../../../output/editor-api/panel-messages.ts';
 import type { RunView } from '../../../output/editor-api/view-model.ts';
 import { h } from '../shared/dom.ts';
 import type { Film } from '../stage/film.ts';
 import { findOpeningTime } from '../stage/opening.ts';
 import { listStandings } from '../stage/standings.ts';
+import { listFinalCounts } from '../stage/timeline/lanes.ts';
 
 /** A run can take many megabytes. */
 const maxKept = 4;
@@ -31,8 +33,8 @@ export class PreviousRuns {
 export function compareWithPrevious(film: Film): HTMLElement[] {
   if (!film.previous) return [];
   const timeMs = findOpeningTime(film.previous);
-  const before = listFigures(film.previous, timeMs);
-  const changed = [...listFigures(film, timeMs)].filter(([name, value]) => (before.get(name) ?? value) !== value);
+  const before = listFigures(film.previous, film, timeMs);
+  const changed = [...listFigures(film, film, timeMs)].filter(([name, value]) => (before.get(name) ?? value) !== value);
   if (changed.length === 0) return [];
   const head = h('tr', {}, h('td'), ...['previous run', 'now'].map((title) => h('th', { scope: 'col' }, title)));
   const rows = changed
@@ -41,7 +43,11 @@ export function compareWithPrevious(film: Film): HTMLElement[] {
   return [h('table', { class: 'frame-changes' }, h('thead', {}, head), h('tbody', {}, ...rows))];
 }
 
-function listFigures(film: Film, timeMs: number): Map<string, string> {
-  const standings = listStandings(film, timeMs).filter(({ isMinor }) => !isMinor);
-  return new Map(standings.toReversed().map(({ name, count }) => [`Votes in ${name}`, `${count.has}, ${count.needs}`]));
+/** @param like the film whose lanes count. */
+function listFigures(film: Film, like: Film, timeMs: number): Map<string, string> {
+  const largest = uniqueBy(listStandings(film, timeMs), ({ name }) => name);
+  return new Map([
+    ...largest.map(({ name, count }) => [`Votes in ${name}`, `${count.has}, ${count.needs}`] as const),
+    ...listFinalCounts(film, like).map(({ name, text }) => [name, text] as const),
+  ]);
 }

@@ -3,6 +3,7 @@
 import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { Tone } from '../../../base/tone.ts';
 import type { RunSummary } from '../../../execution/simulator/summary/summary.ts';
+import { describeBands, groupBands } from '../../../output/editor-api/band-words.ts';
 import type { RunView, SourcePlace } from '../../../output/editor-api/view-model.ts';
 import { describeFact, phraseFact } from '../../../output/words/facts.ts';
 import { toSentence } from '../../../output/words/grammar.ts';
@@ -11,6 +12,7 @@ import { listDetails } from '../../../output/words/run-summary.ts';
 import { buildHeadline, type FactLine, listFacts, writeFact } from '../frame/words.ts';
 import { button, h, rich } from '../shared/dom.ts';
 import { explainRun, listLeadingFacts } from '../stage/account.ts';
+import { bandsAt } from '../stage/faults.ts';
 import type { Film } from '../stage/film.ts';
 import { describeWave } from '../stage/wave-words.ts';
 import { historyFigure } from './history-figure.ts';
@@ -38,9 +40,8 @@ export function tellRun(run: RunView, film: Film | null, actions: Actions): RunW
   const details = summary ? [...summaryView({ ...summary, picture: null }, { reveal }).children].slice(1) : [];
   const history =
     summary?.picture?.kind === 'history' && !run.cause ? [h('div', { class: 'run-summary' }, historyFigure(summary.picture))] : [];
-  const own = tellShownRun(run, film, actions);
   return {
-    words: own,
+    words: tellShownRun(run, film, actions),
     figures: [
       ...(sweep
         ? [summaryView(sweep, { heading: 'h2', current: variant, open: (row) => actions.rerun(row.seed ?? seed, row.variant) })]
@@ -56,7 +57,7 @@ function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLEl
   const explanation = explainRun(run);
   const facts = listLeadingFacts(explanation?.facts ?? []);
   const isOfCause = explanation !== undefined && explanation === cause?.explanation;
-  const own = isOfCause ? toSentence(writeHeadline(explanation)) : (summary?.sentence ?? run.scenario);
+  const own = isOfCause ? toSentence(writeHeadline(explanation) + describeFaults(run)) : (summary?.sentence ?? run.scenario);
   const wave = film && tellWave(run, film);
   const isPartial = film?.wave && wave && film.wave.timesMs.length < film.wave.audience;
   const others = explanation && facts.length > 0 ? listDetails(explanation).filter((fact) => !facts.includes(fact)) : undefined;
@@ -68,6 +69,13 @@ function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLEl
     ...listFacts(facts.map((fact) => tellFact(fact, run, actions))),
     remark as HTMLElement,
   ];
+}
+
+/** The headline of a violation names no fault, so this adds those of its moment. */
+function describeFaults(run: RunView): string {
+  if (!run.cause || run.explored || run.cause.explanation?.trigger.faults.length) return '';
+  const groups = groupBands(bandsAt(run, run.cause.timeMs));
+  return groups.length === 0 || groups.length > 2 ? '' : `, while ${groups.map((same) => describeBands(same, run.topology)).join(' and ')}`;
 }
 
 /** How far something has spread says more than the call that started it. */
@@ -95,7 +103,7 @@ function tellFact(fact: Fact, { summary, summaryPlaces, comparison, isGenerated 
 }
 
 /** Null if they have no figure in common. */
-export function compareFacts(predicted: Fact, measured: Fact): string | null {
+function compareFacts(predicted: Fact, measured: Fact): string | null {
   const figures = new Map<string, unknown>(Object.entries(measured));
   const matches = Object.entries(predicted).flatMap(([name, value]) => {
     const other = figures.get(name);

@@ -11,7 +11,10 @@ import { heading, mark, placeLink, rich, sentence, shortList, toneOfVerdict } fr
 
 export function tellVerdict({ overview: { headline, notChecked } }: SystemView, host: SystemHost): HTMLElement[] {
   const { explanation, verdict, span } = headline;
-  const title = buildHeadline(toneOfVerdict[verdict], `${verdict === 'accepted' ? 'Accepted: ' : ''}${headline.text.replace(/\.$/, '')}.`);
+  const title = buildHeadline(
+    toneOfVerdict[verdict],
+    `${verdict === 'accepted' ? 'Accepted: ' : ''}${headline.text.replace(/(?<![.…])$/, '.')}`,
+  );
   const places = listLeadingFacts(explanation?.facts ?? []).map((fact, at) => fact.span ?? (at === 0 ? span : undefined));
   if (!explanation || places.length === 0) {
     const [gap] = verdict === 'holds' ? notChecked : [];

@@ -75,12 +75,12 @@ describe.runIf(hasBrowser)('the stage', () => {
   test('opens during a partition, with the votes of each side, until it heals', async () => {
     await play('split', split);
     expect(await timeMs()).toBeGreaterThan(3000);
-    expect(await page.locator('.stage-status .votes').allInnerTexts()).toEqual(['2 of 3 votes', '3 votes, enough']);
+    expect(await page.locator('.tally, .plate .title').allTextContents()).toEqual(['3 of 5, needs 3', 'Raft', '2 of 5']);
     expect(await page.locator('.stage-link.cut').count()).toBe(6);
     await expectTidy();
     await (await tool('accessibility')).expectAccessible(page.mainFrame(), 'light');
     await slider().press('End');
-    expect(await page.locator('.stage-link.cut, .stage-status .votes').count()).toBe(0);
+    expect(await page.locator('.stage-link.cut, .hull').count()).toBe(0);
     expect((await nodes()).filter((label) => label.includes('leader'))).toHaveLength(1);
   });
 
@@ -89,7 +89,7 @@ describe.runIf(hasBrowser)('the stage', () => {
       .replace('link mesh(v)', 'link v[0] -- v[1]  link v[1] -- v[2]  link mesh(v[2..4])')
       .replace(/partition\(.*/, 'disconnect(v[1], v[2])');
     await play('bridge', text.replaceAll('Raft', 'Pbft').replace('/raft', '/pbft'));
-    expect(await page.locator('.stage-status .votes').allInnerTexts()).toEqual(['2 of 4 votes', '3 of 4 votes']);
+    expect(await page.locator('.tally, .plate .title').allTextContents()).toEqual(['3 of 5, needs 4', 'Pbft', '2 of 5']);
     expect(await page.locator('.stage-node.stranded').count()).toBe(2);
   });
 
