@@ -134,7 +134,7 @@ export function showRun(
   const switcher = h('span', { class: 'switch' });
   const { words, figures, details } = tellRun(run, film, host);
   // The stage opens the decisions of a fork where they differ.
-  const compared = cause ? [describeRule(cause, host.reveal), ...(film?.hasFork ? [] : comparison(run, cause, states))] : [];
+  const compared = cause ? [describeRule(cause, host.reveal), ...(film?.fork ? [] : comparison(run, cause, states))] : [];
   const saved = (): Element[] => [...words, ...figures, stage, ...compared, ...(story ? [story.picture] : details)];
   const bar = buildBar(run, host, () => host.savePicture(saved()));
   const why = [
