@@ -567,6 +567,7 @@ describe('module-level caches have one owner', () => {
     'src/language/model/builtins/signature.ts': ['known'],
     // The user's choices in this window, and Node's reports for the run in progress.
     'src/apps/extension/programs.ts': ['picked'],
+    'src/apps/panel/editor.ts': ['previousRuns'],
     'src/execution/programs/javascript/rejections.ts': ['reasons'],
     // Registries of objects that are compared by identity.
     'src/language/frontend/elaborate/attributes.ts': ['declarations'],

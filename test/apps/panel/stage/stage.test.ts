@@ -201,7 +201,10 @@ system Field {
     expect(await place()).toEqual(before);
     await page.getByRole('button', { name: 'link v[3] to v[4]' }).press('Enter');
     await page.getByRole('menuitem').click();
-    expect(await page.evaluate('posted.at(-1).failure')).toMatchObject({ crashed: ['v[0]', 'v[1]', 'v[2]'], cut: [['v[3]', 'v[4]']] });
+    expect(await page.evaluate("posted.findLast(({ type }) => type === 'simulate').failure")).toMatchObject({
+      crashed: ['v[0]', 'v[1]', 'v[2]'],
+      cut: [['v[3]', 'v[4]']],
+    });
     await page.getByRole('button', { name: 'Clear the failures' }).click();
   });
 
