@@ -58,6 +58,12 @@ describe.runIf(hasBrowser)('is drawn tidily:', () => {
     await panel.expectLabelled(run.topology, run.playback?.diagram.boxes ?? []);
     expect(listContradictions(run)).toEqual([]);
     if (run.playback?.diagram.boxes.some(({ isService }) => isService)) return;
+    // The picture of one harm leaves out the bystanders.
+    if (await panel.page.locator('.figure').count())
+      await panel.page
+        .getByRole('button', { name: /^(Network|Swarm)$/ })
+        .first()
+        .click();
     const isSwarm = (await panel.page.locator('canvas.picture').count()) > 0;
     expect(await panel.page.locator('.stage-node').count()).toBe(isSwarm ? 0 : run.topology.nodes.length);
   });

@@ -1,5 +1,6 @@
 // What the rules that choose a picture know of a film.
 
+import { findFact } from '../../../../base/explanation/explanation.ts';
 import type { Box, Votes } from '../../../../output/diagram/diagram.ts';
 import type { PlayedRun, TopologyView } from '../../../../output/editor-api/view-model.ts';
 import type { Account } from '../account.ts';
@@ -23,6 +24,15 @@ export type Rank = 'leads' | 'follows' | null;
 export function findQuorum({ quorums, account }: Footage): Footage['quorums'][number] | undefined {
   const names = [account.explanation?.subject.name, ...account.facts.flatMap((fact) => fact.names)];
   return quorums.length === 1 ? quorums[0] : quorums.find(({ name }) => names.includes(name));
+}
+
+/** The votes that the words count, or else those of that deployment. */
+export function findVotes(film: Footage): Votes | undefined {
+  const lack = findFact(film.account.explanation?.facts ?? [], 'too-few');
+  const voters = film.topology.nodes.flatMap(({ name }, node) => (lack?.nodes?.includes(name) ? node : []));
+  const quorum = findQuorum(film);
+  const isOwn = !quorum || voters.every((node) => quorum.nodes.includes(node));
+  return isOwn && lack?.unit === 'nodes' && voters.length === lack.total ? { voters, needed: lack.needed } : quorum?.votes;
 }
 
 /** Whether only one component has nodes, so that no picture of components says more. */

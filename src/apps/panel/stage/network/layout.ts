@@ -42,7 +42,7 @@ export class NetworkLayout {
   constructor(readonly input: LayoutInput) {
     const { topology, shape, room } = input;
     const { nodes } = topology;
-    this.hasArcs = isGroupedByZone(topology);
+    this.hasArcs = isGroupedByZone(topology) && !shape.mixesZones;
     this.placeOnRing = new Map(shape.ring?.map((node, at) => [node, at]));
     const texts = nodes.map(({ name }) => /\[\d+\]$/.exec(name)?.[0] ?? nodeLabel(name));
     const longest = new Map(

@@ -15,13 +15,16 @@ export interface Shape {
   readonly ring: readonly number[] | null;
   /** Set if north must stay on top. */
   readonly isMap?: true;
+  /** Set if its order has nothing to do with zones. */
+  readonly mixesZones?: true;
 }
 
 /** @param targets for each node, the one at which it points, or -1. */
 export function chooseShape(topology: TopologyView, firstFault: BandView | undefined, targets: readonly number[] = []): Shape {
   const { nodes } = topology;
   if (isGeographic(topology)) return { points: layOutByCoordinates(topology), ring: null, isMap: true };
-  if (followsArrows(topology, targets)) return layOutByArrows(targets);
+  const isAboutPlaces = firstFault?.domain !== undefined || firstFault?.reach !== undefined;
+  if (followsArrows(topology, targets) && !isAboutPlaces) return { ...layOutByArrows(targets), mixesZones: true };
   if (isGroupedByZone(topology)) return onRing(orderByZone(topology), (node) => nodes[node]?.zone ?? -1, firstFault);
   const neighbors = nodes.map(() => new Set<number>());
   for (const { from, to } of topology.links) {
@@ -32,11 +35,10 @@ export function chooseShape(topology: TopologyView, firstFault: BandView | undef
   return { points: straighten(layOutByStress(neighbors.map((each) => [...each]))), ring: null };
 }
 
-/** Where all nodes are linked, arrows give the shape, unless they are few or only point at some leaders. */
-export function followsArrows({ complete, nodes }: TopologyView, targets: readonly number[] = []): boolean {
+/** Where most nodes are linked, arrows give the shape, unless they are few or only point at some leaders. */
+export function followsArrows(topology: TopologyView, targets: readonly number[] = []): boolean {
   const ends = targets.filter((target, node) => target >= 0 && target !== node);
-  const hasZones = new Set(nodes.map(({ zone }) => zone)).size > 1;
-  return complete && !hasZones && 2 * ends.length > nodes.length && new Set(ends).size > 2;
+  return isGroupedByZone(topology) && 2 * ends.length > topology.nodes.length && new Set(ends).size > 2;
 }
 
 /** A cycle is a ring, with a single outsider in its middle. Anything else is a tree, whose roots stay together. */

@@ -2,12 +2,12 @@
 
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { findFact } from '../../../../base/explanation/explanation.ts';
 import { nameNodes } from '../../../../output/editor-api/band-words.ts';
 import type { RoleView } from '../../../../output/editor-api/scene.ts';
 import type { DomainView } from '../../../../output/editor-api/view-model.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import { Arrow, bend, Figure, findMiddle, Line, Slab } from '../figure/figure.tsx';
+import { findVotes } from '../figure/footage.ts';
 import {
   canVote,
   drawMember,
@@ -62,11 +62,9 @@ export function Roles(props: PictureProps): VNode {
 
 /** The quorum that the words are about, or were before the last edit, if all of its voters have this role. */
 function countRole(props: PictureProps, { nodes }: RoleView): Count | undefined {
-  const { account, topology, quorums, previous } = props.film;
-  const lack = findFact(account.explanation?.facts ?? [], 'too-few');
-  if (!lack && !previous?.account.numbersOf('too-few').length) return undefined;
-  const voters = topology.nodes.flatMap(({ name }, node) => (lack?.nodes?.includes(name) ? node : []));
-  const votes = lack?.unit === 'nodes' && voters.length === lack.total ? { voters, needed: lack.needed } : quorums[0]?.votes;
+  const { film } = props;
+  if (![film, film.previous].some((each) => each?.account.numbersOf('too-few').length)) return undefined;
+  const votes = findVotes(film);
   const isCounted = votes?.voters.every((node) => nodes.includes(node)) && props.moment.faults.cutSinceMs === null;
   return votes && isCounted ? countVotes(votes, (node) => canVote(props, node)) : undefined;
 }

@@ -7,7 +7,7 @@ import { nameNodes } from '../../../../output/editor-api/band-words.ts';
 import type { NumberedFact } from '../account.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import { Arrow, Figure, findMiddle, fonts, Line, Slab } from '../figure/figure.tsx';
-import { findQuorum } from '../figure/footage.ts';
+import { findQuorum, findVotes } from '../figure/footage.ts';
 import {
   canVote,
   drawMember,
@@ -73,7 +73,7 @@ export function Sides(props: PictureProps): VNode {
 /** Other faults may divide it, and without any it has the votes of all. */
 function countSide(props: PictureProps, { nodes }: Side): Count {
   const { film, moment } = props;
-  const { votes } = findQuorum(film)!;
+  const votes = findVotes(film)!;
   const parts = moment.faults.parts.filter((part) => part.some((node) => nodes.includes(node)));
   const counts = (parts.length > 0 ? parts : [nodes]).map((part) =>
     countVotes(votes, (node) => part.includes(node) && canVote(props, node)),
@@ -88,9 +88,10 @@ function drawSide(props: PictureProps, side: PlacedSide): VNode {
   const inner = box.width - 2 * padding;
   const numbers = listNumbers(props, side);
   const indent = numbers.length * markSize + (numbers.length && 6);
-  const [ofMembers, ofClients] = divideRoom(side);
+  const [ofMembers, ofClients] = divideRoom(side, measure(nameClients(props, clients), fonts.strong) + 18);
   const hasNames = needNames(film, findQuorum(film)?.nodes ?? []);
-  const isRing = members.length <= (hasNames ? maxNamedInRing : maxInRing);
+  const maxNamed = measureNames(film, members) < 0.4 * ofMembers.width ? maxNamedInRing : 2;
+  const isRing = members.length <= (hasNames ? maxNamed : maxInRing);
   const seats = isRing
     ? seatInRing(members, ofMembers, hasNames)
     : seatInGrid(members, ofMembers, hasNames ? measureNames(film, members) : 0);
@@ -135,7 +136,7 @@ function listNumbers({ film: { account } }: PictureProps, { nodes, count, isCut 
 }
 
 /** Clients are next to the cut, or else below the members. */
-function divideRoom({ box, members, clients, facing }: PlacedSide): [members: Box, clients: Box] {
+function divideRoom({ box, members, clients, facing }: PlacedSide, pillWidth: number): [members: Box, clients: Box] {
   const body = { x: box.x + 8, y: 114, width: box.width - 16, height: box.height - 148 };
   if (clients.length === 0 || members.length === 0) return [body, body];
   if (facing === 0) {
@@ -145,7 +146,7 @@ function divideRoom({ box, members, clients, facing }: PlacedSide): [members: Bo
       { ...body, y: body.y + height, height: 50 },
     ];
   }
-  const width = 0.38 * body.width;
+  const width = Math.min(0.5 * body.width, Math.max(0.38 * body.width, pillWidth));
   const rest = body.width - width - 22;
   return [
     { ...body, x: facing > 0 ? body.x : body.x + body.width - rest, width: rest },

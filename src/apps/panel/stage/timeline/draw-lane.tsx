@@ -261,7 +261,7 @@ function drawBranch({ branch: { shared, own, hue } }: LaneOf<'branch'>, { width,
 function drawStale({ counts }: LaneOf<'stale'>, { film, width, height }: Track): VNode {
   const most = Math.max(...counts);
   const time = (1e6 * film.run.durationMs * counts.filter(Boolean).length) / counts.length;
-  const text = `some point at a crashed node for about ${formatTime(time, 2)}`;
+  const text = `to a crashed node for about ${formatTime(time, 2)}`;
   return (
     <>
       <path

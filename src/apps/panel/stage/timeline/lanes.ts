@@ -16,7 +16,7 @@ import { findPool, type Pool, sum } from '../workers/pool.ts';
 
 export type Lane = { readonly name: string } & (
   | ({ readonly kind: 'calls'; readonly failures: number } & CallCounts)
-  | ({ readonly kind: 'latency' } & Pick<Strip, 'slowest' | 'latencyLimit'>)
+  | ({ readonly kind: 'latency' } & Pick<Strip, 'slowest' | 'latencyLimit' | 'fails'>)
   | ({ readonly kind: 'count' } & CountedEvent)
   | { readonly kind: 'leaders'; readonly rows: readonly (readonly Reign[])[] }
   | { readonly kind: 'workers'; readonly pool: Pool }
@@ -128,9 +128,8 @@ function listCandidates(film: Film): Lane[] {
 function showsHarm(film: Film, lane: Lane): boolean {
   switch (lane.kind) {
     case 'calls':
-      return lane.failures > 0;
+      return lane.failures > 0 || listStrips(film).some(({ name, outages }) => name === lane.name && outages.length > 0);
     case 'latency':
-      return lane.slowest.some((time) => (time ?? 0) > (lane.latencyLimit ?? Infinity));
     case 'count':
       return lane.fails;
     case 'workers':
