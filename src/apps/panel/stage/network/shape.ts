@@ -47,7 +47,10 @@ function layOutByArrows(targets: readonly number[]): Shape {
   for (const node of walk) if (targets[node] !== -1) walk.add(targets[node] as number);
   const others = [...targets.keys()].filter((node) => !walk.has(node));
   if (others.length < walk.size / 2) {
-    const shape = onRing([...walk, ...(others.length > 1 ? others : [])], (node) => Number(walk.has(node)), undefined);
+    // A node that is joining sits before the one at which it points.
+    const ring = [...walk].flatMap((node) => [...others.filter((other) => targets[other] === node), node]);
+    const outsiders = others.filter((node) => !ring.includes(node));
+    const shape = onRing([...ring, ...(outsiders.length > 1 ? outsiders : [])], (node) => Number(ring.includes(node)), undefined);
     return { ...shape, points: targets.map((_, node) => shape.points[node] ?? { x: 0, y: 0 }) };
   }
   const root = [...walk].at(-1) as number;
