@@ -17,6 +17,7 @@ import {
 } from '../../output/editor-api/system-view.ts';
 import { topologyView } from '../../output/editor-api/topology-view.ts';
 import type { PlayedRun } from '../../output/editor-api/view-model.ts';
+import { listComparisons } from '../../output/report/compared-runs.ts';
 import { drawsServices, renderHtml } from '../../output/report/html.ts';
 import { withFailure } from '../../output/report/overview-parts.ts';
 import { type Report, type ScenarioReport, scenarioName } from '../../output/report/report.ts';
@@ -51,14 +52,16 @@ export function htmlOf(systems: readonly ReportedSystem[], places: SourceLocator
   }));
   const incomplete = failure?.kind !== 'stopped' ? undefined : 'This report is incomplete, because dsys was stopped or reached a limit.';
   const notice = incomplete ?? (views.length === 0 ? 'Nothing was checked, because these files have no `system`.' : undefined);
-  return pageOf({ systems: worstFirst(views), notice }, command);
+  const scenarios = systems.flatMap((each) => each.scenarios ?? []);
+  const overviews = systems.map(({ overview }) => overview);
+  return pageOf({ systems: worstFirst(views), comparisons: listComparisons(scenarios, overviews), notice }, command);
 }
 
 export function pageOf(view: SystemsView, command: string): string {
   const read = (name: string): string => readFileSync(installed(`dist/report/${name}`), 'utf8');
-  const withNotices = (code: string, notices: string): string => `${read(code)}\n${read(notices).replace(/^/gm, '// ')}\n`;
-  const elk = view.systems.some(drawsServices) ? withNotices('elk.js', 'elk-notice.txt') : '';
-  const script = `${elk}${withNotices('report.js', 'THIRD-PARTY-NOTICES.txt')}`;
+  const elk = view.systems.some(drawsServices) ? read('elk.js') : '';
+  const land = view.systems.some(({ topology }) => topology?.nodes.some(({ place }) => place)) ? read('land.js') : '';
+  const script = `${elk}${land}${read('report.js')}\n${read('THIRD-PARTY-NOTICES.txt').replace(/^/gm, '// ')}\n`;
   const style = read('report.css');
   return renderHtml({ ...view, footer: `Written by dsys ${command}, version ${toolVersion()}.` }, { script, style });
 }
@@ -80,7 +83,7 @@ export function testedSystems(report: Report, checks: readonly CheckReport[]): R
         (system !== null &&
           !check.systems.some((other) => contains(other.code.span, finding.span)) &&
           !checked.findings.some(({ message }) => message === finding.message));
-      const { overview, map } = mappedOverview(check, checked);
+      const { overview, ...drawn } = mappedOverview(check, checked);
       const tested = withFindings(
         withRunWarnings(
           overview,
@@ -99,7 +102,7 @@ export function testedSystems(report: Report, checks: readonly CheckReport[]): R
           accepted: merged(overview.accepted, 'accepted'),
           assumed: merged(overview.assumed, 'assumed'),
         },
-        map,
+        ...drawn,
         system,
         scenarios,
       };

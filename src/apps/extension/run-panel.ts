@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import type { ComparisonView } from '../../output/editor-api/comparison-view.ts';
 import {
   type FromPanel,
   isMessage,
@@ -22,7 +23,7 @@ const maxLoads = 3;
 /** Later attempts wait longer, so that a slow machine gets to finish one. */
 const loadTimeoutMs = 10_000;
 
-const titles = { run: 'Run', system: 'System view', steps: 'Steps', proof: 'Proof' } as const;
+const titles = { run: 'Run', system: 'System view', steps: 'Steps', proof: 'Proof', comparison: 'Comparison' } as const;
 
 /** Identifies the run that is shown. */
 export interface ShownRun {
@@ -37,6 +38,7 @@ export class RunPanel implements vscode.Disposable {
   private panel: vscode.WebviewPanel | undefined;
   /** The current content. It is sent again whenever the page reloads, because VS Code discards a hidden page. */
   private shown: { readonly subject: PanelSubject; readonly origin: Origin } | undefined;
+  private offered: ToPanel | undefined;
   private isEdited = false;
   private runsUnderWay = 0;
   private waitingForDrawn: (() => void)[] = [];
@@ -95,6 +97,13 @@ export class RunPanel implements vscode.Disposable {
     );
   }
 
+  /** Adds a button to a run, if that is still shown. */
+  offer(run: RunView, title: string, request: SystemRequest): void {
+    if (this.run !== run) return;
+    this.offered = { version: protocolVersion, type: 'offer', title, request };
+    void this.panel?.webview.postMessage(this.offered);
+  }
+
   /** Marks the shown run as the previous one until the next has ended. */
   async whileRunning<Result>(next: Promise<Result>): Promise<Result> {
     this.runsUnderWay++;
@@ -114,10 +123,11 @@ export class RunPanel implements vscode.Disposable {
   }
 
   private isSourceOfRun(uri: string): boolean {
+    if (this.shown?.subject.kind === 'comparison') return this.shown.origin.uri === uri;
     return this.run !== undefined && (this.shown?.origin.uri === uri || this.run.handlers.some(({ place }) => place.uri === uri));
   }
 
-  private setEdited(isEdited: boolean): void {
+  setEdited(isEdited: boolean): void {
     if (this.isEdited === isEdited) return;
     this.isEdited = isEdited;
     this.sendStaleness();
@@ -125,8 +135,12 @@ export class RunPanel implements vscode.Disposable {
 
   private sendStaleness(): void {
     const ifIdle: Staleness | null = this.isEdited ? 'edited' : null;
-    const message: ToPanel = { version: protocolVersion, type: 'stale', staleness: this.runsUnderWay > 0 ? 'running' : ifIdle };
-    if (this.run) void this.panel?.webview.postMessage(message);
+    const message: ToPanel = {
+      version: protocolVersion,
+      type: 'stale',
+      staleness: !this.systems && this.runsUnderWay > 0 ? 'running' : ifIdle,
+    };
+    if (this.run || this.systems || this.shown?.origin.compares) void this.panel?.webview.postMessage(message);
   }
 
   /** Shows the system view; resolves when it is drawn, or when the panel was closed before. */
@@ -137,8 +151,9 @@ export class RunPanel implements vscode.Disposable {
   }
 
   /** Replaces the system view with a newer version, without revealing the panel. */
-  updateSystems(view: SystemsView): void {
+  updateSystems(view: SystemsView, isOutdated: boolean): void {
     if (this.shown?.subject.kind !== 'system') return;
+    this.isEdited = isOutdated;
     this.shown = { ...this.shown, subject: { kind: 'system', view, isUpdate: true } };
     this.send();
   }
@@ -153,6 +168,15 @@ export class RunPanel implements vscode.Disposable {
     const path = steps.taken.map(({ key }) => key);
     const { system, exploration } = steps;
     return this.show({ kind: 'steps', steps }, { uri: uri.toString(), system, scenario: exploration, seed: undefined, path }, exploration);
+  }
+
+  showComparison(uri: vscode.Uri, comparison: ComparisonView): Promise<void> {
+    const { system, scenario } = comparison;
+    return this.show(
+      { kind: 'comparison', comparison },
+      { uri: uri.toString(), system, scenario, seed: undefined, compares: true },
+      scenario,
+    );
   }
 
   showProof(uri: vscode.Uri, proof: ProofView): Promise<void> {
@@ -182,6 +206,7 @@ export class RunPanel implements vscode.Disposable {
 
   private async show(subject: PanelSubject, origin: Origin, name: string): Promise<void> {
     this.shown = { subject, origin };
+    this.offered = undefined;
     this.isEdited = false;
     const panel = this.panel ?? this.create();
     this.tellShown();
@@ -248,7 +273,9 @@ export class RunPanel implements vscode.Disposable {
     switch (message.type) {
       case 'ready':
         clearTimeout(this.loading);
-        this.send();
+        if (this.shown) this.send();
+        else if (this.runsUnderWay === 0)
+          void this.panel?.webview.postMessage({ version: protocolVersion, type: 'empty' } satisfies ToPanel);
         break;
       case 'drawn':
         this.finishDrawn();
@@ -279,6 +306,7 @@ export class RunPanel implements vscode.Disposable {
         break;
       case 'applyFix':
       case 'simulate':
+      case 'showShrunk':
       case 'addFault':
       case 'saveScenario':
         this.onSystemRequest(message);
@@ -301,6 +329,7 @@ export class RunPanel implements vscode.Disposable {
     if (!this.panel || !this.shown) return;
     const message: ToPanel = { version: protocolVersion, type: 'show', ...this.shown };
     void this.panel.webview.postMessage(message);
+    if (this.offered) void this.panel.webview.postMessage(this.offered);
     this.sendStaleness();
   }
 

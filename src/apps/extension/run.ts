@@ -1,5 +1,8 @@
 import * as vscode from 'vscode';
+import type { ComparisonView } from '../../output/editor-api/comparison-view.ts';
+import type { ShrinkResult } from '../../output/editor-api/messages.ts';
 import {
+  type CompareParams,
   type ReplaysResult,
   type RunParams,
   type RunResult,
@@ -24,6 +27,7 @@ export interface RunChoice {
   readonly shrinks?: boolean;
   readonly after?: readonly string[];
   readonly lines?: readonly string[];
+  readonly compares?: boolean;
 }
 
 /** The result of all seeds of a scenario, or of an exploration. */
@@ -33,10 +37,11 @@ export interface FinishedRun {
 }
 
 /**
- * `dsys.run` runs a scenario or an exploration and shows the result. It resolves with the run once that is drawn, or
- * with undefined if there was nothing to run or the user canceled.
+ * `dsys.run` runs a scenario or an exploration and shows the result. It resolves with the run once that is drawn and
+ * shrunk, or with undefined if there was nothing to run or the user canceled.
  */
 export function registerRun(server: Server, panel: RunPanel, onResult: (run: FinishedRun) => void): vscode.Disposable {
+  let shrinking: vscode.CancellationTokenSource | undefined;
   const run = async (file?: unknown, choice?: RunChoice, asking: Asking = 'ask'): Promise<RunResult | undefined> => {
     const uri = fileOf(file);
     if (!uri) {
@@ -46,21 +51,30 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
     if (!(await mayRun())) return undefined;
     const chosen = choice?.scenario ? choice : await chooseScenario(server, uri, choice);
     if (!chosen) return undefined;
+    if (chosen.compares) return compare(server, panel, uri, chosen);
     const programs = await programsOf(server, uri, chosen.system, asking);
     if (!programs) return undefined;
     const seeds = vscode.workspace.getConfiguration('dsys', uri).get<number>('run.seeds', 0);
     const params: RunParams = { uri: uri.toString(), ...chosen, ...(seeds > 0 ? { runs: seeds } : {}), keepsEvents: true, programs };
-    const result = await panel.whileRunning(simulate(server, params));
     // A single seed says nothing about the scenario as a whole.
-    if (result && chosen.seed === undefined && !chosen.after && !chosen.lines?.length) onResult({ uri, result });
-    if (result) await panel.showRun(uri, result, chosen.lines);
+    const isWhole = chosen.seed === undefined && !chosen.after && !chosen.lines?.length;
+    if (isWhole) shrinking?.cancel();
+    const result = await panel.whileRunning(simulate(server, { ...params, shrinks: false }));
+    if (!result) return undefined;
+    if (isWhole) onResult({ uri, result });
+    await panel.showRun(uri, result, chosen.lines);
+    if (result.passed || !isWhole) return result;
+    shrinking = new vscode.CancellationTokenSource();
+    const shrunk = await shrink(server, { ...params, scenario: result.scenario }, shrinking.token);
+    if (shrunk) panel.offer(result, shrunk.title, { type: 'showShrunk', params: shrunk.params });
     return result;
   };
-  panel.onRerun = ({ uri, system, scenario, seed, variant, lines }, after) => {
+  panel.onRerun = ({ uri, system, scenario, seed, variant, lines, compares }, after) => {
     void run(
       uri,
       {
         system,
+        ...(compares ? { compares } : {}),
         ...(scenario ? { scenario } : {}),
         ...(seed === undefined ? {} : { seed }),
         ...(variant ? { variant } : {}),
@@ -71,6 +85,16 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
     );
   };
   return vscode.commands.registerCommand('dsys.run', (file?: unknown, choice?: RunChoice) => run(file, choice));
+}
+
+async function shrink(server: Server, params: RunParams, token: vscode.CancellationToken): Promise<ShrinkResult> {
+  const progress = { location: vscode.ProgressLocation.Window, title: 'dsys: shrinking the failing run' };
+  try {
+    return await vscode.window.withProgress(progress, () => server.request<ShrinkResult>(requests.shrink, params, token));
+  } catch (error) {
+    if (!token.isCancellationRequested) server.log(`Couldn't shrink the run: ${error}`);
+    return null;
+  }
 }
 
 /** The scenario under the cursor, the only one, or the one that the user picks. */
@@ -112,13 +136,20 @@ async function pick(offered: readonly ScenarioInfo[]): Promise<ScenarioInfo | un
   return item?.info;
 }
 
+async function compare(server: Server, panel: RunPanel, uri: vscode.Uri, { system, scenario }: RunChoice): Promise<undefined> {
+  const runs = vscode.workspace.getConfiguration('dsys', uri).get<number>('run.seeds') || undefined;
+  const params: CompareParams = { uri: uri.toString(), system, scenario, runs };
+  const comparison = await panel.whileRunning(simulate<ComparisonView>(server, params, requests.compare));
+  if (comparison) await panel.showComparison(uri, comparison);
+}
+
 let lastToken = 0;
 
 /** A run that finishes within this time shows no progress notification. */
 const quietMs = 1_500;
 
 /** Asks the server for a run, and shows a cancellable progress notification if it takes a while. */
-async function simulate(server: Server, params: RunParams): Promise<RunResult | undefined> {
+async function simulate<Result = RunResult>(server: Server, params: RunParams, method: string = requests.run): Promise<Result | undefined> {
   lastToken += 1;
   const workDoneToken = `dsys-run-${lastToken}`;
   const cancel = new vscode.CancellationTokenSource();
@@ -131,7 +162,7 @@ async function simulate(server: Server, params: RunParams): Promise<RunResult | 
     if (report.title !== undefined) begin(report.title);
     listeners.fire(report);
   });
-  const running = server.request<RunResult>(requests.run, { ...params, workDoneToken }, cancel.token);
+  const running = server.request<Result>(method, { ...params, workDoneToken }, cancel.token);
   const isOver = running.then(
     () => true,
     () => true,

@@ -13,9 +13,10 @@ import {
 import type { SystemsView } from '../../output/editor-api/system-view.ts';
 import { type SourcePlace, viewVersion } from '../../output/editor-api/view-model.ts';
 import { type ShownRun, showRun } from './app.ts';
+import { ComparisonPage } from './compare/in-editor.ts';
 import { type Declared, Pointing } from './pointing.ts';
 import { showProof } from './proof/proof.ts';
-import { markStale, offerToSave } from './run-notices.ts';
+import { markStale, offerToSave, showOffer } from './run-notices.ts';
 import { PreviousRuns } from './runs/previous-run.ts';
 import { button, h } from './shared/dom.ts';
 import { pictureOf } from './shared/picture.ts';
@@ -59,9 +60,11 @@ window.addEventListener('message', (event: MessageEvent<unknown>) => {
   if (!isMessage(event.data)) return;
   const message = event.data as ToPanel;
   if (message.type === 'show') show(message.subject, message.origin);
+  else if (message.type === 'empty') showWaiting();
+  else if (message.type === 'follow') follow?.(message.timeMs, message.node, message.message);
   else if (message.type === 'stale') showStaleness(message.staleness);
+  else if (message.type === 'offer') showOffer(root, { title: message.title, act: () => post(message.request) });
   else if (message.type === 'point') followCursor(message.place);
-  else follow?.(message.timeMs, message.node, message.message);
 });
 
 /** Moves the shown run to the debugger's position. */
@@ -79,9 +82,9 @@ const pointing = new Pointing(root, {
   mark: (range) => post({ type: 'mark', range }),
   reveal: (place) => post({ type: 'reveal', place, keepsFocus: false }),
 });
+const comparisons = new ComparisonPage(rerun, savePicture);
 const previousRuns = new PreviousRuns();
 
-showWaiting();
 post({ type: 'ready' });
 
 function show(subject: PanelSubject, given: Origin): void {
@@ -97,6 +100,12 @@ function show(subject: PanelSubject, given: Origin): void {
     systems = subject.view;
     drawSystems(systems);
     if (!subject.isUpdate) window.scrollTo(0, 0);
+    post({ type: 'drawn', arrows: 0 });
+    return;
+  }
+  if (subject.kind === 'comparison') {
+    keep(origin, '', undefined);
+    comparisons.show(root, subject.comparison, origin);
     post({ type: 'drawn', arrows: 0 });
     return;
   }
@@ -155,6 +164,7 @@ function show(subject: PanelSubject, given: Origin): void {
     },
   );
   pointAt(run.topology, run.declarations);
+  comparisons.linkBack(root, origin);
   follow = shown.follow;
   dispose = shown.dispose;
   if (unsaved.buttons.length > 0) window.scrollTo(0, 0);
@@ -208,7 +218,7 @@ function rerun(origin: Origin, seed?: number, variant?: string): void {
   post({ type: 'rerun', origin: { ...origin, seed, variant: seed === undefined ? undefined : variant } });
 }
 
-/** Offers to run again. After a reload of the window, the extension no longer has the run and sends nothing. */
+/** Offers to run again. After a reload of the window, the extension no longer has the run. */
 function showWaiting(): void {
   const origin = keptState()?.origin;
   if (!origin) return;

@@ -7,6 +7,8 @@ import './shared/story-steps.css';
 import './stage/stage.css';
 import './stage/pictures.css';
 import './stage/marks.css';
+import './stage/load/load.css';
+import './stage/robustness/robustness.css';
 import './stage/components/components.css';
 import './stage/figure/figure.css';
 import './stage/decisions/decisions.css';
@@ -14,6 +16,7 @@ import './stage/sides/sides.css';
 import './stage/workers/workers.css';
 import './stage/timeline/timeline.css';
 import './frame/frame.css';
+import './compare/compare.css';
 import './report.css';
 import { showReport } from './report.ts';
 

@@ -23,7 +23,7 @@ export const narrow = { width: 660, height: 800 };
 export const wide = { width: 1380, height: 800 };
 
 /** Runs in the page, and lists the stage's texts that are small, leave their picture or card, or overlap another. */
-const untidyLabels = `[...document.querySelectorAll('.stage svg')].flatMap((svg) => {
+const untidyLabels = `[...document.querySelectorAll('.stage svg, .compare-chart svg')].flatMap((svg) => {
   const labels = [...svg.querySelectorAll('text')].filter((text) => text.textContent.trim() !== '');
   const boxes = labels.map((text) => text.getBoundingClientRect());
   const isIn = (a, b) => a.left >= b.left - 1 && a.right <= b.right + 1 && a.top >= b.top - 1 && a.bottom <= b.bottom + 1;
@@ -64,7 +64,7 @@ export async function openPanel(screen: { width: number; height: number }) {
   await page.evaluate('window.acquireVsCodeApi = () => ({ postMessage: (sent) => posted.push(sent), getState() {}, setState() {} })');
   await page.evaluate('posted = []');
   await page.addStyleTag({ path: join(bundles, 'panel.css') });
-  for (const name of ['elk.js', 'panel.js']) await page.addScriptTag({ path: join(bundles, name) });
+  for (const name of ['elk.js', 'land.js', 'panel.js']) await page.addScriptTag({ path: join(bundles, name) });
 
   /** Waits until the picture has its layout, and is drawn. */
   async function settle() {
@@ -132,5 +132,5 @@ export async function openPanel(screen: { width: number; height: number }) {
     expect(errors).toEqual([]);
   }
 
-  return { client, page, showSystem, showScenario, showReplay, settle, expectLabelled, expectTidy, expectTidyAtBothWidths, close };
+  return { client, page, show, showSystem, showScenario, showReplay, settle, expectLabelled, expectTidy, expectTidyAtBothWidths, close };
 }

@@ -10,8 +10,10 @@ import { Playback, type Situation } from './components/playback.ts';
 import { bandsAt, Faults } from './faults.ts';
 import { addFigures } from './figure/ranks.ts';
 import { Flights } from './flights.ts';
+import { addLoadPicture } from './load/choice.ts';
 import { isGeographic } from './network/geography.ts';
 import { findPointers, type Pointers } from './pointers.ts';
+import { addRobustnessPicture } from './robustness/choice.ts';
 import { type Fork, type Label, Shown } from './shown.ts';
 import { findWave, type Wave } from './wave.ts';
 
@@ -92,7 +94,7 @@ export class Film {
     this.isWaveStuck = this.isOnlyLate && Boolean(this.wave?.missed.length);
     this.fork = this.violationMs === null ? null : this.momentAt(this.violationMs).fork;
     this.pointers = findPointers(run);
-    this.pictures = addFigures(this, listPictures(this));
+    this.pictures = addFigures(this, addRobustnessPicture(addLoadPicture(listPictures(this), run, system), this.account, system));
   }
 
   momentAt(timeMs: number): Moment {

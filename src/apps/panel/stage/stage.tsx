@@ -14,10 +14,12 @@ import type { Point } from './geometry.ts';
 import { listMenuItems, type StageHost } from './host.ts';
 import { Icon, icons } from './icons.tsx';
 import { LinkDraft } from './link-draft.tsx';
+import { Load } from './load/load.tsx';
 import { Menu } from './menu.tsx';
 import { Network } from './network/network.tsx';
 import type { PictureProps } from './picture.ts';
 import { Places } from './places/places.tsx';
+import { Robustness } from './robustness/robustness.tsx';
 import { Roles } from './roles/roles.tsx';
 import { Services } from './services/services.tsx';
 import { Sides } from './sides/sides.tsx';
@@ -41,6 +43,8 @@ const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = 
   Workers,
   Decisions,
   Roles,
+  Load,
+  Robustness,
 };
 
 export interface MountedStage {
