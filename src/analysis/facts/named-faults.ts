@@ -1,7 +1,6 @@
 import type { Fault, FaultKind } from '../../base/explanation/trigger.ts';
-import { selectHubs } from '../../language/model/amounts.ts';
 import type { NodeFault } from '../../language/model/budget.ts';
-import { countNeighbors } from '../../language/model/degrees.ts';
+import { areHubs } from '../../language/model/degrees.ts';
 import { sharedNoun } from '../../language/model/domains.ts';
 import type { LinkId } from '../../language/model/network/link-id.ts';
 import { nameLink } from '../../language/model/network/link-names.ts';
@@ -43,19 +42,6 @@ function listFaultsOfKind(system: System, faults: FaultSet, kind: NodeFault): Fa
 
 export function listNodeFaults(system: System, kind: FaultKind, nodes: readonly number[]): Fault[] {
   return nodes.length === 0 ? [] : [{ kind, names: nodeNames(system, nodes), ...(areHubs(system, nodes) && { areHubs: true }) }];
-}
-
-const maxListed = 5;
-
-/** Whether they are what `hubs` selects from their groups, and each has more neighbors than most nodes there. */
-export function areHubs({ network, nodes }: System, chosen: readonly number[]): boolean {
-  if (chosen.length <= maxListed || network.complete) return false;
-  const degrees = countNeighbors(network, nodes.length);
-  const groups = new Set(chosen.map((node) => nodes[node]!.group));
-  const peers = [...nodes.keys()].filter((node) => groups.has(nodes[node]!.group));
-  const hubs = new Set(selectHubs(peers, chosen.length, degrees));
-  const median = Int32Array.from(peers, (node) => degrees[node]!).sort()[peers.length >> 1]!;
-  return chosen.every((node) => hubs.has(node) && degrees[node]! > median);
 }
 
 export function listZoneFaults(system: System, kind: FaultKind, zones: readonly number[]): Fault[] {

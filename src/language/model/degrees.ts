@@ -1,6 +1,7 @@
 import { WeakMemo } from '../../base/memo.ts';
+import { selectHubs } from './amounts.ts';
 import { PairTable } from './network/edges.ts';
-import type { Network } from './system.ts';
+import type { Network, System } from './system.ts';
 
 const known = new WeakMemo<Network, Int32Array>();
 
@@ -20,4 +21,18 @@ export function countNeighbors(network: Network, nodeCount: number): Int32Array 
     });
     return degrees;
   });
+}
+
+/** A sentence names so many nodes one by one. */
+const maxListed = 5;
+
+/** Whether they are what `hubs` selects from their groups, and each has more neighbors than most nodes there. */
+export function areHubs({ network, nodes }: System, chosen: readonly number[]): boolean {
+  if (chosen.length <= maxListed || network.complete) return false;
+  const degrees = countNeighbors(network, nodes.length);
+  const groups = new Set(chosen.map((node) => nodes[node]!.group));
+  const peers = [...nodes.keys()].filter((node) => groups.has(nodes[node]!.group));
+  const hubs = new Set(selectHubs(peers, chosen.length, degrees));
+  const median = Int32Array.from(peers, (node) => degrees[node]!).sort()[peers.length >> 1]!;
+  return chosen.every((node) => hubs.has(node) && degrees[node]! > median);
 }

@@ -2,7 +2,13 @@
 
 import type { Tone } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
-import type { ConcreteFailure, Headline, NetworkPlots, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
+import type {
+  ConcreteFailure,
+  Headline,
+  NetworkPlots,
+  RobustnessCase,
+  SystemOverview,
+} from '../../analysis/views/overview/system-overview.ts';
 import type { Explanation } from '../../base/explanation/explanation.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
@@ -10,7 +16,7 @@ import type { ComparisonView } from './comparison-view.ts';
 import type { SourceView } from './source-view.ts';
 import type { PlayedRun, SourceRange, TopologyView } from './view-model.ts';
 
-export type { ConcreteFailure, SourceRange };
+export type { ConcreteFailure, RobustnessCase, SourceRange };
 
 /** The same data with lines and columns instead of offsets. */
 export type Located<T> = T extends Span ? SourceRange : T extends object ? { readonly [Key in keyof T]: Located<T[Key]> } : T;

@@ -6,6 +6,8 @@ import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { phraseFaults } from '../../../output/words/faults.ts';
 import { listCapacities } from '../../../theory/paths/gauges.ts';
+import type { LoadMap, Traffic } from '../../../theory/paths/load-map.ts';
+import { packFlows, packNetwork } from '../../../theory/paths/load-map.ts';
 import { comparePeaks } from '../../../theory/paths/worst-loads.ts';
 import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
 import type { BusyLine } from '../../facts/link-utilization.ts';
@@ -18,8 +20,6 @@ import { modelsOf } from '../../rules/fault-models.ts';
 import { nameGauge } from '../../rules/gauge-facts.ts';
 import { factsOfNetwork } from '../../rules/whole-network.ts';
 import { concreteFailure } from './columns.ts';
-import type { LoadMap, Traffic } from './load-map.ts';
-import { packFlows, packNetwork } from './load-map.ts';
 import { listLimits } from './network-limits.ts';
 import type { BusyLink } from './system-overview.ts';
 

@@ -5,7 +5,7 @@ import type { RecoveryRow } from '../../../base/recovery-row.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Loss } from '../../../language/model/budget.ts';
 import type { Profile } from '../../../theory/graphs/profile.ts';
-import type { LoadMap } from './load-map.ts';
+import type { LoadMap } from '../../../theory/paths/load-map.ts';
 
 /*
  * The overview of a whole system, which `dsys analyze`, the hover, the panel and the HTML report all show. It is plain data. Text has

@@ -1,9 +1,9 @@
-import { areHubs } from '../../../analysis/facts/named-faults.ts';
 import type { Fault, FaultKind } from '../../../base/explanation/trigger.ts';
 import type { Span } from '../../../base/source.ts';
 import { counted, enumerated } from '../../../base/units.ts';
 import { faultActionWords, type PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import { linksCutBy } from '../../../language/model/cut-links.ts';
+import { areHubs } from '../../../language/model/degrees.ts';
 import { zoneNoun } from '../../../language/model/domains.ts';
 import { nameLink } from '../../../language/model/network/link-names.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';

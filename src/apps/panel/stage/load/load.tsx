@@ -2,8 +2,8 @@
 
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import type { LoadMap } from '../../../../analysis/views/overview/load-map.ts';
 import { formatBandwidth } from '../../../../base/units.ts';
+import type { LoadMap } from '../../../../theory/paths/load-map.ts';
 import type { Film } from '../film.ts';
 import { translate } from '../geometry.ts';
 import { icons, Key } from '../icons.tsx';

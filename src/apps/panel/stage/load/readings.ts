@@ -1,14 +1,13 @@
 // The load of every link at one moment, computed as the checks do.
 
-import { type LoadMap, unpackFlows, unpackNetwork } from '../../../../analysis/views/overview/load-map.ts';
 import { groupBy, uniqueBy } from '../../../../base/group-by.ts';
 import { nodeLabel } from '../../../../base/node-label.ts';
 import { formatShare } from '../../../../base/units.ts';
-import type { Network } from '../../../../language/model/system.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import { type Arcs, arcsOf } from '../../../../theory/paths/arcs.ts';
 import { type Crossing, listCrossings, traceDetour } from '../../../../theory/paths/detours.ts';
-import { gaugeAt, measureGauges, roundShare } from '../../../../theory/paths/gauges.ts';
+import { gaugeAt, type LoadedNetwork, measureGauges, roundShare } from '../../../../theory/paths/gauges.ts';
+import { type LoadMap, unpackFlows, unpackNetwork } from '../../../../theory/paths/load-map.ts';
 import { type Condition, Faults } from '../faults.ts';
 
 export interface Reading {
@@ -36,7 +35,7 @@ export class Meter {
   /** The one or two arcs of each link. */
   readonly links: readonly (readonly number[])[];
   readonly usual: Reading;
-  private readonly network: Network;
+  private readonly network: LoadedNetwork['network'];
 
   constructor(
     readonly map: LoadMap,

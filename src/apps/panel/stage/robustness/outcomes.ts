@@ -1,7 +1,7 @@
 // What each fault model leaves of a network, with the facts that tell it.
 
-import type { RobustnessCase } from '../../../../analysis/views/overview/system-overview.ts';
 import { findFact } from '../../../../base/explanation/explanation.ts';
+import type { RobustnessCase } from '../../../../output/editor-api/system-view.ts';
 import type { Film } from '../film.ts';
 
 export interface ModelOutcome extends RobustnessCase {

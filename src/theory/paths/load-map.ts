@@ -1,6 +1,6 @@
-import type { Network } from '../../../language/model/system.ts';
-import type { LoadedNetwork } from '../../../theory/paths/gauges.ts';
-import type { Flow } from '../../../theory/paths/link-loads.ts';
+import type { Network } from '../../language/model/system.ts';
+import type { LoadedNetwork } from './gauges.ts';
+import type { Flow } from './link-loads.ts';
 
 type Plain<T> = { readonly [Key in keyof T]: NonNullable<T[Key]> extends ArrayBufferView ? readonly number[] : T[Key] };
 

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { Random } from '../../src/base/random.ts';
+import { Work } from '../../src/base/work.ts';
+import { removableCut, sidesOf } from '../../src/theory/graphs/connectivity.ts';
+import { makeGraph } from '../../src/theory/graphs/graph.ts';
+import { mark } from '../../src/theory/node-marks.ts';
+
+test('a cut among the removable nodes is found exactly if some of them separate two others', () => {
+  const random = new Random(1, 'cuts');
+  const nodes = [0, 1, 2, 3, 4, 5];
+  for (let round = 0; round < 300; round++) {
+    const arcs = nodes.flatMap((a) => nodes.filter((b) => a !== b && random.chance(0.7)).map((b) => [a, b] as const));
+    const graph = { ...makeGraph(6, arcs), ...(random.chance(0.3) && { hosts: mark([0], 6) }) };
+    const removable = nodes.filter(() => random.chance(0.4));
+    const subsets = removable.reduce<number[][]>((sets, node) => [...sets, ...sets.map((set) => [...set, node])], [[]]);
+    const cut = removableCut(graph, nodes, removable.length + 1, mark(removable, 6), new Work());
+    expect(cut !== null, `round ${round}`).toBe(subsets.some((down) => sidesOf(graph, nodes, down).length > 1));
+  }
+});
