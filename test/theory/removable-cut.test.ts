@@ -12,7 +12,7 @@ test('a cut among the removable nodes is found exactly if some of them separate 
     const arcs = nodes.flatMap((a) => nodes.filter((b) => a !== b && random.chance(0.7)).map((b) => [a, b] as const));
     const graph = { ...makeGraph(6, arcs), ...(random.chance(0.3) && { hosts: mark([0], 6) }) };
     const removable = nodes.filter(() => random.chance(0.4));
-    const subsets = removable.reduce<number[][]>((sets, node) => [...sets, ...sets.map((set) => [...set, node])], [[]]);
+    const subsets = Array.from({ length: 2 ** removable.length }, (_, bits) => removable.filter((_, at) => (bits >> at) & 1));
     const cut = removableCut(graph, nodes, removable.length + 1, mark(removable, 6), new Work());
     expect(cut !== null, `round ${round}`).toBe(subsets.some((down) => sidesOf(graph, nodes, down).length > 1));
   }

@@ -1,7 +1,7 @@
 import { addTraffic, outlineLoads } from '../../analysis/views/overview/busiest-links.ts';
+import type { LoadMap } from '../../analysis/views/overview/system-overview.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import type { System } from '../../language/model/system.ts';
-import type { LoadMap } from '../../theory/paths/load-map.ts';
 import type { BandView, TopologyView } from './view-model.ts';
 
 /** The traffic from which a run computes `link_utilization`. */

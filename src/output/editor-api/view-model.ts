@@ -1,6 +1,7 @@
 // The panel's view model: plain JSON-serializable data with no references into the rest of dsys. Tables are stored as
 // columns of equal length, indexed by row. Times are simulated milliseconds since the start of the run.
 
+import type { LoadMap } from '../../analysis/views/overview/system-overview.ts';
 import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
 import type { FaultKind } from '../../base/replay.ts';
 import type { Judged } from '../../base/replayed.ts';
@@ -9,7 +10,6 @@ import type { FaultReach } from '../../execution/simulator/trace/annex.ts';
 import type { BandKind } from '../../language/model/builtins/fault-actions.ts';
 import type { LinkId } from '../../language/model/network/link-id.ts';
 import type { DescribedStep, StepThroughView } from '../../pipeline/step-view.ts';
-import type { LoadMap } from '../../theory/paths/load-map.ts';
 import type { Diagram } from '../diagram/diagram.ts';
 import type { Story } from '../diagram/story.ts';
 import type { SentencePart } from '../words/violations.ts';

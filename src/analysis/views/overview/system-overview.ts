@@ -35,6 +35,8 @@ export interface SystemOverview {
   readonly notChecked: readonly Premise[];
 }
 
+export type { LoadMap };
+
 /** What only the pictures of a network need. */
 export interface NetworkPlots {
   readonly loads?: LoadMap | undefined;
