@@ -1,5 +1,5 @@
 import { addTraffic, outlineLoads } from '../../analysis/views/overview/busiest-links.ts';
-import type { LoadMap } from '../../analysis/views/overview/load-map.ts';
+import type { LoadMap } from '../../analysis/views/overview/system-overview.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import type { System } from '../../language/model/system.ts';
 import type { BandView, TopologyView } from './view-model.ts';

@@ -1,7 +1,7 @@
 // The panel's view model: plain JSON-serializable data with no references into the rest of dsys. Tables are stored as
 // columns of equal length, indexed by row. Times are simulated milliseconds since the start of the run.
 
-import type { LoadMap } from '../../analysis/views/overview/load-map.ts';
+import type { LoadMap } from '../../analysis/views/overview/system-overview.ts';
 import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
 import type { FaultKind } from '../../base/replay.ts';
 import type { Judged } from '../../base/replayed.ts';
