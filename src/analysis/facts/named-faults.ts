@@ -1,5 +1,6 @@
 import type { Fault, FaultKind } from '../../base/explanation/trigger.ts';
 import type { NodeFault } from '../../language/model/budget.ts';
+import { areHubs } from '../../language/model/degrees.ts';
 import { sharedNoun } from '../../language/model/domains.ts';
 import type { LinkId } from '../../language/model/network/link-id.ts';
 import { nameLink } from '../../language/model/network/link-names.ts';
@@ -40,7 +41,7 @@ function listFaultsOfKind(system: System, faults: FaultSet, kind: NodeFault): Fa
 }
 
 export function listNodeFaults(system: System, kind: FaultKind, nodes: readonly number[]): Fault[] {
-  return nodes.length === 0 ? [] : [{ kind, names: nodeNames(system, nodes) }];
+  return nodes.length === 0 ? [] : [{ kind, names: nodeNames(system, nodes), ...(areHubs(system, nodes) && { areHubs: true }) }];
 }
 
 export function listZoneFaults(system: System, kind: FaultKind, zones: readonly number[]): Fault[] {

@@ -16,7 +16,7 @@ import { type ShownRun, showRun } from './app.ts';
 import { ComparisonPage } from './compare/in-editor.ts';
 import { type Declared, Pointing } from './pointing.ts';
 import { showProof } from './proof/proof.ts';
-import { markStale, offerToSave } from './run-notices.ts';
+import { markStale, offerToSave, showOffer } from './run-notices.ts';
 import { PreviousRuns } from './runs/previous-run.ts';
 import { button, h } from './shared/dom.ts';
 import { pictureOf } from './shared/picture.ts';
@@ -60,9 +60,11 @@ window.addEventListener('message', (event: MessageEvent<unknown>) => {
   if (!isMessage(event.data)) return;
   const message = event.data as ToPanel;
   if (message.type === 'show') show(message.subject, message.origin);
+  else if (message.type === 'empty') showWaiting();
+  else if (message.type === 'follow') follow?.(message.timeMs, message.node, message.message);
   else if (message.type === 'stale') showStaleness(message.staleness);
+  else if (message.type === 'offer') showOffer(root, { title: message.title, act: () => post(message.request) });
   else if (message.type === 'point') followCursor(message.place);
-  else follow?.(message.timeMs, message.node, message.message);
 });
 
 /** Moves the shown run to the debugger's position. */
@@ -83,7 +85,6 @@ const pointing = new Pointing(root, {
 const comparisons = new ComparisonPage(rerun, savePicture);
 const previousRuns = new PreviousRuns();
 
-showWaiting();
 post({ type: 'ready' });
 
 function show(subject: PanelSubject, given: Origin): void {
@@ -217,7 +218,7 @@ function rerun(origin: Origin, seed?: number, variant?: string): void {
   post({ type: 'rerun', origin: { ...origin, seed, variant: seed === undefined ? undefined : variant } });
 }
 
-/** Offers to run again. After a reload of the window, the extension no longer has the run and sends nothing. */
+/** Offers to run again. After a reload of the window, the extension no longer has the run. */
 function showWaiting(): void {
   const origin = keptState()?.origin;
   if (!origin) return;

@@ -4,6 +4,7 @@ import type { CallHandle, Host, Instance, Payload, Program } from '../../compile
 import { answerBytes } from '../../language/model/network/message-size.ts';
 import { indexBelow, Sampler, timeBetween } from '../../language/model/random/sampler.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
+import type { Type } from '../../language/model/types.ts';
 import type { Distribution } from '../../language/model/values.ts';
 import { Category, Cell, EventCode } from './events/event-store.ts';
 import type { Kernel } from './kernel.ts';
@@ -213,6 +214,14 @@ export class DeploymentHost implements Host {
 
   reached(span: Span): void {
     this.kernel.recorder?.reached?.(span);
+  }
+
+  counted(node: number, voters: number): void {
+    this.kernel.recorder?.counted?.(node, voters);
+  }
+
+  hashed(hash: number, value: unknown, type: Type): void {
+    this.kernel.recorder?.hashed?.(hash, () => this.program.treeOf(value, type));
   }
 
   assertionFailed(node: number, text: string, span: Span): void {

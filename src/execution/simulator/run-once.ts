@@ -126,7 +126,7 @@ export function runWithSample(
   const kernel = new Kernel(delaysOf(system, scenario), scenario, programs, seed, limits, trace, shouldStop, coverage, draws);
   const faults = new Faults(kernel, seed);
   kernel.calls = new Calls(kernel, scenario.workloads === 'all' ? system.workloads : [], seed, scenario.calls);
-  if (options.logCalls || options.observes) kernel.calls.attempts = [];
+  if (options.logCalls) kernel.calls.attempts = [];
   // A summary counts the lost writes of clients, and probes are none.
   kernel.networkMonitor = NetworkMonitor.start(kernel);
   trackWrites(kernel, options.observes === true && kernel.calls.hasClients);
@@ -172,7 +172,7 @@ export function runWithSample(
       violations: kernel.violations.all.toSorted((a, b) => a.time - b.time),
       expectations,
       metrics: runMetrics(kernel, sample),
-      trace: kernel.recorder?.finish(sent?.requests.log.finishTable()) ?? null,
+      trace: kernel.recorder?.finish(sent?.requests.log.finishTables()) ?? null,
       ...(course && { course: { ...course, lostStores: listLostStores(kernel.system, sample) } }),
       ...(forks.length > 0 && { forks }),
     },

@@ -22,7 +22,12 @@ const linkConditions: Readonly<Record<string, string>> = { disconnect: 'cut', sl
 
 /** The bands that begin and end together, and differ only in their nodes. */
 export function groupBands(bands: readonly BandView[]): BandView[][] {
-  return [...groupBy(bands, ({ kind, fromMs, toMs, domain, reach }) => `${kind} ${fromMs} ${toMs} ${domain} ${reach?.id}`).values()];
+  return [
+    ...groupBy(
+      bands,
+      ({ kind, fromMs, toMs, domain, external, reach }) => `${kind} ${fromMs} ${toMs} ${domain ?? external} ${reach?.id}`,
+    ).values(),
+  ];
 }
 
 /** The state while a group of bands lasts: "`peer[0..49]` is cut off from `peer[50..99]`". */
@@ -33,6 +38,8 @@ export function describeBands(same: readonly BandView[], topology: TopologyView)
   if (reach?.kind === 'links') return describeLinks(action, reach, topology);
   const nodes = same.flatMap((band) => band.nodes);
   if (kind === 'partition' || nodes.length === 0) return label;
+  const whole = topology.domains?.find((each) => nodes.length > 1 && `${each.nodes}` === `${nodes}`);
+  if (whole) return `\`${whole.name}\` is ${conditions[kind]}`;
   return `${nameNodes(nodes, topology)} ${nodes.length === 1 ? 'is' : 'are'} ${conditions[kind]}`;
 }
 

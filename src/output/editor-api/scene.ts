@@ -1,9 +1,19 @@
 // What the panel needs to play a run on its nodes and links. Its size is bounded, however many messages the run has.
 
-import type { ShownLine, ShownTable, ValueTable } from '../../execution/simulator/trace/annex.ts';
+import type {
+  CountedVotes,
+  DisputedValue,
+  FailedCalls,
+  PoolCaller,
+  PoolNeed,
+  ShownLine,
+  ShownTable,
+  ValueTable,
+  WorkerPool,
+} from '../../execution/simulator/trace/annex.ts';
 import type { CallCounts } from './call-counts.ts';
 
-export type { ShownLine, ShownTable, ValueTable };
+export type { PoolCaller, PoolNeed, ShownLine, ShownTable, ValueTable, WorkerPool };
 
 export interface Scene {
   /** The trace has no events after this time. It is the end of the run, unless the trace was cut short. */
@@ -14,11 +24,17 @@ export interface Scene {
   readonly sent: Tally;
   readonly lost: Tally;
   readonly inboxes: readonly Inbox[];
+  readonly events?: readonly CountedEvent[];
   /** By service. */
   readonly requests: readonly CallCounts[];
-  /** The times of these two are in ns. */
+  /** The times of these five are in ns. */
   readonly shown: ShownTable | null;
   readonly values: ValueTable | null;
+  readonly votes?: readonly CountedVotes[] | undefined;
+  readonly failures?: readonly FailedCalls[];
+  readonly pools?: readonly WorkerPool[] | undefined;
+  readonly disputed?: readonly BackedValue[];
+  readonly roles?: readonly RoleView[];
   /** By deployment. */
   readonly members: readonly (readonly number[])[];
 }
@@ -42,6 +58,27 @@ export const lossType = -1;
 export interface Tally {
   readonly timesMs: readonly number[];
   readonly weight: number;
+}
+
+export interface BackedValue extends DisputedValue {
+  readonly voters: readonly number[];
+}
+
+export interface RoleView {
+  readonly name: string;
+  readonly nodes: readonly number[];
+  /** The first message from each of its nodes to each node of another role, in order of time. */
+  readonly sends: readonly { readonly from: number; readonly to: number; readonly message: string }[];
+}
+
+/** An event that an expectation counts. */
+export interface CountedEvent extends Tally {
+  readonly name: string;
+  readonly total: number;
+  /** Set if only this node emits it. */
+  readonly node?: number | undefined;
+  readonly limit: number | null;
+  readonly fails: boolean;
 }
 
 /** How many messages wait at a node, at equal steps from the start of the run to its end. */

@@ -2,6 +2,7 @@
 // the simulation ran and sends on only plain arrays. Row limits keep a long run manageable for the editor, and omitted
 // rows are counted.
 
+import { moveExplanation } from '../../base/explanation/explanation.ts';
 import type { Span } from '../../base/source.ts';
 import { contains } from '../../base/source.ts';
 import { counted } from '../../base/units.ts';
@@ -15,6 +16,7 @@ import { splitCause } from '../words/cause.ts';
 import { describeFact } from '../words/facts.ts';
 import { buildCodeView } from './code-view.ts';
 import { handlersOf } from './handlers.ts';
+import { mapRunLoads } from './link-loads.ts';
 import { buildScene } from './run-scene.ts';
 import { playbackOf } from './run-story.ts';
 import { noSteps, stepTableOf } from './step-table.ts';
@@ -49,7 +51,7 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
   const states = statesOf(trace, texts);
   const steps = trace.length === 0 ? noSteps : stepTableOf(trace, rowOf, maxRows);
   const problem = problemOf(result);
-  const bands = bandsOf(trace, topology, durationMs);
+  const bands = bandsOf(trace, topology, durationMs, result.shown?.course?.slowExternals);
   const playback = playbackOf(system, result, bands, placeOf);
   return {
     version: viewVersion,
@@ -78,7 +80,8 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
     messages,
     bands,
     playback,
-    scene: trace.nodes.length > 0 || playback ? buildScene(system, trace, durationMs || 1) : undefined,
+    loads: mapRunLoads(system, result, topology, bands),
+    scene: trace.nodes.length > 0 || playback ? buildScene(system, result, trace, durationMs || 1) : undefined,
     ...(messages.type.length === 0 && { offeredCalls: writeCalls(system, durationMs) }),
     events: events.table,
     states: states.table,
@@ -96,16 +99,19 @@ export function toPlayedRun(system: System, result: ScenarioResult, maxMessages:
   if (!trace || trace.nodes.length === 0) return null;
   const topology = topologyOfRun(system, trace);
   const durationMs = measureRun(result, trace) || 1;
-  const bands = bandsOf(trace, topology, durationMs);
+  const bands = bandsOf(trace, topology, durationMs, result.shown?.course?.slowExternals);
+  const told = result.summary?.explanation;
+  const explanation = told && moveExplanation(told, () => ({ uri: '', start: 0, end: 0 }));
   return {
     topology,
     durationMs,
     bands,
     playback: playbackOf(system, result, bands, () => null),
+    loads: mapRunLoads(system, result, topology, bands),
     messageTypes: trace.names,
-    summary: result.summary && { ...result.summary, links: [], explanation: undefined },
+    summary: result.summary && { ...result.summary, links: [], explanation },
     verdicts: result.verdicts.map((verdict) => verdictView(system, result, verdict, () => null)),
-    scene: buildScene(system, trace, durationMs, maxMessages),
+    scene: buildScene(system, result, trace, durationMs, maxMessages),
   };
 }
 

@@ -1,6 +1,7 @@
 // The panel's view model: plain JSON-serializable data with no references into the rest of dsys. Tables are stored as
 // columns of equal length, indexed by row. Times are simulated milliseconds since the start of the run.
 
+import type { LoadMap } from '../../analysis/views/overview/system-overview.ts';
 import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
 import type { FaultKind } from '../../base/replay.ts';
 import type { Judged } from '../../base/replayed.ts';
@@ -161,6 +162,8 @@ export interface BandView {
   readonly nodes: readonly number[];
   /** The zone or domain of an outage. */
   readonly domain?: string;
+  /** The external service that is slow. */
+  readonly external?: string;
   /** The action of a fault of links. */
   readonly action?: string;
   /** The sides of a partition, or the links of a fault. */
@@ -308,6 +311,8 @@ export interface ExploredView {
 }
 
 export interface RunView {
+  /** Set if the load of links has a goal. */
+  readonly loads?: LoadMap | undefined;
   readonly version: typeof viewVersion;
   readonly scenario: string;
   readonly faultModel: string | null;
@@ -380,7 +385,7 @@ export interface RunView {
 
 /** The part of a run's view that the stage plays. */
 export interface PlayedRun
-  extends Pick<RunView, 'topology' | 'durationMs' | 'bands' | 'messageTypes' | 'summary' | 'verdicts' | 'playback'> {
+  extends Pick<RunView, 'topology' | 'durationMs' | 'bands' | 'messageTypes' | 'summary' | 'verdicts' | 'playback' | 'loads'> {
   readonly scene: Scene;
   readonly cause?: Pick<CauseView, 'sides' | 'timeMs' | 'explanation'> | null;
   readonly messages?: Pick<MessageTable, 'from' | 'to'>;

@@ -1,7 +1,7 @@
 /* A run says which fault hurts whom, and through what. */
 import picocolors from 'picocolors';
 import { expect, test } from 'vitest';
-import { shortenHashes } from '../../../src/execution/simulator/cause/hashes.ts';
+import { shortenHashes } from '../../../src/base/value-tree.ts';
 import { renderScenario } from '../../../src/output/report/scenario-text.ts';
 import { headlineOf } from '../../../src/output/words/findings.ts';
 import { toSentence } from '../../../src/output/words/grammar.ts';
@@ -85,6 +85,7 @@ test.each(['success(Browse) >= 99%', 'downtime(Browse) <= 1s'])('workers that wa
   }`);
   expect(trigger.faults).toMatchObject([{ kind: 'slow', names: ['Payments'] }]);
   expect(facts.at(-1)).toMatchObject({ kind: 'held-workers', names: ['web'], workers: 8, awaited: ['Payments'] });
+  expect(facts.at(-2)).toMatchObject({ kind: 'shared-workers', name: 'Browse', names: ['Checkout'] });
 });
 
 test.each([

@@ -6,18 +6,23 @@ import type { Stake } from '../../../output/diagram/diagram.ts';
 import type { PictureName } from '../../../output/diagram/pictures.ts';
 import { onThemeChange } from '../shared/theme.ts';
 import { StakeBar } from './components/stake.tsx';
+import { Decisions } from './decisions/decisions.tsx';
 import type { Target } from './fault-lines.ts';
+import { isFigure } from './figure/ranks.ts';
 import type { Film } from './film.ts';
-import { ForkCards } from './fork-cards.tsx';
 import type { Point } from './geometry.ts';
 import { listMenuItems, type StageHost } from './host.ts';
 import { Icon, icons } from './icons.tsx';
 import { LinkDraft } from './link-draft.tsx';
+import { Load } from './load/load.tsx';
 import { Menu } from './menu.tsx';
 import { Network } from './network/network.tsx';
 import type { PictureProps } from './picture.ts';
 import { Places } from './places/places.tsx';
+import { Robustness } from './robustness/robustness.tsx';
+import { Roles } from './roles/roles.tsx';
 import { Services } from './services/services.tsx';
+import { Sides } from './sides/sides.tsx';
 import { StateView } from './state/state-view.tsx';
 import { Status } from './status.tsx';
 import { Swarm } from './swarm/swarm.tsx';
@@ -25,10 +30,22 @@ import { listMarks } from './timeline/marks.ts';
 import { type Player, usePlayer } from './timeline/player.ts';
 import { Timeline } from './timeline/timeline.tsx';
 import { useSize, useZoom } from './viewport.ts';
+import { Workers } from './workers/workers.tsx';
 
 const zoomStep = 1.4;
 
-const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = { Places, Services, Network, Swarm };
+const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = {
+  Places,
+  Services,
+  Network,
+  Swarm,
+  Sides,
+  Workers,
+  Decisions,
+  Roles,
+  Load,
+  Robustness,
+};
 
 export interface MountedStage {
   /** Follows another view to a time. */
@@ -70,7 +87,7 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
   const [view, zoomBy] = useZoom(frame, size, hasCards);
   const marks = useMemo(() => listMarks(film), [film]);
   const told = useRef(0);
-  const player = usePlayer(film, marks, !hasCards, timeMs, (time, isPlaying) => {
+  const player = usePlayer(film, marks, !hasCards && !isFigure(picture), timeMs, (time, isPlaying) => {
     handle.seek(time);
     if (isPlaying && performance.now() - told.current < 250) return;
     told.current = performance.now();
@@ -122,8 +139,7 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
             {host.links && <LinkDraft frame={frame} editor={host.links} />}
           </div>
           <div class="stage-tools">{drawZoomButtons(zoomBy)}</div>
-          {size && <div class="stage-stakes">{drawStakes({ film, timeMs, moment, size, choose })}</div>}
-          {film.hasFork && <div class="stage-fork">{moment.fork && <ForkCards fork={moment.fork} topology={topology} />}</div>}
+          {size && !isFigure(picture) && <div class="stage-stakes">{drawStakes({ film, timeMs, moment, size, choose })}</div>}
         </div>
         {selected >= 0 && host.stateAt && (
           <StateView

@@ -3,6 +3,7 @@ import type { Span } from '../../../base/source.ts';
 import { counted, enumerated } from '../../../base/units.ts';
 import { faultActionWords, type PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import { linksCutBy } from '../../../language/model/cut-links.ts';
+import { areHubs } from '../../../language/model/degrees.ts';
 import { zoneNoun } from '../../../language/model/domains.ts';
 import { nameLink } from '../../../language/model/network/link-names.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
@@ -54,7 +55,7 @@ export function faultPeriods(system: System, applied: readonly FaultAction[], en
 }
 
 type Effect = Omit<InjectedFault, 'from' | 'to' | 'span'>;
-type Victims = Pick<Fault, 'names' | 'noun'>;
+type Victims = Pick<Fault, 'names' | 'noun' | 'areHubs'>;
 
 /** A cut of more links counts as a partition. */
 const maxNamedLinks = 100;
@@ -66,7 +67,7 @@ function describeAction(system: System, action: PlainAction, left: number): Effe
     nodes: readonly number[],
     kind: FaultKind,
     condition: string,
-    victims: Victims = { names: nodeNames(system, nodes) },
+    victims: Victims = { names: nodeNames(system, nodes), ...(areHubs(system, nodes) && { areHubs: true }) },
   ): Effect => ({
     label: `${listVictims(victims)} ${victims.names.length === 1 ? 'is' : 'are'} ${condition}`,
     fault: { kind, ...victims },

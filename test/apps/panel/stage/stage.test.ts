@@ -75,12 +75,12 @@ describe.runIf(hasBrowser)('the stage', () => {
   test('opens during a partition, with the votes of each side, until it heals', async () => {
     await play('split', split);
     expect(await timeMs()).toBeGreaterThan(3000);
-    expect(await page.locator('.stage-status .votes').allInnerTexts()).toEqual(['2 of 3 votes', '3 votes, enough']);
+    expect(await page.locator('.tally, .plate .title').allTextContents()).toEqual(['3 of 5, needs 3', 'Raft', '2 of 5']);
     expect(await page.locator('.stage-link.cut').count()).toBe(6);
     await expectTidy();
     await (await tool('accessibility')).expectAccessible(page.mainFrame(), 'light');
     await slider().press('End');
-    expect(await page.locator('.stage-link.cut, .stage-status .votes').count()).toBe(0);
+    expect(await page.locator('.stage-link.cut, .hull').count()).toBe(0);
     expect((await nodes()).filter((label) => label.includes('leader'))).toHaveLength(1);
   });
 
@@ -89,7 +89,7 @@ describe.runIf(hasBrowser)('the stage', () => {
       .replace('link mesh(v)', 'link v[0] -- v[1]  link v[1] -- v[2]  link mesh(v[2..4])')
       .replace(/partition\(.*/, 'disconnect(v[1], v[2])');
     await play('bridge', text.replaceAll('Raft', 'Pbft').replace('/raft', '/pbft'));
-    expect(await page.locator('.stage-status .votes').allInnerTexts()).toEqual(['2 of 4 votes', '3 of 4 votes']);
+    expect(await page.locator('.tally, .plate .title').allTextContents()).toEqual(['3 of 5, needs 4', 'Pbft', '2 of 5']);
     expect(await page.locator('.stage-node.stranded').count()).toBe(2);
   });
 
@@ -134,7 +134,7 @@ system Sessions {
 
   test('opens at a fork, with the Byzantine nodes and what the others decided', async () => {
     await play('fork', fork);
-    const labels = await nodes();
+    const labels = (await nodes()).sort();
     expect(labels.map((label) => label.includes('Byzantine'))).toEqual([true, true, true, false, false, false, false]);
     expect(new Set(labels.flatMap((label) => /decided (\w)/.exec(label)?.[1] ?? []))).toEqual(new Set(['A', 'B']));
     await expectTidy();
@@ -201,7 +201,10 @@ system Field {
     expect(await place()).toEqual(before);
     await page.getByRole('button', { name: 'link v[3] to v[4]' }).press('Enter');
     await page.getByRole('menuitem').click();
-    expect(await page.evaluate('posted.at(-1).failure')).toMatchObject({ crashed: ['v[0]', 'v[1]', 'v[2]'], cut: [['v[3]', 'v[4]']] });
+    expect(await page.evaluate("posted.findLast(({ type }) => type === 'simulate').failure")).toMatchObject({
+      crashed: ['v[0]', 'v[1]', 'v[2]'],
+      cut: [['v[3]', 'v[4]']],
+    });
     await page.getByRole('button', { name: 'Clear the failures' }).click();
   });
 

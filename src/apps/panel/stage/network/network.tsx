@@ -11,14 +11,16 @@ import { Legend } from '../legend.tsx';
 import { prefersStillness } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
 import { listStandings } from '../standings.ts';
+import { drawArrows, listArrowKeys } from './arrows.tsx';
 import { drawBacking } from './backing.tsx';
 import { NetworkLabels } from './labels.ts';
+import { Land } from './land.tsx';
 import { NetworkLayout } from './layout.ts';
 import { drawLinkLabels, drawLinks, drawRift, drawZoneNames, drawZones } from './links.tsx';
 import { drawMessages, mergeFlights } from './messages.tsx';
 import { drawNodes } from './nodes.tsx';
 import { drawHulls, drawNewLinks, drawPlate, listNewLinks } from './parts.tsx';
-import { chooseShape } from './shape.ts';
+import { chooseShape, followsArrows } from './shape.ts';
 
 /** The links of a larger mesh would only be a gray area. */
 const maxMeshDrawn = 12;
@@ -28,8 +30,11 @@ export function Network(props: PictureProps): VNode {
   const { topology, flights } = film;
   const { faults } = moment;
   // Each edit and each click brings a new film, mostly of the same network.
-  const key = useMemo(() => JSON.stringify(topology), [film]);
-  const shape = useMemo(() => chooseShape(findFirstTopology(film), film.isPredicted ? undefined : firstFaultOf(film)), [key]);
+  const key = useMemo(() => JSON.stringify([topology, film.pointers?.usual]), [film]);
+  const shape = useMemo(
+    () => chooseShape(findFirstTopology(film), film.isPredicted ? undefined : firstFaultOf(film), film.pointers?.usual),
+    [key],
+  );
   const links = useMemo(() => listLinks(film), [film]);
   const newLinks = useMemo(() => listNewLinks(film), [film]);
   const layout = useMemo(
@@ -52,6 +57,7 @@ export function Network(props: PictureProps): VNode {
     [labels, choose],
   );
   const backing = useMemo(() => drawBacking(props, layout), [layout, moment]);
+  const arrows = useMemo(() => drawArrows(props, layout), [layout, moment]);
   const nodes = useMemo(
     () => [
       drawLinkLabels(labels),
@@ -63,6 +69,7 @@ export function Network(props: PictureProps): VNode {
     [labels, moment, selected, choose, film.wave ? timeMs : film.sampleAt(timeMs)],
   );
   const keys = [
+    ...listArrowKeys(props),
     layout.indexedGroup !== undefined && <span>{`[i] is ${layout.indexedGroup}[i]`}</span>,
     newLinks.length > 0 && <Key path={icons.line} look="good" text={film.isPredicted ? 'the fix adds it' : 'new link'} />,
     faults.stranded.size > 0 && <Key path={icons.dot} look="bad dotted" text="cut off" />,
@@ -78,8 +85,10 @@ export function Network(props: PictureProps): VNode {
     <>
       <svg class="picture" {...size} role="group" aria-label={`The network of ${topology.system}`}>
         <g transform={translate(view)}>
+          {shape.isMap && <Land topology={topology} points={layout.points} width={size.width * view.k} height={size.height * view.k} />}
           <g>{ground}</g>
           <g>{backing}</g>
+          <g>{arrows}</g>
           <g>{drawMessages(flying, flights.types, layout, isStill)}</g>
           <g>{nodes}</g>
         </g>
@@ -105,7 +114,8 @@ function firstFaultOf({ run: { bands } }: Film): Film['run']['bands'][number] | 
 }
 
 /** Where every two nodes are linked, a run has only the links that it uses. */
-function listLinks({ topology, flights, isPredicted, run }: Film): readonly LinkView[] {
+function listLinks({ topology, flights, isPredicted, run, pointers }: Film): readonly LinkView[] {
+  if (followsArrows(topology, pointers?.usual) && run.bands.every(({ reach }) => !reach)) return [];
   if (!topology.complete) return topology.links;
   const nodes = [...topology.nodes.keys()];
   const cuts = run.bands.filter(({ reach }) => reach?.kind === 'links');

@@ -101,7 +101,7 @@ export function describeNode(name: string, { condition, isStranded, leads, camp,
   return `${name}: ${parts.filter(Boolean).join(', ')}`;
 }
 
-function drawBody(name: string, state: NodeState, radius: number): VNode {
+export function drawBody(name: string, state: NodeState, radius: number): VNode {
   const lies = state.condition === 'byzantine';
   const corners = [0, 1, 2, 3, 4, 5].map(
     (at) => `${1.12 * radius * Math.sin((at * Math.PI) / 3)} ${1.12 * radius * Math.cos((at * Math.PI) / 3)}`,

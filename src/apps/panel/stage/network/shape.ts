@@ -1,4 +1,4 @@
-// Chooses the shape in which a network is drawn. It depends only on the topology and the run's first fault, so nothing moves in a run.
+// Chooses the shape in which a network is drawn. It depends only on what is known by the run's first fault, so nothing moves in a run.
 
 import type { BandView, TopologyView } from '../../../../output/editor-api/view-model.ts';
 import { boundsOf, type Point, rotate } from '../geometry.ts';
@@ -15,11 +15,16 @@ export interface Shape {
   readonly ring: readonly number[] | null;
   /** Set if north must stay on top. */
   readonly isMap?: true;
+  /** Set if its order has nothing to do with zones. */
+  readonly mixesZones?: true;
 }
 
-export function chooseShape(topology: TopologyView, firstFault: BandView | undefined): Shape {
+/** @param targets for each node, the one at which it points, or -1. */
+export function chooseShape(topology: TopologyView, firstFault: BandView | undefined, targets: readonly number[] = []): Shape {
   const { nodes } = topology;
   if (isGeographic(topology)) return { points: layOutByCoordinates(topology), ring: null, isMap: true };
+  const isAboutPlaces = firstFault?.domain !== undefined || firstFault?.reach !== undefined;
+  if (followsArrows(topology, targets) && !isAboutPlaces) return { ...layOutByArrows(targets), mixesZones: true };
   if (isGroupedByZone(topology)) return onRing(orderByZone(topology), (node) => nodes[node]?.zone ?? -1, firstFault);
   const neighbors = nodes.map(() => new Set<number>());
   for (const { from, to } of topology.links) {
@@ -28,6 +33,31 @@ export function chooseShape(topology: TopologyView, firstFault: BandView | undef
   }
   if (suitsRing(neighbors)) return onRing([...nodes.keys()], () => -1, firstFault);
   return { points: straighten(layOutByStress(neighbors.map((each) => [...each]))), ring: null };
+}
+
+/** Where most nodes are linked, arrows give the shape, unless they are few or only point at some leaders. */
+export function followsArrows(topology: TopologyView, targets: readonly number[] = []): boolean {
+  const ends = targets.filter((target, node) => target >= 0 && target !== node);
+  return isGroupedByZone(topology) && 2 * ends.length > topology.nodes.length && new Set(ends).size > 2;
+}
+
+/** A cycle is a ring, with a single outsider in its middle. Anything else is a tree, whose roots stay together. */
+function layOutByArrows(targets: readonly number[]): Shape {
+  const walk = new Set([targets.findIndex((target, node) => target >= 0 && target !== node)]);
+  for (const node of walk) if (targets[node] !== -1) walk.add(targets[node] as number);
+  const others = [...targets.keys()].filter((node) => !walk.has(node));
+  if (others.length < walk.size / 2) {
+    // A node that is joining sits before the one at which it points.
+    const ring = [...walk].flatMap((node) => [...others.filter((other) => targets[other] === node), node]);
+    const outsiders = others.filter((node) => !ring.includes(node));
+    const shape = onRing([...ring, ...(outsiders.length > 1 ? outsiders : [])], (node) => Number(ring.includes(node)), undefined);
+    return { ...shape, points: targets.map((_, node) => shape.points[node] ?? { x: 0, y: 0 }) };
+  }
+  const root = [...walk].at(-1) as number;
+  const parents = targets.map((target, node) => (target < 0 || target === node ? root : target));
+  const areJoined = (a: number, b: number): boolean => a !== b && (parents[a] === b || parents[b] === a);
+  const neighbors = targets.map((_, node) => [...targets.keys()].filter((other) => areJoined(node, other)));
+  return { points: straighten(layOutByStress(neighbors)), ring: null };
 }
 
 /** A graph this dense has no shape of its own. */

@@ -4,11 +4,15 @@ import { uniqueBy } from '../../../../base/group-by.ts';
 import { isOut } from '../../../../output/diagram/story.ts';
 import { describeBands, groupBands } from '../../../../output/editor-api/band-words.ts';
 import type { Film } from '../film.ts';
+import { measure } from '../page.ts';
 
 export interface Mark {
   readonly timeMs: number;
   readonly kind: 'violation' | 'fault' | 'event';
+  /** Empty if a lane shows it, so that it is only a stop for the keys. */
   readonly text: string;
+  /** The end of a fault. */
+  readonly untilMs?: number | undefined;
 }
 
 /** More marks of a kind would be a smear. */
@@ -24,10 +28,15 @@ export function listMarks(film: Film): Mark[] {
     timeMs === null ? [] : { timeMs, kind: 'violation', text: `${broken} broken` },
   );
   const onsets = groups.map(
-    (same): Mark => ({ timeMs: same[0]?.fromMs ?? 0, kind: 'fault', text: describeBands(same, topology).replaceAll('`', '') }),
+    (same): Mark => ({
+      timeMs: same[0]?.fromMs ?? 0,
+      untilMs: same[0]?.toMs,
+      kind: 'fault',
+      text: describeBands(same, topology).replaceAll('`', ''),
+    }),
   );
   const ends = groups.flatMap(([band]): Mark | [] =>
-    band && band.toMs < durationMs ? { timeMs: band.toMs, kind: 'event', text: 'back' } : [],
+    band && band.toMs < durationMs ? { timeMs: band.toMs, kind: 'event', text: '' } : [],
   );
   return [
     ...violations.sort((a, b) => a.timeMs - b.timeMs),
@@ -42,8 +51,8 @@ export function listMarks(film: Film): Mark[] {
   ];
 }
 
-function listRivals({ playback }: Film): Mark[] {
-  const rivals = playback?.findRivalLeaders();
+function listRivals({ playback, fork }: Film): Mark[] {
+  const rivals = fork ? undefined : playback?.findRivalLeaders();
   return playback && rivals ? [{ timeMs: playback.toMs(rivals.time), kind: 'fault', text: 'two leaders' }] : [];
 }
 
@@ -63,7 +72,7 @@ function listRecoveries({ run: { summary, durationMs } }: Film): Mark[] {
   });
 }
 
-/** When a copy has taken over, or something that was out works again. */
+/** When a copy has taken over, or something that was out works again for more than a flicker. */
 function listReturns({ playback, isPredicted }: Film): Mark[] {
   if (!playback || !(playback.hasServices || isPredicted)) return [];
   const { diagram, story } = playback;
@@ -73,6 +82,8 @@ function listReturns({ playback, isPredicted }: Film): Mark[] {
     (story.tracks[id] ?? []).flatMap((change, at, track): Mark | [] => {
       const before = track[at - 1];
       if (change.time <= first || !before || !isOut(before) || isOut(change) || change.tone === 'degraded') return [];
+      const relapse = track.slice(at).find(isOut);
+      if (relapse && relapse.time - change.time < story.end / 20) return [];
       return { timeMs: playback.toMs(change.time), kind: 'event', text: `${name} ${replaces ? 'is ready' : 'is back'}` };
     }),
   );
@@ -84,20 +95,10 @@ function listWaveEnd({ wave }: Film): Mark[] {
   return [{ timeMs: wave.timesMs.at(-1) as number, kind: 'event', text: 'all have heard' }];
 }
 
-function listNewLeaders({ run: { scene, topology } }: Film): Mark[] {
-  const { shown } = scene;
-  if (!shown) return [];
-  const rows = [...shown.line.keys()].filter((row) => shown.lines[shown.line[row] as number]?.kind === 'leader' && shown.index[row] === 1);
+function listNewLeaders({ shown, run }: Film): Mark[] {
+  const reigns = shown.listReigns(run);
   // Leaders that take turns are no event.
-  if (rows.length > maxMarks / 4) return [];
-  return rows
-    .filter((row) => shown.time[row] !== 0)
-    .reverse()
-    .map((row) => ({
-      timeMs: (shown.time[row] as number) / 1e6,
-      kind: 'event',
-      text: `${topology.nodes[shown.node[row] as number]?.name} leads`,
-    }));
+  return reigns.length > maxMarks / 4 ? [] : reigns.map(({ fromMs }) => ({ timeMs: fromMs, kind: 'event', text: '' }));
 }
 
 export interface PlacedMark extends Mark {
@@ -106,13 +107,24 @@ export interface PlacedMark extends Mark {
   readonly textX: number | null;
 }
 
+/** The faults keep the first row. The other marks, and faults without room for their text, get a second one if that tells more. */
+export function placeInRows(marks: readonly Mark[], xOf: (timeMs: number) => number, width: number): PlacedMark[][] {
+  const together = placeMarks(marks, xOf, width);
+  const bands = marks.filter(({ untilMs }) => untilMs !== undefined);
+  const first = placeMarks(bands, xOf, width).filter(({ textX }) => textX !== null);
+  const rest = marks.filter((mark) => !first.some(({ text, timeMs }) => text === mark.text && timeMs === mark.timeMs));
+  const apart = [first, placeMarks(rest, xOf, width)];
+  return rateMarks(apart.flat()) > rateMarks(together) ? apart : [together];
+}
+
+/** The text of a fault is best in its band. */
+function rateMarks(placed: readonly PlacedMark[]): number {
+  const told = placed.filter(({ kind, untilMs, textX }) => (kind === 'violation' || untilMs !== undefined) && textX !== null);
+  return told.length + told.filter(({ untilMs, textX }) => untilMs !== undefined && (textX as number) > 0).length;
+}
+
 /** A text goes to the right of its mark, or else to the left. Marks under a more important text are left out. */
-export function placeMarks(
-  marks: readonly Mark[],
-  xOf: (timeMs: number) => number,
-  width: number,
-  measure: (text: string) => number,
-): PlacedMark[] {
+function placeMarks(marks: readonly Mark[], xOf: (timeMs: number) => number, width: number): PlacedMark[] {
   const taken: (readonly [number, number])[] = [];
   const take = (from: number, to: number): boolean => {
     const isFree = from >= -8 && to <= width + 8 && taken.every(([left, right]) => to <= left || right <= from);
@@ -120,15 +132,17 @@ export function placeMarks(
     return isFree;
   };
   const grave = marks.filter(({ kind }) => kind !== 'event');
-  const takeSign = ({ timeMs }: Mark): boolean => take(xOf(timeMs) - 7, xOf(timeMs) + 7);
+  // The sign of a fault lies in its band.
+  const findX = ({ timeMs, untilMs = timeMs }: Mark): number => Math.min(xOf(timeMs) + 9, (xOf(timeMs) + xOf(untilMs)) / 2);
+  const takeSign = (mark: Mark): boolean => mark.text !== '' && take(findX(mark) - 7, findX(mark) + 7);
   const reserved = new Set(grave.length <= maxReserved ? grave.filter(takeSign) : []);
   return marks.flatMap((mark) => {
-    const x = xOf(mark.timeMs);
+    const x = findX(mark);
     if (!reserved.has(mark) && !takeSign(mark)) return [];
-    const length = measure(mark.text) + 6;
+    const length = measure(mark.text, mark.kind === 'violation' ? '600 12px' : '12px') + 6;
     // A sign may reach into the margin, but a text may not.
     const offsets = [11, -5 - length].filter((offset) => x + offset >= 0 && x + offset + length <= width);
     const textX = offsets.find((offset) => take(x + offset - 3, x + offset + length - 3)) ?? null;
-    return { ...mark, x, textX };
+    return textX === null && mark.kind === 'event' ? [] : { ...mark, x, textX };
   });
 }
