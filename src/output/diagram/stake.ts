@@ -1,10 +1,10 @@
-import { allConditions, componentAt, type ServiceGraph, type Threshold } from '../../analysis/services/graph.ts';
+import { allConditions, type Condition, componentAt, type ServiceGraph, type Threshold } from '../../analysis/services/graph.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { Stake, Votes } from './diagram.ts';
 
 /** The votes of a deployment's widest quorum, if its members have different stakes or belong to domains such as operators. */
 export function stakeOf(graph: ServiceGraph, component: number, nodes: readonly number[]): Stake | undefined {
-  const [vote] = listThresholds(graph, component, nodes);
+  const [vote] = listThresholds(allConditions(componentAt(graph, component).needs), nodes);
   if (vote === undefined) return undefined;
   const weightOf = new Map(vote.of.map((part, at) => [part.kind === 'node' ? part.node : -1, vote.weights?.[at] ?? 1]));
   const voters = [...weightOf.keys()];
@@ -27,10 +27,11 @@ export function stakeOf(graph: ServiceGraph, component: number, nodes: readonly 
   };
 }
 
-/** The strictest quorum of a deployment, if all of its quorums have the same voters. */
+/** The smallest quorum that a deployment always needs, if all have the same voters. A larger count may only bound its timing. */
 export function findVotes(graph: ServiceGraph, component: number, nodes: readonly number[]): Votes | undefined {
-  const thresholds = listThresholds(graph, component, nodes).filter(({ count, weights }) => count > 1 || weights);
-  const [vote] = thresholds;
+  const needs = componentAt(graph, component).needs.flatMap(listConjuncts);
+  const thresholds = listThresholds(needs, nodes).filter(({ count, weights }) => count > 1 || weights);
+  const vote = thresholds.at(-1);
   if (!vote) return undefined;
   const voters = listVoters(vote);
   if (thresholds.some((other) => `${listVoters(other)}` !== `${voters}`)) return undefined;
@@ -38,15 +39,19 @@ export function findVotes(graph: ServiceGraph, component: number, nodes: readonl
   return new Set(weights).size > 1 ? { voters, weights, needed: count } : { voters, needed: Math.ceil(count / (weights[0] || 1)) };
 }
 
+function listConjuncts(need: Condition): Condition[] {
+  return need.kind === 'atleast' && !need.weights && need.count === need.of.length ? [need, ...need.of.flatMap(listConjuncts)] : [need];
+}
+
 function listVoters({ of }: Threshold): number[] {
   return of.flatMap((part) => (part.kind === 'node' ? part.node : []));
 }
 
 /** The widest first, and then the strictest. */
-function listThresholds(graph: ServiceGraph, component: number, nodes: readonly number[]): Threshold[] {
+function listThresholds(conditions: readonly Condition[], nodes: readonly number[]): Threshold[] {
   const own = new Set(nodes);
   const isVote = ({ of }: Threshold): boolean => of.length > 1 && of.every((part) => part.kind === 'node' && own.has(part.node));
-  return allConditions(componentAt(graph, component).needs)
+  return conditions
     .flatMap((need) => (need.kind === 'atleast' && need.rate === undefined && !need.isGuard && isVote(need) ? need : []))
     .sort((a, b) => b.of.length - a.of.length || shareOf(b) - shareOf(a));
 }

@@ -11,6 +11,7 @@ import type {
   ValueTable,
   WorkerPool,
 } from '../../execution/simulator/trace/annex.ts';
+import type { Votes } from '../diagram/diagram.ts';
 import type { CallCounts } from './call-counts.ts';
 
 export type { PoolCaller, PoolNeed, ShownLine, ShownTable, ValueTable, WorkerPool };
@@ -35,6 +36,8 @@ export interface Scene {
   readonly pools?: readonly WorkerPool[] | undefined;
   readonly disputed?: readonly BackedValue[];
   readonly roles?: readonly RoleView[];
+  /** The votes of the only deployment, if they are a plain count. The panel reads those of the diagram. */
+  readonly quorum?: Votes | null;
   /** By deployment. */
   readonly members: readonly (readonly number[])[];
 }

@@ -53,6 +53,8 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
   const problem = problemOf(result);
   const bands = bandsOf(trace, topology, durationMs, result.shown?.course?.slowExternals);
   const playback = playbackOf(system, result, bands, placeOf);
+  const votes = playback?.diagram.boxes.find((box) => box.votes)?.votes;
+  const quorum = system.deployments.length === 1 && votes && !votes.weights ? votes : null;
   return {
     version: viewVersion,
     scenario: result.scenario,
@@ -81,7 +83,7 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
     bands,
     playback,
     loads: mapRunLoads(system, result, topology, bands),
-    scene: trace.nodes.length > 0 || playback ? buildScene(system, result, trace, durationMs || 1) : undefined,
+    scene: trace.nodes.length > 0 || playback ? { ...buildScene(system, result, trace, durationMs || 1), quorum } : undefined,
     ...(messages.type.length === 0 && { offeredCalls: writeCalls(system, durationMs) }),
     events: events.table,
     states: states.table,

@@ -3,6 +3,7 @@
 import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { Account } from './account.ts';
 import type { Condition } from './faults.ts';
+import { findQuorum, findVotes } from './figure/footage.ts';
 import type { Film } from './film.ts';
 import { type Count, countVotes } from './tally.tsx';
 
@@ -27,7 +28,9 @@ const countingKinds: readonly Fact['kind'][] = ['too-few', 'quorum-lost', 'quoru
 
 export function listStandings(film: Film, timeMs: number): Standing[] {
   const { faults } = film.momentAt(timeMs);
-  return film.quorums.slice(0, maxQuorums).flatMap(({ id, name, votes }) => {
+  return film.quorums.slice(0, maxQuorums).flatMap((quorum) => {
+    const { id, name } = quorum;
+    const votes = (quorum === findQuorum(film) && findVotes(film)) || quorum.votes;
     const tone = film.playback?.situationAt(timeMs).statusOf(id).tone;
     // Liars vote, and too often.
     if (tone !== 'stops' && tone !== 'ok' && votes.voters.some((node) => faults.conditionOf(node) === 'byzantine')) return [];

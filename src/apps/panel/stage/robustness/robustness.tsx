@@ -105,7 +105,7 @@ function listLines({ system }: Film, [first]: readonly ModelOutcome[], { place, 
   return [
     toLine(curves.hubs, names.hubs, 'bad', 0.5),
     toLine(curves.random, names.random, 'hue-0', 0.9),
-    ...(fixed ? [toLine(fixed, `${names[kind]}, with the fix`, 'good', 0.85)] : []),
+    ...(fixed ? [toLine(fixed, `${names[kind]}, with the fix`, 'good', 0.65)] : []),
   ];
 }
 
@@ -167,7 +167,8 @@ function drawMarks(points: readonly Mark[], lines: readonly Line[], plot: Plot):
     const indent = facts.length * (markSize + 2);
     const rows = wrap(text, 0.6 * plot.width, '600 13px');
     const size = { width: indent + Math.max(...rows.map((row) => measure(row, '600 13px'))) + 2, height: 18 * rows.length };
-    const box = room.place({ beside: { ...point, radius: isPoint ? 6 : 0 }, direction: 0, sizes: [size] }) ?? room.placeNear(point, size);
+    const request = { beside: { ...point, radius: isPoint ? 6 : 0 }, direction: 0, sizes: [size] };
+    const box = room.place(request) ?? room.placeNear(point, size) ?? room.insist(request);
     if (!box) return [];
     return (
       <g class={`plot-label ${isPoint ? 'limit' : look}`} {...ofFacts(facts)}>
