@@ -51,7 +51,9 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
     if (!(await mayRun())) return undefined;
     const chosen = choice?.scenario ? choice : await chooseScenario(server, uri, choice);
     if (!chosen) return undefined;
-    if (chosen.compares) return compare(server, panel, uri, chosen);
+    return chosen.compares ? compare(server, panel, uri, chosen) : play(uri, chosen, asking);
+  };
+  const play = async (uri: vscode.Uri, chosen: RunChoice, asking: Asking): Promise<RunResult | undefined> => {
     const programs = await programsOf(server, uri, chosen.system, asking);
     if (!programs) return undefined;
     const seeds = vscode.workspace.getConfiguration('dsys', uri).get<number>('run.seeds', 0);
