@@ -1,16 +1,20 @@
+# A system also depends on its imports, maps and programs, and pre-commit never names a deleted file. So these hooks check everything.
 - id: dsys-check
   name: dsys check
   description: Finds problems in .dsys files.
-  entry: dsys check
+  entry: dsys check .
   language: node
   files: \.dsys$
+  always_run: true
+  pass_filenames: false
 - id: dsys-test
   name: dsys test
   description: Finds problems in .dsys files, and runs their scenarios.
-  entry: dsys test
+  entry: dsys test .
   language: node
   files: \.dsys$
-  require_serial: true
+  always_run: true
+  pass_filenames: false
 - id: dsys-fmt
   name: dsys fmt
   description: Formats .dsys files.

@@ -42,11 +42,39 @@ outputs:
 runs:
   using: composite
   steps:
+    # A second use in one job finds the build of the first.
+    - name: Identify the build
+      id: build
+      shell: bash
+      run: |
+        cd "$GITHUB_ACTION_PATH"
+        [ -f dist/cli/dsys.cjs ] || node scripts/action-cache.mjs >> "$GITHUB_OUTPUT"
+
+    - name: Restore the build
+      id: cache
+      if: steps.build.outputs.key != ''
+      uses: actions/cache/restore@v4
+      with:
+        key: ${{ steps.build.outputs.key }}
+        path: |
+          ${{ steps.build.outputs.folder }}/dist
+          ${{ steps.build.outputs.folder }}/node_modules
+
     - name: Install dsys
       shell: bash
       run: |
         cd "$GITHUB_ACTION_PATH"
         [ -f dist/cli/dsys.cjs ] || npm ci --no-audit --no-fund
+
+    # Before the check, so that a job that fails also saves it.
+    - name: Save the build
+      if: steps.build.outputs.key != '' && steps.cache.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v4
+      with:
+        key: ${{ steps.build.outputs.key }}
+        path: |
+          ${{ steps.build.outputs.folder }}/dist
+          ${{ steps.build.outputs.folder }}/node_modules
 
     # Inputs reach the shell as variables only: as part of the script, their text could be a command.
     - name: Check

@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
 import { anchorOf } from './anchor.mjs';
 import { writeDeclarations } from './declarations.mjs';
-import { digestOf } from './digest.mjs';
+import { buildInputs, digestOf } from './digest.mjs';
 import { bundledPackages, noticesFile, noticesOf } from './notices.mjs';
 
 const { values: options } = parseArgs({
@@ -23,9 +23,7 @@ const isStandalone = options.standalone === true;
 
 // The stamp is written last, so an interrupted build is repeated.
 const stamp = join(into, 'made-of.txt');
-const sources = ['src', 'proofs', 'language-server', 'library', 'docs/checks', 'examples', 'templates', 'walkthrough', 'scripts'];
-const settings = ['package.json', 'package-lock.json', 'tsconfig.json'];
-const madeOf = JSON.stringify({ digest: digestOf(...sources, ...settings), isMinified, isStandalone });
+const madeOf = JSON.stringify({ digest: digestOf(...buildInputs), isMinified, isStandalone });
 if (existsSync(stamp) && readFileSync(stamp, 'utf8') === madeOf) process.exit();
 rmSync(stamp, { force: true });
 

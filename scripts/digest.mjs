@@ -15,3 +15,6 @@ export function digestOf(...paths) {
   paths.forEach(add);
   return hash.digest('hex');
 }
+
+const sources = ['src', 'proofs', 'language-server', 'library', 'docs/checks', 'examples', 'templates', 'walkthrough', 'scripts'];
+export const buildInputs = [...sources, 'package.json', 'package-lock.json', 'tsconfig.json'];

@@ -98,6 +98,22 @@ describe('the GitHub action', () => {
     return { ...done, summary: readFileSync(files.GITHUB_STEP_SUMMARY, 'utf8'), output: readFileSync(files.GITHUB_OUTPUT, 'utf8') };
   }
 
+  it('caches its build under a key that changes with the sources', () => {
+    const PWD = join(root, 'action');
+    for (const folder of ['src', 'proofs', 'language-server', 'library', 'docs/checks', 'examples', 'templates', 'walkthrough', 'scripts'])
+      mkdirSync(join(PWD, folder), { recursive: true });
+    for (const file of ['package.json', 'package-lock.json', 'tsconfig.json', 'scripts/action-cache.mjs', 'scripts/digest.mjs'])
+      writeFileSync(join(PWD, file), read(file));
+    const identify = (source: string): string => {
+      writeFileSync(join(PWD, 'src/a.ts'), source);
+      return shell('node', ['scripts/action-cache.mjs'], { PWD }).stdout;
+    };
+    const first = identify('a');
+    expect(first).toMatch(/^key=dsys-\d+\.\d+\.\d+-\S+\nfolder=.*action\n$/);
+    expect(identify('b')).not.toBe(first);
+    expect(identify('a')).toBe(first);
+  });
+
   it('passes where everything holds', () => {
     const { code, stdout, summary } = runAction({ paths: 'good.dsys' });
     expect(code).toBe(0);
@@ -237,6 +253,8 @@ describe('the pre-commit hooks', () => {
     readonly id: string;
     readonly entry: string;
     readonly files: string;
+    readonly always_run?: boolean;
+    readonly pass_filenames?: boolean;
   }
   const hooks = parse(read('.pre-commit-hooks.yaml')) as Hook[];
 
@@ -244,11 +262,47 @@ describe('the pre-commit hooks', () => {
     for (const { id } of hooks) expect(read('docs/guides/ci.md')).toContain(`\`${id}\``);
   });
 
-  it.each(hooks)('$id runs on the files of a commit', ({ entry, files }) => {
-    const staged = ['good.dsys', 'two words/bad.dsys', 'README.md'].filter((file) => new RegExp(files).test(file));
-    expect(staged).toHaveLength(2);
+  /** The exit code of a hook, which pre-commit skips if no staged file matches. */
+  function runHook({ entry, files, always_run, pass_filenames = true }: Hook, staged: readonly string[], PWD = repository) {
+    const matching = staged.filter((file) => new RegExp(files).test(file));
+    if (matching.length === 0 && !always_run) return 'skipped';
     const [command = '', ...args] = entry.split(' ');
-    expect(shell(command, [...args, 'good.dsys'], {}).code).toBe(0);
-    expect(shell(command, [...args, ...staged], {}).code).toBe(entry === 'dsys test' ? 1 : 0);
+    return shell(command, [...args, ...(pass_filenames ? matching : [])], { PWD }).code;
+  }
+
+  it.each(hooks)('$id runs on the files of a commit', (hook) => {
+    expect(runHook(hook, ['good.dsys', 'two words/bad.dsys', 'README.md'])).toBe(hook.id === 'dsys-test' ? 1 : 0);
+  });
+
+  it.each(hooks.filter(({ id }) => id !== 'dsys-fmt'))('$id fails if a commit breaks a file that it does not touch', (hook) => {
+    const folder = mkdtempSync(join(root, 'hook-'));
+    const sizes = join(folder, 'sizes.dsys');
+    writeFileSync(join(folder, 'main.dsys'), `import { Size } from "./sizes.dsys"\n${good.replace('[2]', '[Size]')}`);
+    writeFileSync(sizes, 'const Size = 2\n');
+    expect(runHook(hook, ['map.gml'], folder)).toBe(0);
+    writeFileSync(sizes, 'const Count = 2\n');
+    expect(runHook(hook, ['sizes.dsys'], folder)).toBe(1);
+  });
+});
+
+describe('the release script', () => {
+  const { version } = JSON.parse(read('package.json'));
+
+  /** `gh` is a stand-in, whose `release view` exits with the given code. */
+  function attach(tag: string, viewed: number) {
+    writeFileSync(join(bin, 'gh'), `#!/bin/sh\n[ "$2" != view ] || exit ${viewed}\necho "$*"\n`, { mode: 0o755 });
+    return shell('node', ['scripts/release.mjs', 'attach', tag], { PWD: fileURLToPath(new URL('..', import.meta.url)) });
+  }
+
+  it.each([
+    ['create', 1],
+    ['upload', 0],
+  ])('attaches both files with `gh release %s`', (command, viewed) => {
+    const expected = new RegExp(`^release ${command} v${version} .* dsys-${version}.tgz dsys-${version}.vsix\n$`);
+    expect(attach(`v${version}`, viewed).stdout).toMatch(expected);
+  });
+
+  it('refuses the tag of another version', () => {
+    expect(attach('v0.0.1', 0)).toMatchObject({ code: 2, stdout: '' });
   });
 });

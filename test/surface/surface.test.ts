@@ -19,6 +19,11 @@ const exceptions: readonly Exception[] = [
     fact: 'default',
     reason: 'The default `.` hid `paths` in dsys.json. The action still falls back to `.` when dsys.json names no paths.',
   },
+  ...['dsys-check', 'dsys-test'].map((id) => ({
+    item: `pre-commit hook ${id}`,
+    fact: 'entry',
+    reason: 'With only the staged files, the hook passed a commit that broke a system through an import or a map.',
+  })),
 ];
 
 const folder = new URL('../released/', import.meta.url);
