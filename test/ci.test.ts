@@ -277,7 +277,7 @@ describe('the pre-commit hooks', () => {
   it.each(hooks.filter(({ id }) => id !== 'dsys-fmt'))('$id fails if a commit breaks a file that it does not touch', (hook) => {
     const folder = mkdtempSync(join(root, 'hook-'));
     const sizes = join(folder, 'sizes.dsys');
-    writeFileSync(join(folder, 'main.dsys'), `import { Size } from "./sizes.dsys"\n${good.replace('[2]', '[Size]')}`);
+    writeFileSync(join(folder, 'main.dsys'), `import Size from "./sizes"\n${good.replace('[2]', '[Size]')}`);
     writeFileSync(sizes, 'const Size = 2\n');
     expect(runHook(hook, ['map.gml'], folder)).toBe(0);
     writeFileSync(sizes, 'const Count = 2\n');

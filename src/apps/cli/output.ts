@@ -49,7 +49,7 @@ export class Output extends Results {
     private readonly terminal: Terminal,
     command: Report['command'],
     sources: Sources,
-    private readonly options: Omit<CommonOptions, 'set'> & Pick<TextOptions, 'isOneSystem'> & OwnText,
+    private readonly options: Omit<CommonOptions, 'set'> & Pick<TextOptions, 'isOneSystem' | 'judgedFiles'> & OwnText,
     /** Set by the commands that offer HTML. */
     private readonly html?: (report: Report, places: SourceLocator) => Promise<string>,
   ) {
@@ -57,9 +57,11 @@ export class Output extends Results {
     this.places = new SourceLocator(sources);
     // Open the files before anything runs, so that an unwritable path is reported immediately.
     this.reports = options.report.map(({ format, path }) => ({ format, out: new OutFile(path, 'the report to ') }));
-    const { verbose, quiet, isOneSystem } = options;
+    const { verbose, quiet, isOneSystem, judgedFiles } = options;
     this.text =
-      options.format === 'text' ? { style: terminal.style(options.color), verbose, brief: command === 'test', quiet, isOneSystem } : null;
+      options.format === 'text'
+        ? { style: terminal.style(options.color), verbose, brief: command === 'test', quiet, isOneSystem, judgedFiles }
+        : null;
   }
 
   /** The maximum number of runs that a result lists. JSON lists all of them. */

@@ -25,19 +25,21 @@ export interface AuditParts {
   /** The statements about the files that were left out. */
   readonly skipped: readonly Statement[];
   readonly isRepository: boolean;
+  /** How many workloads call the subject of a finding. */
+  readonly countCallers: (finding: Finding) => number;
 }
 
 /** The report without `--verbose`. For a repository, it is the most detailed form that fits on a screen. */
 export function renderAudit(
   report: Report,
-  { answers, ledger, skipped, isRepository }: AuditParts,
+  { answers, ledger, skipped, isRepository, countCallers }: AuditParts,
   places: SourceLocator,
   options: TextOptions,
 ): string {
   const { style } = options;
   const findings = allFindings(report)
     .flatMap(({ finding }) => (isShown(finding, options) ? finding : []))
-    .sort(byHarm);
+    .sort((a, b) => byHarm(a, b) || countCallers(b) - countCallers(a));
   const inFull = answers ?? findings.map((finding) => renderFinding(finding, places, style)).join('');
   const summary = renderSummary(report, options);
   const whole = inFull + ledger + renderStatements(report, places, options) + summary;

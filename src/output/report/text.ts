@@ -26,6 +26,8 @@ export interface TextOptions {
   readonly quiet: boolean;
   /** Whether all files describe one system. Its summary names no files, and is never made compact. */
   readonly isOneSystem?: boolean;
+  /** How many files count as checked, if not all of the report's. */
+  readonly judgedFiles?: number | undefined;
 }
 
 const order: readonly Severity[] = ['error', 'warning', 'information'];
@@ -80,7 +82,7 @@ export function renderSummary(report: Report, options: TextOptions): string {
           : problems ||
             (isIncomplete ? 'no findings, but the check is incomplete' : `no ${accepted.length + decisions > 0 ? 'open ' : ''}problems`);
     const hidden = decisions > 0 && !options.verbose ? ` (${counted(decisions, 'accepted decision')}; see --verbose)` : '';
-    const text = `${counted(report.files.length, 'file')} checked: ${verdict}${hidden}`;
+    const text = `${counted(options.judgedFiles ?? report.files.length, 'file')} checked: ${verdict}${hidden}`;
     lines.push(
       counts.error > 0 || failure?.kind === 'unread'
         ? style.red(text)

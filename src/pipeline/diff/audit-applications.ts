@@ -2,6 +2,7 @@ import { uniqueBy } from '../../base/group-by.ts';
 import { inBoth, type Versions } from '../../base/versions.ts';
 import type { CheckedApplication } from '../../platforms/audit/application/check.ts';
 import { singlePointText } from '../../platforms/audit/application/check.ts';
+import type { Part } from '../../platforms/audit/application/topology.ts';
 import type { Audit } from '../../platforms/audit/audit.ts';
 import type { Cluster } from '../../platforms/audit/cluster.ts';
 import { type Effect, type LocalChange, paired } from './change.ts';
@@ -37,7 +38,25 @@ export function singlePointChanges(applications: Versions<readonly CheckedApplic
     span: application.needed.get(part)?.at ?? part.at,
     about: [part.name],
   });
-  return [...added.map((each) => change('worse', 'is a new', each)), ...repaired.map((each) => change('better', 'is no longer a', each))];
+  return [
+    ...added.map((each) => change(isAddition(each.part, each.application, applications.old) ? 'neutral' : 'worse', 'is a new', each)),
+    ...repaired.map((each) => change('better', 'is no longer a', each)),
+  ];
+}
+
+/** Whether only new entry points need a container. In Compose, nearly every new service is a single point of failure of itself. */
+function isAddition(part: Part, application: CheckedApplication, old: readonly CheckedApplication[]): boolean {
+  const { name, unit, entries, edges, environment } = application;
+  if (unit !== 'container') return false;
+  const has = (parts: readonly Part[], wanted: Part): boolean => parts.some((each) => each.name === wanted.name);
+  // A project may be named after its folder, which can differ between the versions.
+  const sameName = old.filter((each) => each.name === name);
+  const earlier = sameName.length > 0 ? sameName : old.filter((each) => each.entries.some((entry) => has(environment, entry)));
+  // A new entry point, such as a proxy, may have taken over the requests of an old one.
+  if (earlier.some((each) => each.entries.some((entry) => !has(entries, entry)))) return false;
+  const needed = new Set(entries.filter((entry) => earlier.some((each) => has(each.environment, entry))));
+  for (const caller of needed) for (const { from, to, isOptional } of edges) if (from === caller && !isOptional) needed.add(to);
+  return !needed.has(part);
 }
 
 /** The workloads that had a writable volume to themselves, and now have copies that share it. These may corrupt it, or sign twice. */

@@ -183,9 +183,9 @@ function isScaledUp({ old: { cluster: old }, now: { cluster: now } }: Versions<A
   return old.isStateless === true && now.isStateless === true && old.members.length === 1 && now.members.length > 1;
 }
 
-/** These gaps hide nothing from a diff: it compares resources and volumes by itself, and a credential is no address or count. */
+/** These gaps hide nothing from a diff: it compares resources and volumes by itself, and a title or password is no address or count. */
 function mayHideHarm({ topic }: Statement): boolean {
-  return !['no-known-resources', 'only-compared', 'container-data', 'unset-credentials'].includes(topic?.name ?? '');
+  return !['no-known-resources', 'only-compared', 'container-data', 'unset-texts'].includes(topic?.name ?? '');
 }
 
 function withoutSubjects(statement: Statement, names: ReadonlySet<string>): Statement[] {

@@ -1,7 +1,7 @@
 /* Compares Kubernetes objects field by field. A change is clearly worse, covered by the audit, known to be harmless, or "not compared". */
 
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
-import { counted } from '../../base/units.ts';
+import { counted, listed } from '../../base/units.ts';
 import { inBoth, type Versions } from '../../base/versions.ts';
 import { deliveryKey } from '../../platforms/audit/kubernetes/delivery.ts';
 import { canMeet, labelsOf, type Resource } from '../../platforms/audit/kubernetes/documents.ts';
@@ -16,6 +16,7 @@ import type { InputFile } from '../../platforms/audit/reader.ts';
 import { hasDeliveryObjects } from '../../platforms/audit/unread.ts';
 import { type LocalChange, paired, type Uncompared } from './change.ts';
 import { type ChangedField, changedFields, halts, isHarmless, labelOf } from './fields.ts';
+import { describeRouteHarms, listCutOff } from './routes.ts';
 import { type Selector, selectorsIn } from './selectors.ts';
 import { mayHarm } from './unjudged-settings.ts';
 
@@ -55,6 +56,7 @@ export function objectChanges(
   followed: Versions<ReadonlySet<string>> = { old: new Set(), now: new Set() },
 ): { changes: LocalChange[]; uncompared: Uncompared[] } {
   const objects = inBoth(files, objectsIn);
+  const resources = inBoth(objects, (all) => all.map(({ resource }) => resource));
   const ids = inBoth(objects, (all) => new Set(all.map(({ id }) => id)));
   const renamed = (keyOf: (resource: Resource) => string) => (each: KubernetesObject) =>
     ids.old.has(each.id) && ids.now.has(each.id) ? null : `${each.resource.kind} ${keyOf(each.resource)}`;
@@ -79,6 +81,7 @@ export function objectChanges(
     const { old, now } = inBoth(pair, ({ resource }) => resource);
     const fields = changedFields({ old: old.get(), now: now.get() });
     const harms = harmsOf(pair, fields);
+    for (const text of describeRouteHarms({ old, now }, resources)) harms.push([text, /backend/i]);
     for (const { path } of emptied.get(pair) ?? []) harms.push([`no longer selects any pod in these files with \`${path}\``, path]);
     for (const [text] of harms)
       changes.push({ effect: 'worse', kind: 'survival', text: `${titleOf(old)} ${text}`, span: now.at('metadata', 'name') });
@@ -110,14 +113,7 @@ export function objectChanges(
     const { id, resource } = each;
     const isGone = !ids.now.has(id);
     if ((!isGone && ids.old.has(id)) || isAudited(each) || (isBudget(resource) && !isGone)) continue;
-    const holdsObjects = resource.kind === 'Namespace' && objects.now.some((other) => other.resource.namespace === resource.name);
-    const purpose = holdsObjects
-      ? 'holds other objects of these files'
-      : ownsVolumes(each)
-        ? 'keeps data'
-        : selectsPods(each)
-          ? 'leads to pods'
-          : resource.kind === 'ScheduledBackup' && 'makes backups';
+    const purpose = describePurpose(each, resources.now);
     if (isGone && purpose)
       changes.push({ effect: 'worse', kind: 'survival', text: `${titleOf(resource)}, which ${purpose}, is gone`, span: null });
     else
@@ -128,6 +124,17 @@ export function objectChanges(
       });
   }
   return { changes, uncompared };
+}
+
+/** What is lost if an object is deleted, and only the `remaining` ones are left. */
+function describePurpose(object: KubernetesObject, remaining: readonly Resource[]): string | undefined {
+  const { kind, name } = object.resource;
+  if (kind === 'Namespace' && remaining.some(({ namespace }) => namespace === name)) return 'holds other objects of these files';
+  if (ownsVolumes(object)) return 'keeps data';
+  if (selectsPods(object)) return 'leads to pods';
+  if (kind === 'ScheduledBackup') return 'makes backups';
+  const cutOff = listCutOff(object.resource, remaining);
+  return cutOff.length > 0 ? `is the way in to ${listed(cutOff)}` : undefined;
 }
 
 function deploysOthers(resource: Resource): boolean {

@@ -32,6 +32,13 @@ export function settingChanges(pair: Versions<Resource>): readonly SettingChange
   });
 }
 
+/** Whether the change of an argument is certain to replace a store. An unset one may be computed, and a replica gets its data again. */
+export function replacesStore({ old, now }: Versions<Resource>, path: string): boolean {
+  const { identity = [], replicates } = availabilityOf(now.type) ?? {};
+  if (!identity.includes(path) || (replicates && now.isSet(replicates))) return false;
+  return old.known(path) !== undefined && now.known(path) !== undefined;
+}
+
 /** Whether a replica that was in another region is now in that of its primary. */
 export function joinsPrimary(pair: Versions<Resource>): boolean {
   const { old, now } = inBoth(pair, regionsOf);

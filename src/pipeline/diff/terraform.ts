@@ -9,7 +9,7 @@ import { retentionKeys, storesData } from '../../platforms/audit/terraform/aws.t
 import type { Plan, Resource } from '../../platforms/audit/terraform/plan.ts';
 import { type LocalChange, paired, type Uncompared } from './change.ts';
 import { changedFields } from './fields.ts';
-import { joinsPrimary, settingChanges } from './resource-settings.ts';
+import { joinsPrimary, replacesStore, settingChanges } from './resource-settings.ts';
 import type { Side } from './system-match.ts';
 
 /** The attributes whose only effect is on the number and the zones of the instances. */
@@ -68,6 +68,8 @@ function attributeChanges(pair: Versions<Resource>, audited: readonly LocalChang
   const settings = audited.some(({ effect }) => effect === 'worse') ? [] : settingChanges(pair);
   for (const { path, lowered } of settings)
     if (lowered) harms.set(path, `is less protected against failures: \`${path}\` is now ${lowered.now} instead of ${lowered.old}`);
+  for (const { path } of settings)
+    if (replacesStore(pair, path)) harms.set(path, `loses its data: Terraform replaces it, because its \`${path}\` has changed`);
   for (const { name, path, old, now } of fields) {
     const isLower = retentionKeys.includes(name) && typeof now === 'number' && now < Number(old);
     const isOff = /^(deletion_protection|point_in_time_recovery)/.test(name) && old === true && now === false;
@@ -75,7 +77,7 @@ function attributeChanges(pair: Versions<Resource>, audited: readonly LocalChang
   }
   if (joinsPrimary(pair)) harms.set('region', 'is now in the same region as its primary, so the loss of that region takes both');
   const isAudited = (path: string): boolean => placement.test(path) && audited.length > 0;
-  const open = settings.flatMap(({ path, lowered }) => (lowered || isAudited(path) ? [] : path));
+  const open = settings.flatMap(({ path }) => (harms.has(path) || isAudited(path) ? [] : path));
   const isCovered = (path: string): boolean => harms.has(path) || open.includes(path) || /^tags(_all)?\b/.test(path) || isAudited(path);
   const left = new Set([...open, ...fields.flatMap(({ path, outermost }) => (isCovered(path) ? [] : outermost))]);
   return {

@@ -5,6 +5,8 @@ import table from '../../../library/availability.json' with { type: 'json' };
 /** The arguments of some of Terraform's resource types, as their providers document them. */
 export interface AvailabilityEntry {
   readonly types: readonly string[];
+  /** Arguments that the provider can only change by replacing the resource. */
+  readonly identity?: readonly string[];
   /** Numbers, switches and lists of which more is safer. */
   readonly more?: readonly string[];
   /** Words, from the least to the most safe. Null stands for an unset argument. */
@@ -25,8 +27,8 @@ export function availabilityOf(type: string): AvailabilityEntry | undefined {
   return entries.get(type);
 }
 
-export function comparedPathsOf({ more = [], ranked = {}, other = [] }: AvailabilityEntry): readonly string[] {
-  return [...more, ...Object.keys(ranked), ...other];
+export function comparedPathsOf({ more = [], ranked = {}, other = [], identity = [] }: AvailabilityEntry): readonly string[] {
+  return [...more, ...Object.keys(ranked), ...other, ...identity];
 }
 
 /** Whether a resource type hands its arguments to a chart or a cluster, so that only their names say what they mean. */

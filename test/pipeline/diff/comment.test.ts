@@ -102,6 +102,15 @@ describe.each(['github', 'gitlab'] as const)('%s', (host) => {
     expect(server.comments.slice(230)).toEqual([expect.objectContaining({ body: expect.stringContaining('no change') })]);
   });
 
+  it('posts what was not compared only if the comparison is incomplete', async () => {
+    const server = await mock(host);
+    const report = { ...reportOf(), uncompared: [{ subject: '`compose.yaml`', fields: [] }] };
+    await server.post(report);
+    expect(server.writes()).toBe(0);
+    await server.post({ ...report, isIncomplete: true });
+    expect(server.writes()).toBe(1);
+  });
+
   it("leaves alone somebody's copy of the comment, and the comment of a job for other paths", async () => {
     const server = await mock(host);
     await server.post(reportOf('Copied'));

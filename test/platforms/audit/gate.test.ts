@@ -275,3 +275,59 @@ test.each([
   for (const command of ['check a.dsys', 'audit a.dsys infra'])
     expect(await run(command, folder)).toEqual({ code: 0, text: expect.not.stringContaining('error') });
 });
+
+const backend = (name: string, port: string = '80'): string => `{ service: { name: ${name}, port: { number: ${port} } } }`;
+const ingress = (spec: string): string => object('networking.k8s.io/v1', 'Ingress', 'door', spec);
+const door = (name: string, port?: string): string => ingress(`defaultBackend: ${backend(name, port)}`);
+const route = (refs: string): string => object('gateway.networking.k8s.io/v1', 'HTTPRoute', 'door', `rules: [{ backendRefs: [${refs}] }]`);
+const routed = (routes: string, port: string = '80'): Files => ({
+  'a.yaml': service('blue', `ports: [{ port: ${port} }]`) + service('green', 'ports: [{ port: 80 }]') + routes,
+});
+const shop = (web: string, more: string = ''): Files => ({
+  'compose.yaml': `services:\n  web: { image: web, ports: ["80:80"], ${web} }\n  ${more}`,
+});
+const perWorkspace = (values: string, count: string = 'local.own.tasks'): Files =>
+  tf(
+    block('locals', `all = { production = { ${values} } }`, 'own = local.all[terraform.workspace]'),
+    resource('aws_ecs_service', `desired_count = ${count}`),
+  );
+
+test.each<[string, number, Files]>([
+  ['is the way in to `blue`, is gone', 1, routed(`«${door('blue')}|»`)],
+  ["`bleu`, which isn't in these files", 1, routed(door('«blue|bleu»'))],
+  ['the port `81`', 1, routed(door('blue', '«80|81»'))],
+  ['the port `80`', 1, routed(route('{ name: blue, port: 80 }'), '«80|81»')],
+  ['no longer leads to the Service `blue`', 1, routed(ingress(`rules: [{ http: { paths: [«{ backend: ${backend('blue')} }|»] } }]`))],
+  ['nothing got worse', 0, routed(door('«blue|green»'))],
+  ['nothing got worse', 0, routed(`«${door('blue')}|${route('{ name: blue }')}»`)],
+  ['nothing got worse', 0, routed(route('«{ name: blue }, |»{ name: green }'))],
+  ['its `hash_key` has changed', 1, tf(resource('aws_dynamodb_table', 'hash_key = "«a|b»"'))],
+  ['its `name` has changed', 1, tf(resource('google_sql_database_instance', 'name = "«a|b»"'))],
+  ['`name`', 3, tf(resource('aws_dynamodb_table', 'name = join("«-|_»", ["a", terraform.workspace])'))],
+  ['`status` is a new single point', 0, shop('', '«|status: { image: status, ports: ["90:90"], depends_on: [web] }»')],
+  ['`status` is a new single point', 1, shop('«|depends_on: [status]»', '«|status: { image: status, ports: ["90:90"] }»')],
+  [
+    '`proxy` is a new single point',
+    1,
+    { 'compose.yaml': 'services: { web: { image: web«| }, proxy: { image: proxy, depends_on: [web]», ports: ["80:80"] } }' },
+  ],
+  ['nothing got worse', 0, shop('«|environment: { TITLE: $TITLE }»')],
+  ['nothing got worse', 0, shop('«|environment: [TITLE=$TITLE]»')],
+  ['Newly not checked', 1, shop('«|environment: [DB_HOST=$A]»')],
+  ['Newly not checked', 1, shop('«|environment: { A: "http://$A/b" }»')],
+  ['Newly not checked', 1, shop('«|scale: $A»')],
+  ['', 0, perWorkspace('tasks = 3, flag = «false|true»')],
+  ['`desired_count`', 3, perWorkspace('tasks = «3|1», flag = true')],
+  ['`desired_count`', 3, perWorkspace('a = 3, b = 1', 'local.all[terraform.workspace].«a|b»')],
+])('the gate tells an outage from an addition: "%s", %i (%#)', async (reason, code, files) => {
+  expect(await compared(files)).toEqual({ code, text: expect.stringContaining(reason) });
+});
+
+test('a long report starts with what others call, and counts only judged files as checked', async () => {
+  const names = [...'abcdefghij', 'login'];
+  const exposed = (name: string): string => workload(name, 1).replace('selector:', 'type: NodePort\n  selector:');
+  const files = Object.fromEntries(names.map((name) => [`${name}.yaml`, exposed(name)]));
+  const { text } = await run('audit .', repository({ ...files, 'web.yaml': calling('login'), 'terragrunt.hcl': 'inputs = {}' }));
+  expect(text).toMatch(/^.*`login` is a single point/);
+  expect(text).toMatch(/12 judged.*\n12 files checked/s);
+});

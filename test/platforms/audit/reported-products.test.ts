@@ -38,7 +38,7 @@ test.each([
   ['zalando-sync.yaml', /survives drains/, /DS6002/],
   ['cnpg-min-sync-replicas.yaml', /risk: `db` can lose writes/, /DS6002/],
   ['other-clouds-destroyed.json', /(warning DS6011.*\n){4}/, /no data or service depends/],
-  ['other-clouds-unlisted.json', /(not-checked.*no rules for this type\n){6}/, /DS60/],
+  ['other-clouds-unlisted.json', /(not-checked.*only `dsys diff` reads.*\n){5}not-checked.*no rules for this type\n/, /DS60/],
 ])('%s', (name, wanted, unwanted) => {
   const { text, findings } = audited(read(name));
   const all = `${text}\n${findings.map(({ help }) => help).join('\n')}`;

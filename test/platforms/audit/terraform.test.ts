@@ -90,8 +90,8 @@ it.each<[readonly (readonly [string, object])[], RegExp]>([
   [[domain({ instance_count: 6, ...threeZones })], /^holds: .*or Availability Zone\nholds: .*or Availability Zone/],
   [[domain({ instance_count: 3 })], /^error DS6001: .*all 3 instances/],
   [[domain({ instance_count: 1e9 })], /^not-checked: .*more than 1000 instances/],
-  [[['aws_memorydb_cluster', {}]], /^not-checked: .*no rules/],
-  [[['aws_dynamodb_table', { tags: { 'dsys-accept': 'stops: AWS replicates it' } }]], /^accepted: not checking .*no rules/],
+  [[['aws_memorydb_cluster', {}]], /^not-checked: .*only `dsys diff` reads/],
+  [[['aws_dynamodb_table', { tags: { 'dsys-accept': 'stops: AWS replicates it' } }]], /^accepted: not checking .*only `dsys diff` reads/],
   [[['aws_vpc', {}]], /^not-checked: Terraform's resources/],
 ])('a state with %j', (entries, expected) => {
   const resources = entries.map(([type, values], index) => ({ address: `${type}.r${index}`, mode: 'managed', type, values }));

@@ -1,6 +1,7 @@
 import type { Finding, Severity } from '../../../base/finding.ts';
 import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import { printableLine } from '../../../base/printable.ts';
+import type { Span } from '../../../base/source.ts';
 import type { Sentence, Statement } from '../../../base/statement.ts';
 import { counted, enumerated, listed } from '../../../base/units.ts';
 import { isSpecification } from '../../../language/frontend/library.ts';
@@ -115,11 +116,18 @@ export async function audit(terminal: Terminal, given: readonly string[], option
     })),
     ({ span }) => span.uri,
   );
-  const ledger = skipped.length > 0 ? `${ledgerText(ledgerOf(input, found))}\n` : '';
+  const states = skipped.length > 0 ? ledgerOf(input, found) : undefined;
+  const ledger = states ? `${ledgerText(states)}\n` : '';
+  const judgedFiles = states && [...states.values()].filter((state) => state === 'judged').length + (models?.uris.length ?? 0);
   const isRepository = paths.some((path) => path !== '-' && searchedFolder(path) !== null);
+  const calls = found.flatMap((each) => each.edges);
+  const keyOf = ({ uri, start }: Span): string => `${uri} ${start}`;
+  const callsAt = groupBy(calls, ({ to }) => keyOf(origins.locate(to.at)));
+  const callsTo = groupBy(calls, ({ to }) => to.name);
+  const countCallers = ({ span, deployment = '' }: Finding): number => (callsTo.get(deployment) ?? callsAt.get(keyOf(span)) ?? []).length;
   const renderText = (report: Report, text: TextOptions): string => {
     const answers = leadsWithAnswers ? answersText(found, unrendered, options, places, text.style) : undefined;
-    return renderAudit(report, { answers, ledger, skipped, isRepository }, places, text);
+    return renderAudit(report, { answers, ledger, skipped, isRepository, countCallers }, places, text);
   };
   const hasOwnText = isTerse && !models && (isRepository || leadsWithAnswers);
   // The files describe one system, however many they are.
@@ -127,7 +135,7 @@ export async function audit(terminal: Terminal, given: readonly string[], option
     terminal,
     'check',
     sources,
-    { ...options, isOneSystem: true, renderText: hasOwnText ? renderText : undefined },
+    { ...options, isOneSystem: true, judgedFiles, renderText: hasOwnText ? renderText : undefined },
     async (report) => (await import('../repository/audit-html.ts')).auditHtml(audits, report, places, library, judge),
   );
   // The goals of a model matter most.

@@ -111,7 +111,8 @@ export async function postComment(
       typeof comment?.body === 'string' && comment.body.startsWith(marker) && Number.isInteger(comment.id) ? [comment] : [],
     );
     const earlier = marked.length === 0 ? undefined : marked.find(await thread.ownership());
-    if (earlier === undefined && report.changes.length + (report.uncompared?.length ?? 0) > 0) await api.send('POST', path, { body });
+    const hasNews = report.isIncomplete || report.changes.some(({ effect }) => effect !== 'neutral');
+    if (earlier === undefined && hasNews) await api.send('POST', path, { body });
     else if (earlier !== undefined && earlier.body !== body) await api.send(update.method, `${update.path}/${earlier.id}`, { body });
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;

@@ -34,6 +34,8 @@ export interface ComposeProject {
   readonly inactiveProfiles: readonly string[];
   /** The variables without a value, each with the words by which a report may name it. */
   readonly unset: ReadonlyMap<string, string>;
+  /** Those of them that may decide availability. */
+  readonly decisive: readonly string[];
   /** The names of the files that it refers to, and that can't be read. */
   readonly missing: readonly string[];
   /** The URIs of the files that it includes or extends. */
@@ -114,6 +116,7 @@ export function projectOf(files: readonly [InputFile, ...InputFile[]], options: 
     services: services.filter(({ replicas }) => replicas > 0),
     inactiveProfiles: [...new Set(all.flatMap(([, tree]) => (isActive(tree) ? [] : profilesOf(tree).filter(Boolean))))],
     unset: variables.unset,
+    decisive: [...variables.decisive],
     missing: [...loader.missing],
     used: loader.used,
   };
@@ -214,6 +217,7 @@ class Loader {
     const variables = new Variables(new Map([...defaults, ...outer.values]));
     const tree = this.load(files, variables);
     for (const [name, words] of variables.unset) outer.unset.set(name, words);
+    for (const name of variables.decisive) outer.decisive.add(name);
     return { ...tree, fields: new Map(fieldsOf(tree).filter(([key]) => key !== 'name')) };
   }
 

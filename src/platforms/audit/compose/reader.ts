@@ -116,10 +116,9 @@ function isComplete({ refusal }: ComposeProject): boolean {
   return refusal === undefined;
 }
 
-function limitsOf({ at, unset, missing, inactiveProfiles }: ComposeProject): readonly AuditStatement[] {
+function limitsOf({ at, unset, decisive, missing, inactiveProfiles }: ComposeProject): readonly AuditStatement[] {
   const gap = (name: string, subjects: readonly string[], text: string): AuditStatement =>
     statementAt(at, 'not-checked', clause(name, subjects, text));
-  const open = [...unset.keys()].filter((name) => !/(password|secret|token|key)$/i.test(name));
   const variables = enumerated([...new Set(unset.values())]);
   return [
     assumedAt(at, 'the one machine on which Compose runs all containers stays up'),
@@ -130,8 +129,8 @@ function limitsOf({ at, unset, missing, inactiveProfiles }: ComposeProject): rea
     ...(unset.size > 0
       ? [
           gap(
-            open.length > 0 ? 'unset-variables' : 'unset-credentials',
-            open,
+            decisive.length > 0 ? 'unset-variables' : 'unset-texts',
+            decisive,
             `the settings that use ${variables}; pass their values with \`--env-file\``,
           ),
         ]

@@ -34,25 +34,26 @@ export function treeOf({ uri, text }: InputFile, variables: Variables): Tree {
   const anchors = new Map<string, unknown>();
   const targets = new Map<unknown, unknown>();
   let count = 0;
-  const convert = (node: unknown, depth: number, setting: string, at: Span = spanOf(node)): Tree => {
+  const convert = (node: unknown, depth: number, path: readonly string[], at: Span = spanOf(node)): Tree => {
     if (++count > limits.values || depth > limits.depth) fail('this value is too large, or nested too deeply', at.start);
     if (isAlias(node))
       return convert(
         getOrInsert(targets, node, () => anchors.get(node.source) ?? fail('this alias has no anchor', at.start)),
         depth + 1,
-        setting,
+        path,
         at,
       );
     if (!isScalar(node) && !isSeq(node) && !isMap(node)) return { at };
     const { tag, anchor } = node;
     if (anchor) anchors.set(anchor, node);
-    if (isScalar(node)) return { at, tag, text: node.value === null ? undefined : variables.interpolated(String(node.value), setting) };
-    if (isSeq(node)) return { at, tag, items: node.items.map((item) => convert(item, depth + 1, setting)) };
-    const pairs = node.items.map(({ key, value }) => [String(key), convert(value, depth + 1, String(key), spanOf(key))] as const);
+    if (isScalar(node)) return { at, tag, text: node.value === null ? undefined : variables.interpolated(String(node.value), path) };
+    if (isSeq(node)) return { at, tag, items: node.items.map((item) => convert(item, depth + 1, path)) };
+    const pathTo = (key: unknown): readonly string[] => (String(key) === '<<' ? path : [...path, String(key)]);
+    const pairs = node.items.map(({ key, value }) => [String(key), convert(value, depth + 1, pathTo(key), spanOf(key))] as const);
     const inherited = pairs.flatMap(([key, value]) => (key === '<<' ? listOf(value).toReversed().flatMap(fieldsOf) : []));
     return { at, tag, fields: new Map([...inherited, ...pairs.filter(([key]) => key !== '<<')]) };
   };
-  return convert(document.contents, 0, '');
+  return convert(document.contents, 0, []);
 }
 
 export function child(tree: Tree | undefined, ...path: readonly string[]): Tree | undefined {

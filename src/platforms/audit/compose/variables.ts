@@ -1,3 +1,5 @@
+import { isDecisive } from './decisive.ts';
+
 /* Variables, as the chapters "Interpolation" and "Env_file format" of the Compose specification define them. */
 
 /** In characters. Variables that repeat each other could otherwise grow exponentially. */
@@ -7,6 +9,8 @@ const maxDepth = 20;
 export class Variables {
   /** The variables that were used without a value or a default, each with the words by which a report may name it. */
   readonly unset = new Map<string, string>();
+  /** Those of them that may decide availability. */
+  readonly decisive = new Set<string>();
 
   constructor(readonly values: Map<string, string> = new Map()) {}
 
@@ -17,15 +21,15 @@ export class Variables {
     const lines = /^[ \t]*(?:export +)?([\w.-]+)[ \t]*[=:][ \t]*(?:'([^']*)'|"([^"\\]*(?:\\.[^"\\]*)*)"|(.*))/gm;
     for (const [, key = '', literal, quoted, plain = ''] of text.matchAll(lines)) {
       const unescaped = quoted?.replace(/\\([n"\\$])/g, (_, mark: string) => (mark === 'n' ? '\n' : mark.replace('$', '$$$$')));
-      const value = literal ?? scope.interpolated(unescaped ?? plain.replace(/ #.*/, '').trim(), key);
+      const value = literal ?? scope.interpolated(unescaped ?? plain.replace(/ #.*/, '').trim(), [key]);
       own.set(key, value);
       if (!this.values.has(key)) scope.values.set(key, value);
     }
     return own;
   }
 
-  /** @param setting the name of the setting whose value `text` is. */
-  interpolated(text: string, setting: string, depth: number = 0): string {
+  /** @param path the keys that lead to `text`. */
+  interpolated(text: string, path: readonly string[], depth: number = 0): string {
     if (depth > maxDepth) return '';
     const reference = /\$(?:\$|([a-z_]\w*)|\{([a-z_]\w*)(:?[-+?])?)/gi;
     let [result, end] = ['', 0];
@@ -35,9 +39,12 @@ export class Variables {
       end = braced ? closingBrace(text, reference.lastIndex) + 1 : reference.lastIndex;
       const argument = text.slice(reference.lastIndex, end - 1);
       const name = bare ?? braced;
-      const value = name ? this.substitute(name, operator, () => this.interpolated(argument, setting, depth + 1)) : '$';
-      // Without braces, the name may be the rest of a password that has a `$` in it.
-      if (name && value === undefined) this.unset.set(name, braced ? `\`${name}\`` : `a variable in \`${setting}\``);
+      const value = name ? this.substitute(name, operator, () => this.interpolated(argument, path, depth + 1)) : '$';
+      if (name && value === undefined) {
+        // Without braces, the name may be the rest of a password that has a `$` in it.
+        this.unset.set(name, braced ? `\`${name}\`` : `a variable in \`${path.at(-1) ?? ''}\``);
+        if (!this.decisive.has(name) && isDecisive(name, text, path)) this.decisive.add(name);
+      }
       result += value ?? '';
       reference.lastIndex = end;
     }

@@ -4,9 +4,10 @@ import { once } from '../../../base/once.ts';
 import type { Edge, Part, Topology } from '../application/topology.ts';
 import { addressSettingsOf } from './address-settings.ts';
 import type { Resource } from './documents.ts';
-import { below, canMeet, listAt } from './documents.ts';
+import { canMeet, listAt } from './documents.ts';
 import type { Manifests } from './manifests.ts';
 import { entryOfImage, mainImageOf } from './recognize.ts';
+import { listBackends, routeKinds } from './routes.ts';
 import { LabelIndex } from './selector.ts';
 import type { Service } from './services.ts';
 import { entriesOf, textOf } from './values.ts';
@@ -110,25 +111,10 @@ function partOf(group: readonly Service[], door: Door | undefined, hasNamespaces
 
 /** The Services that take requests from outside, each with the name of its route if that has several. */
 function exposedServices(inventory: Inventory): readonly { readonly service: Resource; readonly route?: string | undefined }[] {
-  const routes = ['Ingress', 'HTTPRoute', 'GRPCRoute', 'Route'].flatMap((kind) => inventory.ofKind(kind));
+  const routes = routeKinds.flatMap((kind) => inventory.ofKind(kind));
   const routed = routes.flatMap((route) => {
-    const backends = [
-      ...['defaultBackend', 'backend', 'to'].map((key) => below(route, 'spec', key)),
-      ...listAt(route, 'spec', 'rules').flatMap((rule) => [
-        ...listAt(rule, 'backendRefs'),
-        ...listAt(rule, 'http', 'paths').map((path) => below(path, 'backend')),
-      ]),
-    ];
-    const services = new Set(
-      backends.flatMap(
-        ({ get }) =>
-          inventory.named(
-            'Service',
-            textOf(get('service', 'name') ?? get('serviceName') ?? get('name')),
-            textOf(get('namespace')) || route.namespace,
-          ) ?? [],
-      ),
-    );
+    const backends = listBackends(route).flat();
+    const services = new Set(backends.flatMap(({ name, namespace }) => inventory.named('Service', name, namespace) ?? []));
     return [...services].map((service) => ({ service, route: services.size > 1 ? route.name : undefined }));
   });
   const published = inventory.ofKind('Service').filter(({ get }) => /^(LoadBalancer|NodePort)$/.test(textOf(get('spec', 'type'))));

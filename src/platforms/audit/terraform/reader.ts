@@ -145,7 +145,8 @@ function readingOf(resource: Resource, judge: Judge): Reading | readonly Reading
     const reason = acceptedBy(resource.known('tags')).get('stops');
     return { clusters: [], statements: [statementAt(resource.at(), 'not-checked', gap, reason)] };
   };
-  if (otherStores.test(resource.type)) return skipped(clause('unknown-type', [], 'dsys has no rules for this type'));
+  if (otherStores.test(resource.type))
+    return skipped(clause('unknown-type', [], availabilityOf(resource.type) ? onlyCompared.text : 'dsys has no rules for this type'));
   if (availabilityOf(resource.type)?.more && !deployments.has(resource.type)) return skipped(onlyCompared);
   const isInstance = /^aws_(rds|docdb|neptune)_cluster_instance$/.test(resource.type);
   if (resource.doubt) return isInstance || deployments.has(resource.type) ? skipped(resource.doubt) : [];

@@ -59,7 +59,8 @@ export class Tracer {
     const called = kind === 'module' ? this.modules.calledBy(target, module) : 'remote';
     if (typeof called === 'string') return [path.join('.'), ...members];
     const outputs = [...called.blocks.values()].filter(({ type }) => type === 'output');
-    const named = outputs.filter(({ labels }) => rest.includes(labels[0] ?? ''));
+    const isRepeated = target.attributes.has('count') || target.attributes.has('for_each');
+    const named = outputs.filter(({ labels }) => labels[0] === rest[isRepeated ? 1 : 0]);
     const values = (named.length > 0 ? named : outputs).map((each) => this.traceMember(each, ['value'], { module: called, caller: inner }));
     return [path.join('.'), ...members, ...values];
   }
@@ -95,6 +96,11 @@ export class Tracer {
 
   private traceParts(expression: Expression, keys: Keys, scope: TraceScope): unknown {
     if (expression.kind === 'literal') return expression.value;
+    if (expression.kind === 'index') {
+      const { of, key } = expression;
+      const wanted = key.kind === 'literal' ? `${key.value}` : everyKey;
+      return [expression.kind, this.trace(of, [wanted, ...keys], scope), this.trace(key, [], scope)];
+    }
     if (expression.kind === 'object' && expression.entries.every(([key]) => key.kind === 'literal')) {
       const [wanted = everyKey, ...rest] = keys;
       const entries = expression.entries.map(([key, value]) => [`${this.trace(key, [], scope)}`, value] as const);
