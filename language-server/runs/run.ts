@@ -1,6 +1,7 @@
 import { type CancellationToken, type Connection, LSPErrorCodes, ResponseError } from 'vscode-languageserver';
 import { host } from '#host';
 import { noFailure } from '../../src/analysis/views/overview/system-overview.ts';
+import type { Explanation } from '../../src/base/explanation/explanation.ts';
 import type { Finding } from '../../src/base/finding.ts';
 import { once } from '../../src/base/once.ts';
 import type { Span } from '../../src/base/source.ts';
@@ -117,6 +118,7 @@ export async function run(
   const view = {
     ...toViewModel(system, result, (span) => placeOf(session, span)),
     declarations: listDeclarations(system, (span) => rangeIn(session.linesOf(span.uri), span)),
+    foreseen: result.variant === null ? checked.harms.find(({ trigger }) => [null, result.faultModel].includes(trigger.model)) : undefined,
     skipsSeeds,
     notChecked: [...skipped, ...notCheckedIn(result)],
     // The table keeps the results of all seeds while the user looks at a single one.
@@ -201,7 +203,7 @@ function traceFile(uri: string, { code }: SystemToRun, result: ScenarioResult, t
   return { header: traceHeader(result, result.shown, trace, origin), trace, whole: true };
 }
 
-type SystemToRun = Pick<CheckedSystem, 'code' | 'system' | 'runnable'>;
+type SystemToRun = Pick<CheckedSystem, 'code' | 'system' | 'runnable'> & { readonly harms: readonly Explanation[] };
 
 /** Returns a copy, so that its spans still match those of the workers' results if the file is edited during the run. */
 function systemToRun(session: Session, params: RunParams): SystemToRun {
@@ -211,7 +213,10 @@ function systemToRun(session: Session, params: RunParams): SystemToRun {
     : systems.find(({ code }) => runnableIn(code).length > 0);
   if (!checked) throw refuse(params.system ? `this file has no system ${params.system}` : 'this file has nothing to run');
   const { code, system, runnable } = checked;
-  return structuredClone({ code, system, runnable });
+  const harms = checked.findings.flatMap(({ severity, explanation }) =>
+    severity === 'error' && explanation?.facts.length ? explanation : [],
+  );
+  return structuredClone({ code, system, runnable, harms });
 }
 
 export function placeOf(session: Session, span: Span): SourcePlace | null {

@@ -1,6 +1,5 @@
 import type { CodeAction, CodeActionParams, Diagnostic, PublishDiagnosticsParams } from 'vscode-languageserver-protocol';
-import { button, h } from '../../src/apps/panel/shared/dom.ts';
-import { rich } from '../../src/apps/panel/system/parts.ts';
+import { button, h, rich } from '../../src/apps/panel/shared/dom.ts';
 import type { SystemsView } from '../../src/output/editor-api/system-view.ts';
 import type { SourcePlace } from '../../src/output/editor-api/view-model.ts';
 import { attempt, element } from './page.ts';

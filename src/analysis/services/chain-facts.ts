@@ -1,7 +1,7 @@
 import type { Fact } from '../../base/explanation/explanation.ts';
 import type { DownState } from '../../base/explanation/service-facts.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { componentAt, type ServiceGraph } from './graph.ts';
+import { componentAt, leavesOf, type ServiceGraph } from './graph.ts';
 import type { Link, Reason } from './what-if.ts';
 
 /**
@@ -18,7 +18,11 @@ export function explainChain(graph: ServiceGraph, chain: readonly Link[], state:
   if (reason.total === 0 && !reason.load) return [...explainNeeds(graph, chain), { kind: 'unsatisfiable', name }];
   const isOwn = `${reason.nodes.toSorted((a, b) => a - b)}` === `${members}`;
   const names = isOwn ? [name] : foldNodeNames(graph, reason.nodes);
-  return [...explainNeeds(graph, chain, isOwn ? [] : names), explainShortfall(graph, reason, names, state)];
+  return [
+    ...explainNeeds(graph, chain, isOwn ? [] : names),
+    ...explainShift(graph, reason, names),
+    explainShortfall(graph, reason, names, state),
+  ];
 }
 
 /** How the first component of a chain depends on the last, and through that on `beyond`. */
@@ -40,6 +44,13 @@ function explainPath(path: readonly string[], beyond: readonly string[]): Fact[]
   return chain.length === 0 ? [] : [{ kind: 'needs', chain, names: beyond.length > 0 ? beyond : path.slice(-1) }];
 }
 
+function explainShift(graph: ServiceGraph, { load }: Reason & { readonly kind: 'nodes' }, to: readonly string[]): Fact[] {
+  if (!load?.shift || load.capacity === 0) return [];
+  const { nodes, components } = leavesOf(load.shift.lost);
+  const names = [...foldNodeNames(graph, nodes), ...components.map((component) => componentAt(graph, component).name)];
+  return [{ kind: 'shifted-load', names, to, rate: load.shift.rate }];
+}
+
 function explainShortfall(
   graph: ServiceGraph,
   reason: Reason & { readonly kind: 'nodes' },
@@ -50,7 +61,7 @@ function explainShortfall(
   const nodes = listNodeNames(graph, reason.nodes);
   if (load?.capacity === 0 && nodes.length > 0) return { kind: 'down', names, state, nodes };
   if (load) {
-    const { rate, ...rest } = load;
+    const { rate, shift: _, ...rest } = load;
     return { kind: 'overload', names, offered: rate, ...rest, nodes };
   }
   if (nodes.length === 1 && needed <= total) return { kind: 'down', names, state, nodes };

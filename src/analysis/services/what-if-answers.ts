@@ -317,7 +317,9 @@ class Evaluation {
     if (reason.total === 0) return 'as configured';
     const { left, needed, total, nodes, isWeighted } = reason;
     const isCutOff = nodes.filter((node) => !this.failed.has(node)).length > left && !isWeighted;
-    if (reason.load) return `serves ${formatRate(reason.load.capacity)} of ${formatRate(reason.load.rate)}`;
+    const server = (this.rowOf.get(component)?.nodes.length ?? 0) > nodes.length ? this.map.graph.nodes[nodes[0] ?? -1]?.group : undefined;
+    if (reason.load)
+      return `${server ? `\`${server}\` ` : ''}serves ${formatRate(reason.load.capacity)} of ${formatRate(reason.load.rate)}`;
     if (isWeighted) return weightText(reason);
     if (total === 1) return `needs \`${this.map.graph.nodes[nodes[0] ?? -1]?.name}\``;
     const groups = new Set(nodes.map((node) => this.map.graph.nodes[node]?.group));

@@ -20,7 +20,7 @@ import {
   switchesOf,
   type Threshold,
 } from './graph.ts';
-import { isPool, type PoolCondition, ratesOf, utilizationOf } from './traffic/pools.ts';
+import { findShift, isPool, type PoolCondition, ratesOf, type Shift, utilizationOf } from './traffic/pools.ts';
 
 /** Why one component is down. */
 export type Reason =
@@ -38,6 +38,7 @@ export interface Load {
   /** If requests cause the load: the utilization without faults, and whether the rates are those of the busiest node. */
   readonly usual?: number;
   readonly isOfBusiest?: boolean;
+  readonly shift?: Shift | undefined;
 }
 
 export interface Shortfall {
@@ -310,7 +311,7 @@ export class Outage {
       nodes,
       ratesOf(need, () => true),
     );
-    const load = { rate: capacity * utilizationOf(graph, working, rates), capacity, usual, isOfBusiest };
+    const load = { rate: capacity * utilizationOf(graph, working, rates), capacity, usual, isOfBusiest, shift: findShift(need, holds) };
     return { kind: 'nodes', nodes: [...nodes], isWeighted: false, needed: nodes.length, left: working.length, total: nodes.length, load };
   }
 

@@ -38,5 +38,7 @@ export type ServiceFact =
       readonly usual?: number | undefined;
       readonly isOfBusiest?: boolean | undefined;
     }
+  /** The calls per second that `names` would have answered, as a cache or an alternative. */
+  | { readonly kind: 'shifted-load'; readonly names: readonly string[]; readonly to: readonly string[]; readonly rate: number }
   /** Each waits for the next, and the last for the first. */
   | { readonly kind: 'cycle'; readonly names: readonly string[] };

@@ -1,17 +1,33 @@
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import { toneOfStatus } from '../../analysis/views/overview/signs.ts';
 import type { ConcreteFailure } from '../../analysis/views/overview/system-overview.ts';
+import type { Fact } from '../../base/explanation/explanation.ts';
 import { phrasePredicate } from '../words/headline.ts';
 import type { Box, Diagram } from './diagram.ts';
 import { type Overview, selectionOf } from './opening.ts';
 import type { Fault, Status, Story } from './story.ts';
+
+const jams: Partial<Record<Fact['kind'], string>> = {
+  workers: 'all workers wait',
+  overload: 'overloaded',
+  backlog: 'requests pile up',
+  storm: 'retries pile up',
+};
 
 /** For a failure that clicks can't make, such as a slowdown or a partition. Only the cells with just this witness know what it does. */
 export function tellHeadline({ headline, rows, columns }: Overview, map: WhatIfMap, { boxes }: Diagram, failure: ConcreteFailure): Story {
   const { graph } = map;
   const column = columns.findIndex(({ id }) => id === headline.column);
   const slow = new Set<string | undefined>(failure.slow);
-  const findStatus = ({ component, nodes, isService }: Box): Status => {
+  const findPart = ({ name, component, nodes, isService }: Box): Status => {
+    if (headline.affected?.includes(name)) return { tone: 'stops', text: 'is hurt too', isOut: false };
+    const [jam] = headline.explanation?.facts.flatMap(({ kind, names }) => (names?.includes(name) && jams[kind]) || []) ?? [];
+    if (jam) return { tone: 'stops', text: jam, isOut: false };
+    const isSlow = slow.has(graph.components[component]?.name) || (!isService && nodes.some((node) => slow.has(graph.nodes[node]?.name)));
+    return isSlow ? { tone: 'degraded', text: 'slow' } : { tone: 'unknown', text: 'a run can tell' };
+  };
+  const findStatus = (box: Box): Status => {
+    const { component } = box;
     const row = rows.find((each) => each.component === component);
     const { status, text = '', failure: own } = row?.cells[column] ?? {};
     if ((status === 'stops' || status === 'unsafe') && JSON.stringify(own) === JSON.stringify(failure)) return { tone: status, text };
@@ -20,8 +36,7 @@ export function tellHeadline({ headline, rows, columns }: Overview, map: WhatIfM
       return { tone: toneOfStatus[status], text };
     const harm = headline.harm && headline.explanation ? phrasePredicate(headline.explanation.outcome) : 'misses a goal';
     if (row?.id === headline.row) return (status ?? 'fine') === 'fine' ? { tone, text: harm, isOut: false } : { tone, text };
-    const isSlow = slow.has(graph.components[component]?.name) || (!isService && nodes.some((node) => slow.has(graph.nodes[node]?.name)));
-    return isSlow ? { tone: 'degraded', text: 'slow' } : { tone: 'unknown', text: 'a run can tell' };
+    return findPart(box);
   };
   const tracks = Object.fromEntries(boxes.map((box) => [box.id, [{ time: 0, ...findStatus(box) }]]));
   const faults = [

@@ -2,7 +2,7 @@ import type { Failures } from '../../analysis/services/graph.ts';
 import type { Answer, Selection, WhatIfResult } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import type { ConcreteFailure, FailureColumn, Headline, OverviewRow } from '../../analysis/views/overview/system-overview.ts';
-import type { Outcome } from '../../base/explanation/explanation.ts';
+import type { Fact, Outcome } from '../../base/explanation/explanation.ts';
 import type { Trigger } from '../../base/explanation/trigger.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { predicateOf } from '../../base/outcomes.ts';
@@ -19,8 +19,14 @@ export interface NamedFailures {
 }
 
 export interface Overview {
-  readonly headline: Pick<Headline, 'row' | 'column' | 'verdict' | 'failure' | 'harm'> & {
-    readonly explanation?: { readonly outcome: Outcome; readonly trigger: Pick<Trigger, 'faults' | 'model'> } | undefined;
+  readonly headline: Pick<Headline, 'row' | 'column' | 'verdict' | 'failure' | 'harm' | 'affected'> & {
+    readonly explanation?:
+      | {
+          readonly outcome: Outcome;
+          readonly facts: readonly { readonly kind: Fact['kind']; readonly names?: readonly string[] }[];
+          readonly trigger: Pick<Trigger, 'faults' | 'model'>;
+        }
+      | undefined;
   };
   readonly rows: readonly Omit<OverviewRow, 'span'>[];
   readonly columns: readonly FailureColumn[];

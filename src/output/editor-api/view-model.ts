@@ -336,6 +336,8 @@ export interface RunView {
     /** Those of the finding. */
     readonly facts?: readonly Fact[] | undefined;
   };
+  /** The first harm that the checks find under the run's fault model. The run may show another, or none. */
+  readonly foreseen?: Explanation | undefined;
   readonly declarations?: readonly Declaration[];
   /** A problem to show first, such as a run-time error or a limit that stopped the run. Null if there is none. */
   readonly problem: string | null;

@@ -36,6 +36,7 @@ export const serviceFacts: FactTable<ServiceFact> = {
       return `${gets} ${formatRate(offered)}, ${serves} ${formatRate(capacity)}`;
     },
   },
+  'shifted-load': { sentence: ({ names, to, rate }) => `without ${listNames(names)}, ${formatRate(rate)} more reach ${listNames(to)}` },
   cycle: {
     sentence({ names }) {
       if (names.length === 0) return 'a cycle of needs keeps a part of it down';

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { causeHead } from '../../../src/apps/panel/cause/cause-head.ts';
+import { describeRule } from '../../../src/apps/panel/cause/broken-rule.ts';
 import { showExplored } from '../../../src/apps/panel/explored.ts';
+import { buildHeadline } from '../../../src/apps/panel/frame/words.ts';
 import { summaryView } from '../../../src/apps/panel/runs/summary-view.ts';
 import { problemView } from '../../../src/apps/panel/verdicts.ts';
 import type { RunSummary } from '../../../src/execution/simulator/summary/summary.ts';
@@ -36,8 +37,8 @@ it('so do explorations, verdicts, errors and the headline of a violation', () =>
   } as unknown as RunView;
   const root = element('div');
   showExplored(root as unknown as HTMLElement, run, { reveal: nothing, rerun: nothing, walk: nothing });
-  const head = causeHead({ sentence: [], property: 'P', documentation: text } as unknown as CauseView, nothing, text);
-  const page = `${root}${problemView(run, nothing)}${head.headline}${head.rule}`;
+  const rule = describeRule({ property: 'P', documentation: text } as unknown as CauseView, nothing);
+  const page = `${root}${problemView(run, nothing)}${buildHeadline('stops', text)}${rule}`;
   expect(page.split(shown)).toHaveLength(8);
   expect(page).not.toContain('`');
 });

@@ -113,8 +113,8 @@ export async function openPanel(screen: { width: number; height: number }) {
     expect(await page.evaluate(untidyLabels), `at ${page.viewportSize().width} pixels`).toEqual([]);
   }
 
-  async function expectLabelled({ nodes, zones, domains = [] }: TopologyView, components: readonly { name: string }[]) {
-    const known = [...nodes, ...zones, ...domains, ...components].map(({ name }) => nodeLabel(name));
+  async function expectLabelled({ system, nodes, zones, domains = [] }: TopologyView, components: readonly { name: string }[]) {
+    const known = [...nodes, ...zones, ...domains, ...components].map(({ name }) => nodeLabel(name)).filter((name) => name !== system);
     expect(await page.evaluate(`(${unlabelled})(${JSON.stringify(known)})`), await page.locator('h1').innerText()).toEqual([]);
   }
 

@@ -117,6 +117,33 @@ describe.runIf(hasBrowser)('the first screen', () => {
     expect(await applyPosted(linked)).toBe(commented);
   });
 
+  test('draws a path that is too long, and a run without a cause of its own quotes the checks', async () => {
+    await panel.showSystem(
+      'far',
+      `import Flooding from "dsys/broadcast/flooding"
+system Alarm {
+  node n[8]  link ring(n)  faults One { crash 1 of n }  run Flooding(ttl: 4) on n
+  scenario Alert under One (duration: 3s, seeds: 1) { at 1s crash(n[1])  at 2s call Flood() from n[0] to n[0]  expect count(Heard) >= 7 }
+}`,
+    );
+    expect((await texts('.stage-legend')).join()).toContain('the shortest path, 6 hops');
+    await panel.showScenario('far-run');
+    expect(await page.locator('.frame-words').innerText()).toMatch(/The checks say: .*ttl stops it after 4/);
+    expect(await texts('.culprit .name')).toEqual(['[2]', '[3]']);
+  });
+
+  test('says what a lost cache adds to the load', async () => {
+    await panel.showSystem(
+      'cache',
+      `system News {
+  node cache[2]  node db (capacity: 30/s)  faults One { crash 1 of cache }
+  service Front { needs serving(db, behind: cache, hits: 90%) }
+  workload readers { call Front with (rate: 100/s) }
+}`,
+    );
+    expect(await texts('.frame-facts li')).toContain('2Without cache[0], 45/s more reach db.');
+  });
+
   test('labels the cities of its headline on a crowded map, as text', async () => {
     const hostile = '<b>Hub</b>';
     const rows = Array.from({ length: 90 }, (_, at) => `city${at},${at % 3 === 0 ? hostile : `city${at - 1}`}`);

@@ -87,6 +87,7 @@ export function factSamples(count: number): Fact[] {
       { name: 'edge', doubt: { kind: 'members-only' } },
     ],
     'connected-share': [0.95, null].map((limit) => ({ share: 0.6322, limit })),
+    'shifted-load': [{ names: ['cache[0]'], to: ['db'], rate: 45 }],
     'random-share': [{ share: 0.9939 }],
     'too-far': [
       { names: nameNodes(2), distance: count + 1, limit: count, unit: 'hops' },

@@ -28,6 +28,21 @@ export function ratesOf(
   return { shared: rateOf(pool.shared), pinned: rateOf(pinParts(pool, working)) };
 }
 
+/** The single nodes and components whose loss sends more calls to a pool, and how many. Undefined if anything else does. */
+export function findShift({ pool, of: [, , table] }: PoolCondition, holds: (relief: Condition) => boolean): Shift | undefined {
+  const reliefs = table?.kind === 'atleast' ? table.of : [];
+  const lost = pool.shared.extra.flatMap((rate, at) =>
+    rate > 0 && reliefs[at] && !holds(reliefs[at]) ? { rate, relief: reliefs[at] } : [],
+  );
+  if (lost.length === 0 || lost.some(({ relief }) => relief.kind === 'atleast')) return undefined;
+  return { lost: lost.map(({ relief }) => relief), rate: lost.reduce((sum, { rate }) => sum + rate, 0) };
+}
+
+export interface Shift {
+  readonly lost: readonly Condition[];
+  readonly rate: number;
+}
+
 /** Of the busiest of these working nodes. It is 0 if they have no capacities. */
 export function utilizationOf(graph: ServiceGraph, nodes: readonly number[], { shared, pinned }: Rates): number {
   let [total, smallest] = [0, Infinity];

@@ -194,7 +194,7 @@ function riskOf({ text, parts, span, risk, trigger }: Statement, { rows, columns
   };
 }
 
-function problemOf(finding: ToldFinding, { rows, columns }: HeadlineInput): Headline {
+function problemOf(finding: ToldFinding, { rows, columns, findings }: HeadlineInput): Headline {
   const {
     code,
     severity,
@@ -228,6 +228,7 @@ function problemOf(finding: ToldFinding, { rows, columns }: HeadlineInput): Head
     ...(finding.lead !== undefined && { text: finding.lead, cause: onOneLine(message).replace(/\.$/, '') }),
     ...(outcomes && { harm: { subject: deployment ?? service, outcomes } }),
     explanation,
+    ...listScope(finding, findings),
     fix,
     otherFixes: fixes.filter((other) => other !== fix),
     help: fix === null ? help : null,
@@ -237,6 +238,17 @@ function problemOf(finding: ToldFinding, { rows, columns }: HeadlineInput): Head
     column: (column ?? columns.find((_, at) => isSlowdownOf(finding, row?.cells[at]?.failure)))?.id ?? null,
     ...(!column && explanation && { failure: findFailure(explanation, witness) }),
   };
+}
+
+function listScope(
+  { explanation, service, affected = [], witness }: Finding,
+  findings: readonly Finding[],
+): Pick<Headline, 'affected' | 'quorums'> {
+  const { faults = [] } = explanation?.trigger ?? {};
+  const key = JSON.stringify(faults);
+  const alike = findings.filter((other) => faults.length > 0 && other.service && JSON.stringify(other.explanation?.trigger.faults) === key);
+  const names = new Set([...affected, ...alike.flatMap((other) => other.service ?? [])]);
+  return { affected: [...names].filter((name) => name !== service), ...(witness?.kind === 'quorums' && { quorums: witness.quorums }) };
 }
 
 const drawnFaults: readonly FaultKind[] = ['crash', 'outage', 'slow', 'byzantine', 'omission'];

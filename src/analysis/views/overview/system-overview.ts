@@ -73,6 +73,10 @@ export interface Headline {
   readonly cause: string | null;
   /** What `text` and `cause` say, if they describe a harm. */
   readonly explanation?: Explanation | undefined;
+  /** The other services that the same faults harm. */
+  readonly affected?: readonly string[];
+  /** Two that share too few members. */
+  readonly quorums?: readonly (readonly string[])[];
   /** Whether `text` has the name of the system. */
   readonly namesSystem?: boolean | undefined;
   readonly fix: Fix | null;

@@ -36,7 +36,7 @@ export function writeFact(fact: Fact): (Node | string)[] {
 
 /** The nodes of a map have the same short names as in the picture. */
 function writeNames(text: string): (Node | string)[] {
-  return rich(text).map((part) => (typeof part === 'string' ? part : h('code', {}, shorten(part.textContent ?? ''))));
+  return rich(text.replace(/`([^`]*)`/g, (_, name: string) => `\`${shorten(name)}\``));
 }
 
 function shorten(name: string): string {

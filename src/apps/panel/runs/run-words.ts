@@ -9,6 +9,7 @@ import { describeFact, phraseFact } from '../../../output/words/facts.ts';
 import { toSentence } from '../../../output/words/grammar.ts';
 import { writeHeadline } from '../../../output/words/headline.ts';
 import { listDetails } from '../../../output/words/run-summary.ts';
+import { describeRule } from '../cause/broken-rule.ts';
 import { buildHeadline, type FactLine, listFacts, writeFact } from '../frame/words.ts';
 import { button, h, rich } from '../shared/dom.ts';
 import { explainRun, listLeadingFacts } from '../stage/account.ts';
@@ -63,7 +64,14 @@ function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLEl
   const others = explanation && facts.length > 0 ? listDetails(explanation).filter((fact) => !facts.includes(fact)) : undefined;
   const rest = [wave && own, ...(others?.map(describeFact) ?? [summary?.detail])].filter(Boolean).join(' ');
   const changes = film ? compareWithPrevious(film) : [];
-  const [remark] = [...changes, ...compareWithPrediction(run), h('p', { class: 'lead' }, ...rich(rest))];
+  const isUnexplained = facts.length === 0 || (run.passed && !cause);
+  const [remark] = [
+    ...changes,
+    ...(cause?.documentation ? [describeRule({ ...cause, step: '' }, actions.reveal)] : []),
+    ...compareWithPrediction(run),
+    ...(isUnexplained ? tellForeseen(run) : []),
+    h('p', { class: 'lead' }, ...rich(rest)),
+  ];
   return [
     buildHeadline(cause ? 'stops' : findTone(summary, Boolean(isPartial)), wave ?? own),
     ...listFacts(facts.map((fact) => tellFact(fact, run, actions))),
@@ -118,4 +126,10 @@ function compareWithPrediction({ comparison }: RunView): HTMLElement[] {
   if (comparison?.agrees === undefined) return [];
   const ending = comparison.agrees ? 'The runs agree.' : "The runs don't show that.";
   return [h('p', { class: 'note' }, ...rich(`The checks predict that ${comparison.predicted}. ${ending}`))];
+}
+
+function tellForeseen({ foreseen }: RunView): HTMLElement[] {
+  if (!foreseen) return [];
+  const facts = listLeadingFacts(foreseen.facts);
+  return [h('p', {}, h('b', {}, 'The checks say: '), ...rich([toSentence(writeHeadline(foreseen)), ...facts.map(describeFact)].join(' ')))];
 }

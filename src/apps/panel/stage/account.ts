@@ -20,8 +20,8 @@ const maxFacts = 3;
 /** A sentence only counts longer lists. */
 const maxNamed = 5;
 
-/** These say when something happens, which the timeline shows, and not why. */
-const timelineKinds: readonly Fact['kind'][] = ['injected', 'outage-period', 'failure-period', 'no-answers'];
+/** These say when something happens or what was expected, which the timeline shows, and not why. */
+const timelineKinds: readonly Fact['kind'][] = ['injected', 'outage-period', 'failure-period', 'no-answers', 'expected'];
 
 export class Account {
   readonly facts: readonly NumberedFact[];
@@ -79,7 +79,20 @@ function listHeadlineNames({ subject, outcome, trigger }: Explanation): string[]
 }
 
 /** The fields in which facts have the user's names, with the actor first. */
-const nameFields: readonly string[] = ['chain', 'sender', 'client', 'name', 'names', 'from', 'to', 'via', 'link', 'store', 'awaited'];
+const nameFields: readonly string[] = [
+  'chain',
+  'sender',
+  'client',
+  'name',
+  'names',
+  'senders',
+  'from',
+  'to',
+  'via',
+  'link',
+  'store',
+  'awaited',
+];
 
 function listNames(fact: Fact): string[] {
   const fields = new Map<string, unknown>(Object.entries(fact));

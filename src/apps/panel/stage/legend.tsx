@@ -36,7 +36,7 @@ export function Legend({ film, moment, timeMs, flying, usualLabel, keys }: Legen
       {film.wave && [
         <Key path={icons.dot} look="fill fresh" text="just heard" />,
         <Key path={icons.dot} look="fill hue-0 small" text="heard" />,
-        <Key path={icons.dot} look="plain small" text="not yet" />,
+        <Key path={icons.dot} look="plain small" text="not heard" />,
       ]}
       {kinds.slice(0, maxKinds).map(({ name, shape, hue }) => (
         <Key key={name} path={shape} look={`fill ${hue}`} text={name} />

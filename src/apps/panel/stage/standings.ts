@@ -32,8 +32,9 @@ export function listStandings(film: Film, timeMs: number): Standing[] {
     const { id, name } = quorum;
     const votes = (quorum === findQuorum(film) && findVotes(film)) || quorum.votes;
     const tone = film.playback?.situationAt(timeMs).statusOf(id).tone;
-    // Liars vote, and too often.
-    if (tone !== 'stops' && tone !== 'ok' && votes.voters.some((node) => faults.conditionOf(node) === 'byzantine')) return [];
+    const isAboutCount = film.account.explanation ? film.account.numbersOf(...countingKinds).length > 0 : tone === 'stops';
+    // Otherwise, the harm of liars is that they do vote.
+    if (!isAboutCount && tone !== 'ok' && votes.voters.some((node) => faults.conditionOf(node) === 'byzantine')) return [];
     const working = new Set(votes.voters.filter((node) => !silent.includes(faults.conditionOf(node))));
     const parts = faults.parts
       .map((part) => ({ part, nodes: part.filter((node) => working.has(node)) }))

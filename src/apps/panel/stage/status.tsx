@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { tones } from '../../../base/tone.ts';
 import { counted } from '../../../base/units.ts';
 import { describeBands, groupBands } from '../../../output/editor-api/band-words.ts';
+import type { BandView } from '../../../output/editor-api/view-model.ts';
 import { toneLooks } from './components/card.tsx';
 import { icons, Key } from './icons.tsx';
 import type { PictureProps } from './picture.ts';
@@ -24,7 +25,8 @@ export function Status(props: StatusProps): VNode {
     <p class="stage-status">
       {numbers}
       {numbers.length > 0 && nameSubject(props)}
-      {props.hasCards ? listFaults(props) : [listComponents(props), countLost(props)]}
+      {listFaults(props)}
+      {!props.hasCards && [listComponents(props), countLost(props)]}
     </p>
   );
 }
@@ -43,8 +45,14 @@ function countLost({ film, moment: { faults }, timeMs }: StatusProps): VNode | n
   return count > 0 ? <Key path={icons.cross} look="bad small" text={text} /> : null;
 }
 
-function listFaults({ film, moment }: StatusProps): VNode[] {
-  const groups = groupBands(moment.faults.bands).slice(-maxKeys);
+/** Nodes and links show their own faults, but not the operator, duct or outer zone behind them. */
+function listFaults({ film, moment, hasCards }: StatusProps): VNode[] {
+  const isOfDomain = (same: readonly BandView[]): boolean =>
+    same[0]?.domain !== undefined ||
+    Boolean(film.topology.domains?.some(({ nodes }) => `${nodes}` === `${same.flatMap((band) => band.nodes)}`));
+  const groups = groupBands(moment.faults.bands)
+    .filter((same) => hasCards || isOfDomain(same))
+    .slice(-maxKeys);
   return groups.map((same) => <Key path={icons.bolt} look="fill bad" text={describeBands(same, film.topology).replaceAll('`', '')} />);
 }
 

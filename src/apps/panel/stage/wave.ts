@@ -46,3 +46,8 @@ export function hearingOf({ heardMs, freshMs }: Wave, node: number, timeMs: numb
   if (age < 0) return 'not-yet';
   return age <= freshMs ? 'fresh' : 'heard';
 }
+
+/** Whether it has ended without reaching all. */
+export function hasStopped(wave: Wave | null, timeMs: number): boolean {
+  return wave !== null && wave.missed.length > 0 && timeMs >= (wave.timesMs.at(-1) as number);
+}

@@ -23,11 +23,13 @@ export function tellVerdict({ overview: { headline, notChecked } }: SystemView, 
     return [title, h('p', { class: 'reason' }, ...causeOf(headline, host)), ...open];
   }
   const facts = listLeadingFacts(dropRanges(explanation).facts);
+  const scope = headline.affected?.length ? writeFact({ kind: 'affected', names: headline.affected }) : [];
   return [
     title,
     ...listFacts(
       facts.map((fact, at) => ({ content: writeFact(fact), range: places[at], aside: places[at] && placeLink(places[at], host) })),
     ),
+    h('p', { class: 'reason' }, ...scope),
   ];
 }
 

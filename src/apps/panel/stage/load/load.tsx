@@ -120,7 +120,7 @@ function drawLegend({ meter, reading, layout, proposed }: LoadScene): VNode {
   return (
     <div class="stage-legend">
       {reading.doubt && <Key path={icons.question} look="warn" text={reading.doubt} />}
-      <Key path={traceBar(4)} look="fill hue-0" text={`sends up to ${meter.format(goal)}`} />
+      <Key path={traceBar(4)} look="fill hue-0" text={`each half is one direction: up to ${meter.format(goal)}`} />
       {goal < 1 && <Key path={traceBar(4)} look="fill warn" text="above the goal" />}
       <Key path={traceBar(4)} look="fill bad" text="overloaded" />
       {proposed.length > 0 && <Key path={icons.line} look="good" text="the fix" />}

@@ -11,8 +11,10 @@ import { Legend } from '../legend.tsx';
 import { prefersStillness } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
 import { listStandings } from '../standings.ts';
+import { hasStopped } from '../wave.ts';
 import { drawArrows, listArrowKeys } from './arrows.tsx';
 import { drawBacking } from './backing.tsx';
+import { listEvidence } from './evidence.tsx';
 import { NetworkLabels } from './labels.ts';
 import { Land } from './land.tsx';
 import { NetworkLayout } from './layout.ts';
@@ -46,10 +48,12 @@ export function Network(props: PictureProps): VNode {
     () => new NetworkLabels(film, layout, faults, standings, [...newLinks, ...links]),
     [layout, faults, standings.map(({ isUp }) => isUp).join()],
   );
+  const evidence = useMemo(() => listEvidence(film, layout, faults), [layout, faults]);
   const ground = useMemo(
     () => [
       drawZones(layout, faults),
       drawHulls(links, layout, labels, faults),
+      evidence.map(({ shape }) => shape),
       drawRift(layout, faults),
       drawLinks(topology, links, layout, faults, choose),
       drawNewLinks(film, newLinks, layout, faults),
@@ -69,6 +73,7 @@ export function Network(props: PictureProps): VNode {
     [labels, moment, selected, choose, film.wave ? timeMs : film.sampleAt(timeMs)],
   );
   const keys = [
+    ...evidence.map(({ key }) => key),
     ...listArrowKeys(props),
     layout.indexedGroup !== undefined && <span>{`[i] is ${layout.indexedGroup}[i]`}</span>,
     newLinks.length > 0 && <Key path={icons.line} look="good" text={film.isPredicted ? 'the fix adds it' : 'new link'} />,
@@ -76,6 +81,7 @@ export function Network(props: PictureProps): VNode {
     topology.nodes.some(({ isSinglePoint }) => isSinglePoint) && (
       <Key path={icons.dot} look="warn" text="its loss alone splits the network" />
     ),
+    hasStopped(film.wave, timeMs) && <Key path={icons.dot} look="bad" text="never hears" />,
     moment.culprits.length > 0 && <Key path={icons.dot} look="bad" text="broke here" />,
     backing.length > 0 && <Key path={icons.arrow} text="led to this decision" />,
   ];

@@ -10,7 +10,7 @@ import { icons, lookOfCamp } from '../icons.tsx';
 import { classes } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
 import type { Label } from '../shown.ts';
-import { hearingOf } from '../wave.ts';
+import { hasStopped, hearingOf } from '../wave.ts';
 import { lineHeight, type NetworkLabels, type NodeCaption } from './labels.ts';
 import type { NetworkLayout } from './layout.ts';
 import { listSharedLabels } from './parts.tsx';
@@ -37,6 +37,7 @@ interface NodeState {
 export function drawNodes({ film, timeMs, moment, selected, choose }: PictureProps, layout: NetworkLayout, texts: NetworkLabels): VNode[] {
   const { faults, shown, camps, culprits } = moment;
   const { nodes } = film.topology;
+  const missed = new Set(film.wave?.missed);
   const shared = new Map(
     texts.plates.flatMap((plate) => {
       const labels = listSharedLabels(plate, moment);
@@ -68,7 +69,7 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
           look,
           texts.named.has(node) && 'named',
           node === selected && 'selected',
-          culprits.includes(node) && 'culprit',
+          (culprits.includes(node) || (hearing === 'not-yet' && hasStopped(film.wave, timeMs) && missed.has(node))) && 'culprit',
           state.isStranded && 'stranded',
           isSinglePoint && !condition && 'single-point',
         )}

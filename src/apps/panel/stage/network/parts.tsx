@@ -6,7 +6,7 @@ import type { LinkView, TopologyView } from '../../../../output/editor-api/view-
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import type { Faults } from '../faults.ts';
 import type { Film, Moment } from '../film.ts';
-import { coordinates, type Point, pathOf, translate } from '../geometry.ts';
+import { along, coordinates, type Point, pathOf, translate } from '../geometry.ts';
 import { classes } from '../page.ts';
 import type { Label } from '../shown.ts';
 import { measureTally, Tally } from '../tally.tsx';
@@ -54,12 +54,20 @@ function listAdded(before: TopologyView, now: TopologyView): LinkView[] {
 }
 
 /** A proposed link is bold if it joins two parts. */
-export function drawNewLinks({ isPredicted }: Film, links: readonly LinkView[], layout: NetworkLayout, faults: Faults): VNode[] {
+export function drawNewLinks({ isPredicted, topology }: Film, links: readonly LinkView[], layout: NetworkLayout, faults: Faults): VNode[] {
   const partOf = (node: number): number => faults.parts.findIndex((part) => part.includes(node));
   return links.map((link) => {
     const [one, other] = [partOf(link.from), partOf(link.to)];
+    const curve = layout.curveOf(link.from, link.to);
+    const isParallel =
+      isPredicted && topology.links.some(({ from, to }) => [from, to].every((end) => end === link.from || end === link.to));
     const isBold = isPredicted ? one >= 0 && other >= 0 && (one !== other || faults.parts.length === 1) : faults.carries(link);
-    return <path class={classes('new-link', isPredicted && 'proposed', isBold && 'bold')} d={pathOf(layout.curveOf(link.from, link.to))} />;
+    return (
+      <path
+        class={classes('new-link', isPredicted && 'proposed', isBold && 'bold')}
+        d={pathOf(isParallel ? { ...curve, control: along(curve, 0.5, -48) } : curve)}
+      />
+    );
   });
 }
 

@@ -169,16 +169,22 @@ function drawBundle(props: PictureProps, before: readonly Column[], column: Colu
     const neck = { x: end.x - 9 * direction, y: end.y };
     const isDead = [from, to].some((node) => faults.conditionOf(node) === 'crash') || faults.stateOfLink(from, to) === 'cut';
     const start = findEnd(source, from, direction);
-    return { path: bend(start, neck), head: straight(neck, end), isDead, bottom: Math.max(start.y, end.y) };
+    return {
+      path: bend(start, neck),
+      head: straight(neck, end),
+      isDead,
+      ink: faults.conditionOf(from) === 'byzantine' ? 'byzantine' : 'hue-0',
+      bottom: Math.max(start.y, end.y),
+    };
   });
   const distinct = new Map(lines.sort((a, b) => Number(b.isDead) - Number(a.isDead)).map((line) => [line.path, line]));
   const gap = column.box.x - left.box.x - left.box.width;
   const y = Math.min(column.box.height - 22, Math.max(0, ...lines.map(({ bottom }) => bottom)) + 14);
   return (
     <g class="bundle">
-      {Array.from(distinct.values(), ({ path, head, isDead }) => (
+      {Array.from(distinct.values(), ({ path, head, isDead, ink }) => (
         <>
-          <path class={isDead ? 'thread is-dotted plain' : 'thread hue-0'} d={path} />
+          <path class={isDead ? 'thread is-dotted plain' : `thread ${ink}`} d={path} />
           {!isDead && <Arrow curve={head} ink="hue-0" />}
         </>
       ))}

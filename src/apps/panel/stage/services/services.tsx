@@ -74,7 +74,9 @@ export function Services({ film, timeMs, size, view, choose, seek }: PictureProp
   return (
     <>
       <div class="causes" role="group" aria-label="Causes" aria-busy={!layout}>
-        {causes.slice(0, maxTabs).map((each) => drawTab(each, each === cause && !root, whole, () => open(each)))}
+        {causes
+          .slice(0, isLarge || causes.length > 1 ? maxTabs : 0)
+          .map((each) => drawTab(each, each === cause && !root, whole, () => open(each)))}
         {causes.length > maxTabs && <span class="key">{`and ${causes.length - maxTabs} more`}</span>}
       </div>
       {layout && (
