@@ -38,7 +38,7 @@ export default async function atOnce(workbench) {
   await panel.getByText('earlier version').waitFor({ state: 'detached' });
 
   await lens('Simulate').click();
-  await panel.getByRole('button', { name: 'Show the smallest failing run' }).click();
+  await panel.getByRole('button', { name: 'Smallest run' }).click();
   await panel.getByRole('button', { name: 'Save the scenario' }).waitFor();
   await workbench.picture('smallest-run');
 
