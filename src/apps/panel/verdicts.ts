@@ -82,8 +82,8 @@ export function idleView(run: RunView, addLines: (lines: readonly string[]) => v
   return [h('p', { class: 'note' }, ...withCode(advice), ...offer)];
 }
 
-function isIdle({ scene, states, playback, passed, explored, summary }: RunView): boolean {
-  if (summary?.explanation?.subject.kind === 'network') return false;
+function isIdle({ scene, states, playback, passed, explored, summary, loads }: RunView): boolean {
+  if (loads || summary?.explanation?.subject.kind === 'network') return false;
   const hasServices = playback?.diagram.boxes.some(({ isService }) => isService);
   return passed && !explored && !hasServices && scene?.sent.timesMs.length === 0 && states.timeMs.every((timeMs) => timeMs === 0);
 }

@@ -28,6 +28,8 @@ const countingKinds: readonly Fact['kind'][] = ['too-few', 'quorum-lost', 'quoru
 
 export function listStandings(film: Film, timeMs: number): Standing[] {
   const { faults } = film.momentAt(timeMs);
+  // Nobody relays in a mesh, so after a cut each node reaches other voters.
+  if (film.topology.complete && faults.bands.some(({ kind, reach }) => kind === 'partition' && reach?.kind === 'links')) return [];
   return film.quorums.slice(0, maxQuorums).flatMap((quorum) => {
     const { id, name } = quorum;
     const votes = (quorum === findQuorum(film) && findVotes(film)) || quorum.votes;
@@ -46,7 +48,11 @@ export function listStandings(film: Film, timeMs: number): Standing[] {
       return { name, part, nodes, count, facts, isUp: tone === 'ok', isMinor: at > 0 && facts.length === 0 && !count.isMet };
     });
     // A run knows better, for example if the members have changed.
-    return tone === 'ok' && !film.isPredicted && !standings.some(({ count, facts }) => count.isMet || facts.length > 0) ? [] : standings;
+    return (tone === 'ok' || tone === 'unknown') &&
+      !film.isPredicted &&
+      !standings.some(({ count, facts }) => count.isMet || facts.length > 0)
+      ? []
+      : standings;
   });
 }
 

@@ -130,7 +130,7 @@ export class NetworkLabels {
   private titleOf(node: number): string {
     const { input, arcs, innerTexts, indexedGroup } = this.layout;
     const { name = '', group, zone = -1 } = input.topology.nodes[node] ?? {};
-    const place = arcs.length > 0 || input.shape.isMap ? undefined : input.topology.zones[zone];
+    const place = arcs.length > 0 || input.shape.isMap || input.shape.mixesZones ? undefined : input.topology.zones[zone];
     const isKnown = innerTexts[node] === nodeLabel(name) || (group === indexedGroup && !this.named.has(node));
     return [!isKnown && nodeLabel(name), place && `in ${place.name}`].filter(Boolean).join(' ');
   }

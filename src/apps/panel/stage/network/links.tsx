@@ -58,7 +58,7 @@ export function drawLinks(
   };
   const byState = groupBy(links, lookOf);
   const cut = byState.get('cut') ?? [];
-  const isFaint = topology.complete || isDense(topology);
+  const isFaint = topology.complete || isDense(topology) || (links.length > maxSingleLinks && !layout.input.shape.isMap);
   const pathOfLink = (link: LinkView): string =>
     pathOf(layout.curveOf(link.from, link.to)) + (link.directed ? arrowHead(link, layout) : '');
   const single = (link: LinkView): VNode => {
