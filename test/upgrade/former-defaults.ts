@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import { parseText } from '../../src/language/frontend/parser.ts';
 import { spanOf, spanOfProperty } from '../../src/language/frontend/syntax.ts';
 
-const guide = readFileSync(new URL('../../docs/guides/upgrading.md', import.meta.url), 'utf8');
+const changelog = readFileSync(new URL('../../CHANGELOG.md', import.meta.url), 'utf8');
 
-/** By protocol, the arguments that the guide's table tells users of c14a328 to add, such as `beat: 50ms`. */
+/** By protocol, the arguments that the changelog's table tells users of c14a328 to add, such as `beat: 50ms`. */
 export const formerDefaults: ReadonlyMap<string, readonly string[]> = new Map(
-  [...guide.matchAll(/^\| `(\w+)` \| `(\w+: [^`]+)` \|/gm)].map(([, protocol, list]) => [protocol!, list!.split(/, (?=\w+:)/)]),
+  [...changelog.matchAll(/^\| `(\w+)` \| `(\w+: [^`]+)` \|/gm)].map(([, protocol, list]) => [protocol!, list!.split(/, (?=\w+:)/)]),
 );
 
-/** Follows the guide's advice: adds these arguments to each `run` that doesn't give them. */
+/** Follows the changelog's advice: adds these arguments to each `run` that doesn't give them. */
 export function withFormerDefaults(text: string): string {
   const runs = parseText('', text).ast.declarations.flatMap((declaration) =>
     declaration.$type === 'System' ? declaration.members.filter((member) => member.$type === 'Run') : [],
