@@ -1,9 +1,8 @@
 // `npm run package:npm`: builds the package that is published. Arguments go to `npm pack`.
-// It has the files of a plain `npm pack`. The manual also links to hundreds of files that aren't among them, so the pages are copied
-// and those links are redirected.
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join, posix, resolve, sep } from 'node:path';
-import { anchorOf } from './anchor.mjs';
+// It has the files of a plain `npm pack`, with the links already redirected, so it needs no install script.
+import { execFileSync } from 'node:child_process';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { npm } from './npm.mjs';
 
 const folder = '.cache/package';
@@ -15,32 +14,10 @@ for (const path of ['README.md', 'LICENSE', ...manifest.files]) {
   else cpSync(path, join(folder, path), { recursive: true });
 }
 // The scripts need the sources.
+rmSync(join(folder, 'scripts'), { recursive: true });
 writeFileSync(join(folder, 'package.json'), JSON.stringify({ ...manifest, scripts: undefined }, null, 2));
 
-const pages = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith('.md'));
-for (const page of pages) redirectLinks(page.replaceAll(sep, '/'));
+execFileSync(process.execPath, [resolve('scripts/redirect-links.mjs')], { cwd: folder, stdio: 'inherit' });
 
 const { status } = npm(['pack', resolve(folder), ...process.argv.slice(2)]);
 process.exitCode = status ?? 1;
-
-function redirectLinks(page) {
-  const file = join(folder, page);
-  const base = posix.dirname(page);
-  const text = readFileSync(file, 'utf8').replace(/\[([^\]]*)\]\(([^)#\s]+)[^)\s]*\)/g, (link, label, target) => {
-    const path = posix.join(base, target);
-    if (!existsSync(path) || existsSync(join(folder, path))) return link;
-    const substitute = findSubstitute(path);
-    if (substitute === undefined) return `${label} (\`${path}\` in the repository)`;
-    return `[${label}](${posix.relative(base, substitute)})`;
-  });
-  writeFileSync(file, text);
-}
-
-/** The place in the package that has the content of a page, if any. */
-function findSubstitute(path) {
-  if (path === 'docs/reference/findings.md') return 'dist/checks.md';
-  if (path.startsWith('docs/checks/')) return `dist/checks.md#${anchorOf(readFileSync(path, 'utf8'))}`;
-  if (path === 'docs/library/README.md') return 'library';
-  if (path.startsWith('docs/library/')) return path.replace(/^docs\/(.*)\.md$/, '$1.dsys');
-  return undefined;
-}

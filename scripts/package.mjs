@@ -38,6 +38,7 @@ const page = readFileSync('docs/background/marketplace.md', 'utf8').replace(/^(!
   base ? `${label}(${new URL(path, base.replace(/\/*$/, '/docs/background/'))})\n\n` : '',
 );
 writeFileSync(join(folder, 'README.md'), page);
+execFileSync(process.execPath, [resolve('scripts/redirect-links.mjs')], { cwd: folder, stdio: 'inherit' });
 
 // vsce runs in that folder, so it needs an absolute path. The last `--out` wins.
 const { out = '.' } = parseArgs({ strict: false, options: { out: { type: 'string', short: 'o' } } }).values;

@@ -78,7 +78,9 @@ function installed(source: string, isGlobal = false): string {
   // The package has the pages of findings in one file.
   const page = readFileSync(join(root, 'docs/checks/DS3004.md'), 'utf8');
   expect(dsys('explain', 'DS3004')).toBe(page);
-  for (const name of ['README.md', 'CHANGELOG.md', 'dist/checks.md']) expect(findDeadLinks(join(installation, name))).toEqual([]);
+  const pages = files.map(String).filter((name) => name.endsWith('.md') && !name.startsWith('node_modules'));
+  expect(pages).toContain('docs/reference/products.md');
+  expect(pages.flatMap((name) => findDeadLinks(join(installation, name)).map((link) => `${name}: ${link}`))).toEqual([]);
   expect(dsys('explain', 'DS3906')).toMatch(/\]\(file:.*\/dsys\/docs\/guides\/recovery\.md\)/);
   expect(dsys('explain')).toContain(/^# (DS3004): (.*)$/m.exec(page)?.slice(1).join('  '));
   writeFileSync(
@@ -107,14 +109,6 @@ describe('the npm package', () => {
     expect(statSync(file).size).toBeLessThan(10_000_000);
     expect(execFileSync('tar', ['-tf', file], { encoding: 'utf8' }).match(/\n/g)?.length).toBeLessThanOrEqual(300);
     expect(installed(file)).toContain('1 scenario passed, 0 failed');
-  });
-
-  it('has no dead link in any page', () => {
-    const unpacked = mkdtempSync(join(folder, 'pages-'));
-    execFileSync('tar', ['-xf', packed(unpacked), '-C', unpacked]);
-    const names = readdirSync(join(unpacked, 'package'), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
-    expect(names).toContain('docs/reference/products.md');
-    expect(names.flatMap((name) => findDeadLinks(join(unpacked, 'package', name)).map((link) => `${name}: ${link}`))).toEqual([]);
   });
 
   it("is built by the README's command, in a clone with spaces in its path and Git's Windows setting", () => {
