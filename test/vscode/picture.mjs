@@ -54,7 +54,7 @@ async function readme() {
     const { stdout } = spawnSync(process.execPath, command, { cwd: folder, encoding: 'utf8', maxBuffer: 2 ** 26 });
     const { page } = await openPage(browser, { width: 1000, height: 760 });
     await page.setContent(stdout);
-    await page.locator('.stage-frame :is(.card, canvas)').first().waitFor();
+    await page.locator('.stage-frame :is(.card, .survivors)').first().waitFor();
     await page.waitForFunction("!document.querySelector('[aria-busy=true]')");
     await page.screenshot({ path: path.join(images, `${name}.png`) });
   }

@@ -46,9 +46,6 @@ const predictable: readonly GivenName[] = [
 ];
 const aboutDisks: readonly GivenName[] = ['wiped', 'wiped_weight', 'lost'];
 
-/** In a larger network, each count near its connectivity takes as long as the whole check. */
-const maxFineNodes = 1_000;
-
 /** The `requires` and `risks` lines of a deployment, for one kind of fault. */
 export function requirementRules({ system }: Engine, deployment: Deployment, fault: ClickedFault): Rule[] {
   const protocol = system.protocols[deployment.protocol];
@@ -91,8 +88,7 @@ export function requirementRules({ system }: Engine, deployment: Deployment, fau
         const found = factsUnder(count, among).map((facts) => evaluateRequirement(part, facts).holds);
         return found.includes(false) ? false : found.every((each) => each === true) || null;
       };
-      const isCoarse = scope.length > maxFineNodes && part.condition.kind === 'given' && part.condition.name === 'stays_connected';
-      const rule = sampledRule({ scope, domains, holds, matters, isCoarse });
+      const rule = sampledRule({ scope, domains, holds, matters });
       return rule === null ? [] : [{ outcomes, ...rule }];
     });
   });

@@ -13,8 +13,6 @@ export interface Sampled {
   readonly holds: (count: number, among: readonly number[]) => boolean | null;
   /** Whether the answer for these failures matters. It doesn't if they stop the deployment anyway. */
   readonly matters: (failed: readonly number[]) => boolean;
-  /** Tries only powers of two, and leaves the counts after the last good one open. More failures must never help. */
-  readonly isCoarse?: boolean;
 }
 
 /** The most sets of nodes that are evaluated one by one, besides the domains. */
@@ -27,10 +25,10 @@ const maxScanned = 8;
  * Brackets a requirement by how many failures it always tolerates, and by its value for each domain and for small sets of nodes.
  * Returns null if no failures violate it.
  */
-export function sampledRule({ scope, domains, classes = [], holds, matters, isCoarse }: Sampled): Omit<Rule, 'outcomes'> | null {
+export function sampledRule({ scope, domains, classes = [], holds, matters }: Sampled): Omit<Rule, 'outcomes'> | null {
   const unfailed = holds(0, scope);
   if (unfailed !== true) return { holdsIf: never, failsUnless: unfailed === null ? always : never };
-  const tolerated = (isCoarse ? boundTolerance : toleranceOf)(scope.length, (count) => holds(count, scope) === true);
+  const tolerated = toleranceOf(scope.length, (count) => holds(count, scope) === true);
   if (tolerated === scope.length) return null;
   const [safe, fatal]: [(readonly number[])[], (readonly number[])[]] = [[], []];
   const isWithin = (inner: readonly number[], outer: readonly number[]): boolean => inner.every((node) => outer.includes(node));
@@ -70,12 +68,6 @@ function toleranceOf(total: number, tolerates: (count: number) => boolean): numb
     known = next;
   }
   return total;
-}
-
-function boundTolerance(total: number, tolerates: (count: number) => boolean): number {
-  let known = 0;
-  for (let next = 1; known < total && tolerates(next); next = Math.min(total, 2 * next)) known = next;
-  return known;
 }
 
 /** All subsets of one size, or null if there are more than `most`. */

@@ -13,7 +13,7 @@ export default async function faults(workbench) {
   const panel = await workbench.webview();
   await panel.locator('.badge.failed').waitFor();
   // It opens on the property that broke first; the rest is a click away.
-  assert.match(await panel.locator('h1').textContent(), /monitor\[\d\]/);
+  assert.match(await panel.locator('.frame-words').textContent(), /FewBeats breaks.*monitor\[\d\]/);
   await panel.getByRole('button', { name: /^What happened/ }).click();
   await panel.locator('.story .pill', { hasText: 'broken' }).waitFor();
   await workbench.picture('violation-light');

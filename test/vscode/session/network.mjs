@@ -27,9 +27,6 @@ export default async function network(workbench) {
     .waitFor();
   await workbench.picture('network-system');
   await panel.getByRole('button', { name: 'Simulate' }).click();
-  await panel
-    .getByText(/2 of 5 working nodes cut off/)
-    .first()
-    .waitFor();
+  await panel.locator('.frame-words', { hasText: /splits after.*are cut off from the other 3 nodes/ }).waitFor();
   await workbench.picture('network-run');
 }
