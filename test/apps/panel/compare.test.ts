@@ -41,7 +41,7 @@ describe.skipIf(!hasBrowser)('in the panel', () => {
   const text = twoServers
     .replace('event Shipped', '$&  requires safety byzantine == 0 because "it trusts all"')
     .replace('invariant Bounded', 'requires safety byzantine <= 1 because "it checks" requires liveness n > 1 because "it asks"  $&')
-    .replace('scenario Limit', 'faults Liar { byzantine 1 of v }  scenario Calm (duration: 1s) { expect p50(latency(Put)) <= 1s }  $&')
+    .replace('scenario Limit', 'faults Rogue { byzantine 1 of v }  scenario Calm (duration: 1s) { expect p50(latency(Put)) <= 1s }  $&')
     .replace('scenario Limit', 'scenario Own for Ship (duration: 1s) { expect count(Shipped) > 0 }  $&');
   let panel: Panel;
   beforeAll(async () => {

@@ -35,7 +35,7 @@ export function listStandings(film: Film, timeMs: number): Standing[] {
     const votes = (quorum === findQuorum(film) && findVotes(film)) || quorum.votes;
     const tone = film.playback?.situationAt(timeMs).statusOf(id).tone;
     const isAboutCount = film.account.explanation ? film.account.numbersOf(...countingKinds).length > 0 : tone === 'stops';
-    // Otherwise, the harm of liars is that they do vote.
+    // Otherwise, the harm of Byzantine nodes is that they do vote.
     if (!isAboutCount && tone !== 'ok' && votes.voters.some((node) => faults.conditionOf(node) === 'byzantine')) return [];
     const working = new Set(votes.voters.filter((node) => !silent.includes(faults.conditionOf(node))));
     const parts = faults.parts

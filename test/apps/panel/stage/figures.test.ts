@@ -76,7 +76,7 @@ describe.runIf(hasBrowser)('the first picture of', () => {
     expect(await read('.of-count text')).toEqual(['expected: 12', `previous run: ${minted}`, `now: ${now}`]);
   });
 
-  test('a fork has what is behind its hashes, and only liars in both quorums', async () => {
+  test('a fork has what is behind its hashes, and only Byzantine nodes in both quorums', async () => {
     const { digest } = await play('decisions', fork);
     expect(await read('.branch')).toEqual(['A', 'B'].map((camp) => expect.stringMatching(`^quorum for ${camp}15.*requests: `)));
     expect(await read('.between .stage-node title')).toEqual(['bank[0]: Byzantine', 'bank[1]: Byzantine']);
