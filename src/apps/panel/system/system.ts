@@ -57,6 +57,7 @@ export function systemView(whole: SystemView, host: SystemHost, choices: SystemC
     picture: hasMap || hasNodes ? keepStage(choices) : undefined,
     footer,
   });
+  holdHeight(frame);
   const around: Surroundings = {
     stage: { switcher, links: createLinkEditor(view, host, footer) },
     tell(buttons, told) {
@@ -75,6 +76,13 @@ export function systemView(whole: SystemView, host: SystemHost, choices: SystemC
   const details = host.reveal ? [buildDrawer(pages, choices.drawer, keepOpen).element] : pages.flatMap(({ content }) => content);
   whatIf?.update();
   return h('article', { class: isComplete ? 'system on-paper' : 'system' }, frame, ...details);
+}
+
+/** A click can bring a timeline, which must not move the nodes under the pointer. */
+function holdHeight(frame: HTMLElement): void {
+  const hold = (): void =>
+    frame.style.setProperty('--held', `${frame.querySelector('.stage-middle')?.getBoundingClientRect().height ?? 0}px`);
+  frame.addEventListener('click', hold, true);
 }
 
 function buildCaseChooser({ overview }: SystemView, choices: SystemChoices, redraw: Page['redraw']): HTMLElement[] {

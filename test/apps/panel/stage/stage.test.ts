@@ -196,9 +196,12 @@ system Field {
     await panel.showSystem('clicked', split.replace('run Raft', 'timing synchronous(delay: 50ms)  run Raft'));
     const place = () => page.getByRole('button', { name: /^v\[4\]:/ }).boundingBox();
     const before = await place();
-    for (const at of [0, 1, 2]) await page.getByRole('button', { name: `v[${at}]: up` }).click();
+    for (const at of [0, 1, 2]) {
+      await page.getByRole('button', { name: `v[${at}]: up` }).click();
+      await panel.settle();
+      expect(await place()).toEqual(before);
+    }
     expect(await page.locator('.stage-status').innerText()).toMatch(/^Raft: down \(2 of 5/);
-    expect(await place()).toEqual(before);
     await page.getByRole('button', { name: 'link v[3] to v[4]' }).press('Enter');
     await page.getByRole('menuitem').click();
     expect(await page.evaluate("posted.findLast(({ type }) => type === 'simulate').failure")).toMatchObject({
