@@ -39,6 +39,8 @@ test('each error has its own run, with the prediction beside the measurement', {
   expect(runs[0]?.view.comparison).toEqual({
     predicted: '`Checkout` loses 2min of writes, and its goal is 1min',
     measured: expect.stringContaining('`Checkout` loses 2min of writes'),
+    agrees: true,
+    facts: ['lag', 'too-lossy'].map((kind) => expect.objectContaining({ kind })),
   });
   expect(runs[0]?.edit?.text).toContain('expect lost_data(Checkout) <= 1min');
 });

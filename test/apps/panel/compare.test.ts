@@ -106,7 +106,7 @@ describe.skipIf(!hasBrowser)('in the panel', () => {
 
   test('an HTML report has the same page, and leads to the runs of a protocol', async () => {
     const folder = folderWith({ 'pair.dsys': twoServers });
-    const command = [join(process.env.DSYS_TEST_BUNDLES ?? 'dist', 'cli/dsys.cjs'), 'test', folder, '--format', 'html'];
+    const command = [join(import.meta.dirname, '../../../dist/cli/dsys.cjs'), 'test', folder, '--format', 'html'];
     await panel.page.goto('about:blank');
     await panel.page.setContent(execFileSync(process.execPath, command, { encoding: 'utf8', maxBuffer: 1e8 }));
     rmSync(folder, { recursive: true });

@@ -36,7 +36,7 @@ describe('a service', () => {
     [
       'calls: 2',
       'calls: 5',
-      '`Checkout` is overloaded if zone `a` fails. `Checkout` needs `db`. `db` gets 2000/s, but can serve only 1600/s. `b` and `c` are single points of failure too. Its p99 latency is unbounded, but the goal is 100ms.',
+      '`Checkout` is overloaded if zone `a` fails. `Checkout` needs `db`. Without `cache[0]`, 1500/s more reach `db`. `db` gets 2000/s, but can serve only 1600/s. `b` and `c` are single points of failure too. Its p99 latency is unbounded, but the goal is 100ms.',
     ],
     [
       'cache[3] in [a, b, c]',
