@@ -128,3 +128,23 @@ test('in generated systems with clients', { timeout: 600_000 }, () => {
     examples: [[{ target: 'n[0]', patience: 'timeout: 300ms', service: 'needs Store, web' }, hidden]],
   });
 });
+
+test('a run blames too few members only if it lacks a majority, however tight the timeouts are', () => {
+  const cases = fc.record({ size: fc.constantFrom(5, 7, 9), down: fc.integer({ min: 1, max: 4 }), latency: fc.constantFrom(1, 30, 60) });
+  const property = fc.property(cases, ({ size, down, latency }) => {
+    const text = `import Raft from "dsys/consensus/raft"
+    system S {
+      node n[${size}]  node client
+      link mesh(n + client) with (latency: ${latency}ms)
+      timing partially_synchronous(delay: 100ms, gst: 0s)
+      run Raft(election: 300ms..600ms) on n
+      workload writes on client { call Submit(command: unique) to any(n) with (rate: 10/s, timeout: 1s) }
+      scenario Loss (duration: 8s) { at 2s crash(n[0..${down - 1}])  expect success(Submit) >= 100% }
+    }`;
+    const code = uncheckedSystems('tight.dsys', text)[0]!;
+    const request = { code, scenarios: ['Loss'], seed: 1, runs: 1, trace: false, summary: true, constants: {}, limits: defaultLimits };
+    const { facts } = runScenarios(request).results[0]!.summary!.explanation!;
+    expect(facts.flatMap((fact) => (fact.kind === 'too-few' ? fact.needed : []))).toEqual(2 * down > size ? [(size + 1) / 2] : []);
+  });
+  fc.assert(property, { ...casesOf(scaleToSample(200)), examples: [[{ size: 9, down: 3, latency: 60 }]] });
+});

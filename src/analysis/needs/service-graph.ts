@@ -29,6 +29,23 @@ export function serviceGraphOf(system: System): ServiceGraph {
   return graphs.get(system, buildGraph);
 }
 
+const certainGraphs = new WeakMemo<ServiceGraph, ServiceGraph>();
+
+/** The graph in which a deployment is down only if it lacks members whatever their timing. */
+export function dropMargins(graph: ServiceGraph): ServiceGraph {
+  const isMargin = (need: Condition): boolean => need.kind === 'atleast' && need.isMargin === true;
+  if (!graph.components.some(({ needs }) => needs.some(isMargin))) return graph;
+  const drop = (each: Component): Component => ({
+    ...each,
+    needs: each.needs.map((need) => (isMargin(need) ? needAnyOf(each.members) : need)),
+  });
+  return certainGraphs.get(graph, () => ({ ...graph, components: graph.components.map(drop) }));
+}
+
+function needAnyOf(nodes: readonly number[]): Condition {
+  return { kind: 'atleast', count: 1, of: nodes.map((node) => ({ kind: 'node', node })) };
+}
+
 /** The index of a deployment among the components of the graph. */
 export function componentOf({ services }: System, { index }: Pick<Deployment, 'index'>): number {
   return services.length + index;
@@ -227,12 +244,12 @@ function livenessOf(system: System, deployment: Deployment, clausesOf: typeof li
     if (clause.kind !== 'condition') continue;
     const condition = orOutOfWork(() => upCondition(system, clause.condition));
     if (condition instanceof OutOfWork) unmodelled ??= { kind: 'quorum', reason: condition.reason };
-    else needs.push(condition);
+    else needs.push(clause.isMargin && condition.kind === 'atleast' ? { ...condition, isMargin: true } : condition);
   }
   if (needs.length > 0) return { needs, unmodelled };
   const requirements = system.protocols[deployment.protocol]?.requirements ?? [];
   if (deployment.uses.length === 0 || requirements.length === 0) unmodelled ??= { kind: 'silent' };
-  return { needs: [{ kind: 'atleast', count: 1, of: deployment.members.map((node) => ({ kind: 'node', node })) }], unmodelled };
+  return { needs: [needAnyOf(deployment.members)], unmodelled };
 }
 
 function upCondition(system: System, condition: UpCondition): Condition {

@@ -116,6 +116,7 @@ function merge(families: readonly Family[], clauseOn: (replicas: Replicas) => Cl
     return (sampled.length === family.samples.length && generalized(sampled, family)) || conditionsOn(family.all());
   });
   return {
+    ...clauses.find(({ kind }) => kind === 'condition'),
     kind: 'condition',
     text,
     condition: parts.length === 1 ? (parts[0] as UpCondition) : { kind: 'atleast', count: parts.length, of: parts },

@@ -1,6 +1,7 @@
 import { lastWhere } from '../../base/bisect.ts';
 import { scaleWeights } from '../../base/exact-weights.ts';
 import { NoValue, OutOfWork } from '../../base/work.ts';
+import { timeQuestions } from '../../language/model/builtins/questions.ts';
 import type { Expression, GivenName, IntrinsicName } from '../../language/model/code.ts';
 import { conjuncts } from '../../language/model/conjuncts.ts';
 import { deploymentEnvironment } from '../../language/model/environment.ts';
@@ -9,7 +10,7 @@ import { toQuorum } from '../../language/model/quorum-values.ts';
 import type { QuorumSystem, Value } from '../../language/model/values.ts';
 import type { Formula } from '../../theory/quorums/formula.ts';
 import type { Facts } from '../facts/facts.ts';
-import { mentions } from '../facts/mentions.ts';
+import { mentioned, mentions } from '../facts/mentions.ts';
 import { asWritten } from '../wording/expression-text.ts';
 import { requirementEnvironment } from './evaluate.ts';
 
@@ -22,8 +23,8 @@ import { requirementEnvironment } from './evaluate.ts';
 
 /** One conjunct of a requirement, as a condition on which members are correct. */
 export type Clause<C> =
-  /** The clause holds exactly when the condition does. */
-  | { readonly kind: 'condition'; readonly text: string; readonly condition: C }
+  /** The clause holds exactly when the condition does. `isMargin`: it limits the faulty members so that something is quick enough. */
+  | { readonly kind: 'condition'; readonly text: string; readonly condition: C; readonly isMargin?: true }
   /** The clause has the same value whichever members fail. */
   | { readonly kind: 'constant'; readonly text: string; readonly holds: boolean }
   | { readonly kind: 'unknown'; readonly text: string; readonly reason: string };
@@ -66,6 +67,7 @@ class ClauseReader<C extends object> {
   private faulty = 0;
   private weight = 0;
   private asked = new Set<'count' | 'weight'>();
+  private isMargin = false;
 
   constructor(
     private readonly facts: Facts,
@@ -95,9 +97,11 @@ class ClauseReader<C extends object> {
 
   read(expression: Expression, text: string): Clause<C> {
     if (mentions(expression, 'intrinsic', this.reading.claim)) return { kind: 'constant', text, holds: true };
+    this.isMargin = false;
     try {
       const condition = this.condition(expression);
-      return typeof condition === 'boolean' ? { kind: 'constant', text, holds: condition } : { kind: 'condition', text, condition };
+      if (typeof condition === 'boolean') return { kind: 'constant', text, holds: condition };
+      return { kind: 'condition', text, condition, ...(this.isMargin ? { isMargin: true } : {}) };
     } catch (error) {
       if (error instanceof Undecidable || error instanceof EvaluationError) return { kind: 'unknown', text, reason: error.message };
       if (error instanceof OutOfWork) return { kind: 'unknown', text, reason: error.reason };
@@ -164,6 +168,7 @@ class ClauseReader<C extends object> {
       return false;
     }
     if (this.asked.size === 2) throw new Undecidable('it uses both the number and the weight of members');
+    this.isMargin ||= comparesTimes(expression);
     if (this.asked.has('count')) {
       const most = limitOf(members.length, (count) => holds(count, 0), 'members');
       if (most === members.length) return true;
@@ -174,6 +179,11 @@ class ClauseReader<C extends object> {
     if (most === total) return true;
     return this.reading.members({ kind: 'weighted', threshold: total - most, nodes: members, weights: scaled.weights });
   }
+}
+
+function comparesTimes(expression: Expression): boolean {
+  if (expression.kind !== 'binary' || !['<', '<=', '>', '>='].includes(expression.operator)) return false;
+  return [...mentioned(expression, 'intrinsic')].some((name) => Object.hasOwn(timeQuestions, name));
 }
 
 /** Up to this total, every amount is evaluated. */

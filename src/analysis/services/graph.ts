@@ -33,6 +33,8 @@ export interface Threshold {
   readonly grace?: number;
   /** Set if its parts belong to other lines, and only tell whether those have their usual load. */
   readonly isGuard?: true;
+  /** Set if it only keeps a protocol quick enough. With fewer nodes, the checks can't promise progress, but a run may make some. */
+  readonly isMargin?: true;
   /** Set if the need names the function that gave `count`. */
   readonly rule?: 'majority' | 'atleast' | 'all' | ShareRule;
   readonly calls?: Calls;

@@ -27,7 +27,7 @@ export function stakeOf(graph: ServiceGraph, component: number, nodes: readonly 
   };
 }
 
-/** The smallest quorum that a deployment always needs, if all have the same voters. A larger count may only bound its timing. */
+/** The smallest quorum that a deployment always needs, if all have the same voters. */
 export function findVotes(graph: ServiceGraph, component: number, nodes: readonly number[]): Votes | undefined {
   const needs = componentAt(graph, component).needs.flatMap(listConjuncts);
   const thresholds = listThresholds(needs, nodes).filter(({ count, weights }) => count > 1 || weights);
@@ -52,7 +52,7 @@ function listThresholds(conditions: readonly Condition[], nodes: readonly number
   const own = new Set(nodes);
   const isVote = ({ of }: Threshold): boolean => of.length > 1 && of.every((part) => part.kind === 'node' && own.has(part.node));
   return conditions
-    .flatMap((need) => (need.kind === 'atleast' && need.rate === undefined && !need.isGuard && isVote(need) ? need : []))
+    .flatMap((need) => (need.kind === 'atleast' && need.rate === undefined && !need.isGuard && !need.isMargin && isVote(need) ? need : []))
     .sort((a, b) => b.of.length - a.of.length || shareOf(b) - shareOf(a));
 }
 

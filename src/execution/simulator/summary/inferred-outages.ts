@@ -1,7 +1,7 @@
 // The outages that follow from which nodes were up and connected during a run, whether or not a client noticed them.
 
 import { callingNodes } from '../../../analysis/needs/needed-nodes.ts';
-import { componentOf, serviceGraphOf } from '../../../analysis/needs/service-graph.ts';
+import { componentOf, dropMargins, serviceGraphOf } from '../../../analysis/needs/service-graph.ts';
 import { explainChain, listNodeNames } from '../../../analysis/services/chain-facts.ts';
 import { componentAt, componentsIn, neededBy, type ServiceGraph } from '../../../analysis/services/graph.ts';
 import { reliedOnBy } from '../../../analysis/services/stores.ts';
@@ -44,7 +44,7 @@ export class OutageLog {
   private knownUntil = Infinity;
 
   constructor(private readonly kernel: Kernel) {
-    this.graph = ifDecided(() => serviceGraphOf(kernel.system));
+    this.graph = ifDecided(() => dropMargins(serviceGraphOf(kernel.system)));
   }
 
   faultsChanged(): void {
