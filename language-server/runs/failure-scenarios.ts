@@ -1,6 +1,7 @@
 import { noFailure } from '../../src/analysis/views/overview/system-overview.ts';
 import { risksOf } from '../../src/analysis/views/summary/risks.ts';
 import type { Explanation, Fact } from '../../src/base/explanation/explanation.ts';
+import { packInfinities } from '../../src/base/explanation/infinities.ts';
 import type { Finding } from '../../src/base/finding.ts';
 import { predictsHarm, type Replay } from '../../src/base/replay.ts';
 import { contains, sameSpan } from '../../src/base/source.ts';
@@ -215,7 +216,7 @@ function withPrediction(system: System, replay: Replay, scenario: WrittenScenari
     comparison: {
       predicted,
       measured: measurementText(replay, replayed),
-      facts,
+      facts: packInfinities(facts),
       ...(isDecided && { agrees: (replayed.outcome === 'harm') === predictsHarm(measure) }),
     },
     ...(scenario.omitsWorkloads && { notChecked: [...(result.notChecked ?? []), describeOmission(replay)] }),

@@ -1,7 +1,9 @@
 import { type CancellationToken, type Connection, LSPErrorCodes, ResponseError } from 'vscode-languageserver';
 import { host } from '#host';
+import { explainCallers } from '../../src/analysis/harms/callers.ts';
 import { noFailure } from '../../src/analysis/views/overview/system-overview.ts';
-import type { Explanation } from '../../src/base/explanation/explanation.ts';
+import { type Explanation, type Fact, findFact } from '../../src/base/explanation/explanation.ts';
+import { packInfinities } from '../../src/base/explanation/infinities.ts';
 import type { Finding } from '../../src/base/finding.ts';
 import { once } from '../../src/base/once.ts';
 import type { Span } from '../../src/base/source.ts';
@@ -119,6 +121,7 @@ export async function run(
     ...toViewModel(system, result, (span) => placeOf(session, span)),
     declarations: listDeclarations(system, (span) => rangeIn(session.linesOf(span.uri), span)),
     foreseen: result.variant === null ? checked.harms.find(({ trigger }) => [null, result.faultModel].includes(trigger.model)) : undefined,
+    callers: findCallers(system, result),
     skipsSeeds,
     notChecked: [...skipped, ...notCheckedIn(result)],
     // The table keeps the results of all seeds while the user looks at a single one.
@@ -203,6 +206,13 @@ function traceFile(uri: string, { code }: SystemToRun, result: ScenarioResult, t
   return { header: traceHeader(result, result.shown, trace, origin), trace, whole: true };
 }
 
+function findCallers(system: System, { summary, shown }: ScenarioResult): Fact[] {
+  if (summary?.result !== 'breaks' || !summary.explanation) return [];
+  const { subject, asides = [] } = summary.explanation;
+  const broken = shown?.violations.flatMap(({ deployment }) => system.deployments[deployment]?.called ?? []) ?? [];
+  return explainCallers(system, subject, [...broken, ...(findFact(asides, 'affected')?.names ?? [])]);
+}
+
 type SystemToRun = Pick<CheckedSystem, 'code' | 'system' | 'runnable'> & { readonly harms: readonly Explanation[] };
 
 /** Returns a copy, so that its spans still match those of the workers' results if the file is edited during the run. */
@@ -214,7 +224,7 @@ function systemToRun(session: Session, params: RunParams): SystemToRun {
   if (!checked) throw refuse(params.system ? `this file has no system ${params.system}` : 'this file has nothing to run');
   const { code, system, runnable } = checked;
   const harms = checked.findings.flatMap(({ severity, explanation }) =>
-    severity === 'error' && explanation?.facts.length ? explanation : [],
+    severity === 'error' && explanation?.facts.length ? packInfinities(explanation) : [],
   );
   return structuredClone({ code, system, runnable, harms });
 }

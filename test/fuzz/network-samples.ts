@@ -19,6 +19,39 @@ export const networkSamples: Readonly<Record<string, string>> = {
   requires stays_connected on pop
 }
 `,
+  'traffic and ducts': `system Wan {
+  node pop[3] (forwards: true)
+  node host (forwards: false, uplink: 5Gbps)
+  link ring(pop) with (bandwidth: 10Gbps, metric: 2, reroute: 50ms)
+  link access = host -- pop[0..1] with (bandwidth: 10Gbps, count: 2)
+  link spare = pop[0] -- pop[1] with (bandwidth: 1Gbps, metric: 9)
+  domain duct bridge = spare + links(pop[1], pop[2])
+  traffic pop -> host with (rate: 1Gbps)
+  faults Dig { outage 1 of [bridge] }
+  faults Cut { cut 1 of access }
+  requires link_utilization <= 80%
+  scenario Fire (duration: 5s) { at 1s disconnect(spare)  expect link_utilization <= 90% }
+}
+`,
+  'alternatives and carriers': `protocol Echo(wait: Duration = 1s) {
+  carried by members
+  requires liveness stays_connected and transfer_time(1KB) < wait
+  operation Submit(command: String)
+  on op: Submit { reply }
+}
+system Choice {
+  const load = 100/s
+  node v[3] (cores: 2, signatures: ed25519, uplink: 1Gbps)
+  node home[2] (nat: true)
+  link dialed(v + home, dials: 2)
+  run Echo or Echo(wait: 2s) on v
+  workload users on v { call Submit(payload(512B, cpu: 50us)) to nearest(v) with (rate: load, bundle: 100ms) }
+  scenario Limit for Echo (duration: 4s, measure_from: 1s) {
+    vary load in 100/s..900/s
+    expect throughput(Submit) >= 90% * load
+  }
+}
+`,
   'a spread': `protocol Tell(size: Size = 100KB) {
   event Found(id: Int)
   event Heard(id: Int)

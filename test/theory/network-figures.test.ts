@@ -213,10 +213,9 @@ test('the greedy search never finds more disjoint paths than there are', () => {
       const graph = graphOf(sketch({ nodes: 8, links }).network, 8);
       const { value } = connectivity(graph, [0, 1], new Work());
       const fan = new GreedyFan(pack(graph.out));
-      for (const target of [1, Uint8Array.from(range(8), (node) => Number(graph.out[1]!.includes(node)))]) {
-        expect(fan.hasPaths(0, target, value + 1, new Work())).toBe(false);
-        expect(fan.hasPaths(0, target, 1, new Work())).toBe(value > 0);
-      }
+      const target = Uint8Array.from(range(8), (node) => Number(graph.out[1]!.includes(node)));
+      expect(fan.hasPaths(0, target, value + 1, new Work())).toBe(false);
+      expect(fan.hasPaths(0, target, 1, new Work())).toBe(value > 0);
     }),
     casesOf(2000),
   );

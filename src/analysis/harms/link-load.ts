@@ -1,17 +1,12 @@
 import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
 import type { Trigger } from '../../base/explanation/trigger.ts';
 import { noTrigger } from '../../base/explanation/trigger.ts';
-import { endsOf } from '../../language/model/network/link-id.ts';
-import { nameLink } from '../../language/model/network/link-names.ts';
-import type { System } from '../../language/model/system.ts';
-import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { Damage } from '../../theory/graphs/faults/fallible-graph.ts';
 import { toPathFaults } from '../../theory/paths/failures.ts';
-import { measureGauges, roundingError, roundShare } from '../../theory/paths/gauges.ts';
+import { measureGauges, roundShare } from '../../theory/paths/gauges.ts';
 import type { Facts } from '../facts/facts.ts';
-import type { BusyLine } from '../facts/link-utilization.ts';
 import { findBusyLines } from '../facts/link-utilization.ts';
-import { explainGauge, explainUnrouted, listGauges } from '../rules/gauge-facts.ts';
+import { explainCarried, explainDetour, explainGauge, explainUnrouted, listGauges } from '../rules/gauge-facts.ts';
 import type { LoadVerdict } from '../rules/load-clause.ts';
 import { exceedsLimit, findFloor } from '../rules/load-clause.ts';
 import { explainTrigger } from './trigger.ts';
@@ -23,7 +18,8 @@ export function explainLinkLoad(facts: Facts, verdict: LoadVerdict): Omit<Explan
   if (!verdict.isOver || !busiest)
     return { outcome: { kind: 'unrouted' }, trigger: toTrigger(facts, lost!), facts: explainUnrouted(system, lost!) };
   const { sent, kind } = busiest;
-  const load = measureGauges(sent, toPathFaults(system, busiest));
+  const faults = toPathFaults(system, busiest);
+  const load = measureGauges(sent, faults);
   const shareOf = (gauge: number): number => roundShare(load[gauge]! / sent.capacity[gauge]!);
   const countLines = (isWanted: (share: number) => boolean): number => listGauges(sent, kind, (gauge) => isWanted(shareOf(gauge))).length;
   const overloaded = countLines((share) => share > Math.max(1, verdict.limit));
@@ -32,25 +28,13 @@ export function explainLinkLoad(facts: Facts, verdict: LoadVerdict): Omit<Explan
   return {
     outcome: { kind: 'busy-links', line: kind, count, isOverloaded: overloaded > 0 },
     trigger: toTrigger(facts, busiest),
-    facts: [...explainDetour(system, busiest, load), explainGauge(system, sent, load, busiest.gauge, limit)],
-    asides: countOtherMisses(facts, verdict),
+    facts: [...explainDetour(system, sent, load, busiest.gauge, faults), explainGauge(system, sent, load, busiest.gauge, limit)],
+    asides: [...explainCarried(system, sent, busiest.gauge, faults), ...countOtherMisses(facts, verdict)],
   };
 }
 
 function toTrigger({ system, model }: Facts, damage: Damage): Trigger {
   return countFailures(damage) > 0 ? explainTrigger(system, model, damage) : noTrigger;
-}
-
-function explainDetour(system: System, line: BusyLine, load: Float64Array): Fact[] {
-  const { down, cut } = toPathFaults(system, line);
-  const rate = cut.length === 0 ? 0 : load[line.gauge]! - measureGauges(line.sent, { down })[line.gauge]!;
-  if (rate <= roundingError * load[line.gauge]!) return [];
-  const ends = new Set(cut.flatMap(endsOf));
-  const via = nodeNames(
-    system,
-    [...new Set([line.from, line.to])].filter((node) => !ends.has(node)),
-  );
-  return [{ kind: 'detour', failed: cut.map((link) => nameLink(system, link)), rate, via, nodes: via }];
 }
 
 function countOtherMisses(facts: Facts, verdict: LoadVerdict): Fact[] {

@@ -1,12 +1,13 @@
 import type { Fact } from '../../base/explanation/explanation.ts';
 import { OutOfWork } from '../../base/work.ts';
+import { identifyLink } from '../../language/model/network/link-id.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import { arcsOf } from '../../theory/paths/arcs.ts';
 import { measureGauges, roundShare } from '../../theory/paths/gauges.ts';
 import { measureLoads } from '../../theory/paths/link-loads.ts';
 import { findLoadLack, listSent, loadDoubtTexts } from '../facts/link-utilization.ts';
-import { explainGauge, explainUnrouted } from './gauge-facts.ts';
+import { explainCarried, explainDetour, explainGauge, explainUnrouted, listGauges } from './gauge-facts.ts';
 import type { NetworkState } from './whole-network.ts';
 
 export interface WorkingLoad {
@@ -32,5 +33,14 @@ export function measureWorkingLoad(system: System, among: readonly number[] | nu
   const load = measureGauges(sent, faults);
   const shares = load.map((rate, gauge) => rate / sent.capacity[gauge]!);
   const highest = shares.reduce((most, share) => Math.max(most, share), 0);
-  return { value: roundShare(highest), facts: highest > 0 ? [explainGauge(system, sent, load, shares.indexOf(highest), null)] : [] };
+  if (highest === 0) return { value: 0, facts: [] };
+  const gauge = shares.indexOf(highest);
+  const broken = listGauges(sent, 'link', (arc) => arc < arcs.to.length && faults.isCut(arc));
+  const cut = broken.map(({ from, to, copy }) => identifyLink(from, to, copy));
+  const facts = [
+    ...explainDetour(system, sent, load, gauge, { down, cut }),
+    explainGauge(system, sent, load, gauge, null),
+    ...explainCarried(system, sent, gauge, faults),
+  ];
+  return { value: roundShare(highest), facts };
 }

@@ -5,6 +5,10 @@ export type ScopeFact =
   | { readonly kind: 'single-points'; readonly names: readonly string[] }
   | { readonly kind: 'also-lacks'; readonly name: string; readonly names: readonly string[] }
   | { readonly kind: 'affected'; readonly names: readonly string[] }
+  /** The workloads that call what is harmed, and the nodes on which they run. */
+  | { readonly kind: 'callers'; readonly names: readonly string[]; readonly clients: readonly string[] }
+  /** One of the demands on the busiest line, with the bits per second that cross it. */
+  | { readonly kind: 'carried'; readonly from: string; readonly to: string; readonly rate: number }
   | { readonly kind: 'other-models'; readonly names: readonly string[]; readonly isMet: boolean }
   | { readonly kind: 'other-steps'; readonly numbers: readonly number[] }
   | { readonly kind: 'more-causes'; readonly count: number }

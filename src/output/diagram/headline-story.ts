@@ -2,6 +2,7 @@ import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import { toneOfStatus } from '../../analysis/views/overview/signs.ts';
 import type { ConcreteFailure } from '../../analysis/views/overview/system-overview.ts';
 import type { Fact } from '../../base/explanation/explanation.ts';
+import { unpackInfinities } from '../../base/explanation/infinities.ts';
 import { phrasePredicate } from '../words/headline.ts';
 import type { Box, Diagram } from './diagram.ts';
 import { type Overview, selectionOf } from './opening.ts';
@@ -34,7 +35,7 @@ export function tellHeadline({ headline, rows, columns }: Overview, map: WhatIfM
     const tone = headline.verdict === 'breaks' ? 'stops' : 'risk';
     if (row?.id === headline.row && status && (headline.verdict === 'holds' || headline.verdict === 'not-checked'))
       return { tone: toneOfStatus[status], text };
-    const harm = headline.harm && headline.explanation ? phrasePredicate(headline.explanation.outcome) : 'misses a goal';
+    const harm = headline.harm && headline.explanation ? phrasePredicate(unpackInfinities(headline.explanation.outcome)) : 'misses a goal';
     if (row?.id === headline.row) return (status ?? 'fine') === 'fine' ? { tone, text: harm, isOut: false } : { tone, text };
     return findPart(box);
   };

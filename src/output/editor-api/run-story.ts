@@ -1,5 +1,6 @@
 // The diagram of a run, and what happens on it.
 
+import { dropMargins } from '../../analysis/needs/service-graph.ts';
 import { componentAt, hasWorkingSite, type ServiceGraph } from '../../analysis/services/graph.ts';
 import { down } from '../../analysis/services/status-words.ts';
 import { Outage } from '../../analysis/services/what-if.ts';
@@ -62,7 +63,7 @@ export function playbackOf(
   const parts = shown?.trace?.nodes.length === system.nodes.length && !result.explored ? partsOf(system) : null;
   if (!shown || !parts || parts.rows.length === 0) return undefined;
   const whole = diagramOf(parts);
-  const run = new RunStory(system, parts.graph, result, shown, bands);
+  const run = new RunStory(system, dropMargins(parts.graph), result, shown, bands);
   const story = run.storyOn(whole);
   if (story === null) return undefined;
   const kindsOf = ({ id }: Box): Box['readings'] => [...new Set(story.readings?.[id]?.map(({ kind }) => kind))];
@@ -194,6 +195,7 @@ class RunStory {
     if (late.includes(component) || strip?.outages.some(({ from, to }) => from <= time && (time < to || to >= shown.end)))
       return { tone: 'stops', text: shown.course ? 'down (requests pile up)' : 'down' };
     if (wait) return { tone: wait.to >= shown.end ? 'stops' : 'pause', text: 'calls get no answer' };
+    if (kind === 'deployment' && this.isToldAsDown(name, time)) return { tone: 'stops', text: down() };
     if (broken) return { tone: 'risk', text: `violates \`${broken.property}\`` };
     if (isOpen) return { tone: 'unknown', text: 'not measured' };
     const impairment = degraded.get(component) ?? this.describeSlowdown(name, time);
@@ -203,6 +205,12 @@ class RunStory {
     const isAffected = nodes.some((node) => frame.nodes.has(node));
     if (left < nodes.length) return { tone: 'ok', text: `up (${left} of ${nodes.length} left)` };
     return isAffected ? { tone: 'degraded', text: 'has faulty nodes' } : up;
+  }
+
+  /** The summary also counts the members that are silent or out of reach. */
+  private isToldAsDown(name: string, time: number): boolean {
+    const outages = this.strips.flatMap((strip) => (strip.shows === 'service' && strip.name === name ? strip.outages : []));
+    return outages.some(({ from, to }) => from <= time && (time < to || to >= this.shown.end));
   }
 
   private describeSlowdown(external: string, time: number): string | undefined {

@@ -10,6 +10,7 @@ import type {
   SystemOverview,
 } from '../../analysis/views/overview/system-overview.ts';
 import type { Explanation } from '../../base/explanation/explanation.ts';
+import { packInfinities, unpackInfinities } from '../../base/explanation/infinities.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import type { ComparisonView } from './comparison-view.ts';
@@ -23,12 +24,15 @@ export type Located<T> = T extends Span ? SourceRange : T extends object ? { rea
 
 /** Replaces every `span`, at any depth. */
 function located<T>(value: T, rangeOf: (span: Span) => SourceRange): Located<T> {
-  return JSON.parse(JSON.stringify(value, (key, part) => (key === 'span' && part ? rangeOf(part) : part)));
+  const placed = (key: string, part: unknown): unknown => (key === 'span' && part ? rangeOf(part as Span) : part);
+  const replace = (key: string, part: unknown): unknown => (key === 'explanation' ? packInfinities(part) : placed(key, part));
+  return JSON.parse(JSON.stringify(value, replace));
 }
 
 /** For the code that words and draws it, which needs no places. */
 export function dropRanges(explanation: Located<Explanation>): Explanation {
-  return JSON.parse(JSON.stringify(explanation, (key, part) => (key === 'span' || key === 'lines' ? undefined : part)));
+  const text = JSON.stringify(explanation, (key, part) => (key === 'span' || key === 'lines' ? undefined : part));
+  return unpackInfinities(JSON.parse(text));
 }
 
 export function rangeIn(lines: LineIndex | undefined, { uri, start, end }: Span): SourceRange {

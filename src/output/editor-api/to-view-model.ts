@@ -3,6 +3,7 @@
 // rows are counted.
 
 import { moveExplanation } from '../../base/explanation/explanation.ts';
+import { packInfinities } from '../../base/explanation/infinities.ts';
 import type { Span } from '../../base/source.ts';
 import { contains } from '../../base/source.ts';
 import { counted } from '../../base/units.ts';
@@ -73,7 +74,7 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
     verdicts: result.verdicts.map((verdict) => verdictView(system, result, verdict, placeOf)),
     explored: exploredView(result),
     cause: result.cause ? causeView(result.cause, rowOf, placeOf) : null,
-    summary: result.summary,
+    summary: result.summary && { ...result.summary, explanation: packInfinities(result.summary.explanation) },
     summaryPlaces: result.summary?.links.map(({ span }) => placeOf(span)) ?? [],
     handlers: handlersOf(system, placeOf),
     messageTypes: trace.names,
@@ -102,7 +103,7 @@ export function toPlayedRun(system: System, result: ScenarioResult, maxMessages:
   const topology = topologyOfRun(system, trace);
   const durationMs = measureRun(result, trace) || 1;
   const bands = bandsOf(trace, topology, durationMs, result.shown?.course?.slowExternals);
-  const told = result.summary?.explanation;
+  const told = packInfinities(result.summary?.explanation);
   const explanation = told && moveExplanation(told, () => ({ uri: '', start: 0, end: 0 }));
   return {
     topology,

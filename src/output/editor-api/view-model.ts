@@ -338,6 +338,8 @@ export interface RunView {
   };
   /** The first harm that the checks find under the run's fault model. The run may show another, or none. */
   readonly foreseen?: Explanation | undefined;
+  /** Who calls what has failed in the run. */
+  readonly callers?: readonly Fact[];
   readonly declarations?: readonly Declaration[];
   /** A problem to show first, such as a run-time error or a limit that stopped the run. Null if there is none. */
   readonly problem: string | null;

@@ -1,5 +1,5 @@
 import type { ScopeFact } from '../../base/explanation/scope-facts.ts';
-import { counted, enumerated, formatCount, listed } from '../../base/units.ts';
+import { counted, enumerated, formatBandwidth, formatCount, listed } from '../../base/units.ts';
 import type { FactTable } from './grammar.ts';
 import { agree, listNames, quote } from './grammar.ts';
 
@@ -17,6 +17,11 @@ export const scopeFacts: FactTable<ScopeFact> = {
   },
   'also-lacks': { sentence: ({ name, names }) => `${quote(name)} also needs ${listNames(names)}, of which too few are left` },
   affected: { sentence: ({ names }) => `this also affects ${listed(names)}` },
+  callers: {
+    sentence: ({ names, clients }) =>
+      `that puts the ${agree(names, 'workload', 'workloads')} ${listNames(names)}${clients.length > 0 ? ` on ${listNames(clients)}` : ''} at risk`,
+  },
+  carried: { sentence: ({ from, to, rate }) => `this affects ${formatBandwidth(rate)} from ${quote(from)} to ${quote(to)}, for example` },
   'other-models': { sentence: ({ names, isMet }) => `${isMet ? 'the goal is met' : 'it also happens'} under ${listed(names)}` },
   'other-steps': {
     sentence: ({ numbers }) =>

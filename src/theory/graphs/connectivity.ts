@@ -80,7 +80,7 @@ function cutBelow(graph: Graph, members: readonly number[], wanted: number, work
   if (hasHostAmong(graph, members)) return cutAmongHosts(graph, members, wanted, work, removable);
   const order = byCloseness(graph, members);
   const core = order.slice(0, wanted);
-  const pairs = new DisjointPaths(graph.out, graph.hosts, removable);
+  const pairs = new DisjointPaths(graph, removable);
   for (const [i, a] of core.entries()) {
     for (const b of core.slice(i + 1)) {
       const cut = pairs.cutBetween(a, b, wanted, work) ?? (graph.directed ? pairs.cutBetween(b, a, wanted, work) : null);
@@ -110,7 +110,7 @@ function cutAmongHosts(graph: Graph, members: readonly number[], wanted: number,
   const kinds = groupBy(members, (node) => (graph.hosts![node] ? `${graph.out[node]}/${graph.in[node]}` : node));
   const examples = [...kinds.values()].flatMap((same) => same.slice(0, 2));
   const safe = new Set(inseparable(graph, wanted, work, removable));
-  const pairs = new DisjointPaths(graph.out, graph.hosts, removable);
+  const pairs = new DisjointPaths(graph, removable);
   for (const a of examples.filter((node) => !safe.has(node))) {
     work.spend(examples.length);
     for (const b of examples.filter((node) => node > a || safe.has(node))) {
@@ -122,7 +122,8 @@ function cutAmongHosts(graph: Graph, members: readonly number[], wanted: number,
 }
 
 function createFans(graph: Graph, removable?: Uint8Array): DisjointPaths[] {
-  return (graph.directed ? [graph.out, graph.in] : [graph.out]).map((next) => new DisjointPaths(next, graph.hosts, removable));
+  const directions = graph.directed ? [graph, { ...graph, out: graph.in, in: graph.out }] : [graph];
+  return directions.map((each) => new DisjointPaths(each, removable));
 }
 
 /** The number of starting points from which `inseparable` tries to grow a set. */
@@ -150,7 +151,7 @@ export function inseparable(graph: Graph, wanted: number, work: Work, removable?
 
 /** Like `cutBelow`, but skips a node that can be cut off instead of stopping. */
 function growFrom(graph: Graph, order: readonly number[], wanted: number, work: Work, removable?: Uint8Array): number[] {
-  const pairs = new DisjointPaths(graph.out, graph.hosts, removable);
+  const pairs = new DisjointPaths(graph, removable);
   const apart = (a: number, b: number): boolean =>
     pairs.cutBetween(a, b, wanted, work) !== null || (graph.directed && pairs.cutBetween(b, a, wanted, work) !== null);
   const set: number[] = [];
@@ -204,12 +205,17 @@ class DisjointPaths {
   private readonly toSink: number[] = [];
   private readonly isTarget: Uint8Array;
   private readonly sink: number;
+  private readonly next: Graph['out'];
+  private readonly previous: Graph['in'];
+  private readonly hosts: Graph['hosts'];
 
   constructor(
-    private readonly next: readonly (readonly number[])[],
-    private readonly hosts: Uint8Array | undefined,
+    { out: next, in: previous, hosts }: Graph,
     private readonly removable?: Uint8Array,
   ) {
+    this.next = next;
+    this.previous = previous;
+    this.hosts = hosts;
     this.fan = next.length > maxSmall ? new GreedyFan(pack(next), hosts) : null;
     this.sink = 2 * next.length;
     this.isTarget = new Uint8Array(next.length);
@@ -240,9 +246,14 @@ class DisjointPaths {
 
   /** Finds a cut of fewer than `wanted` nodes between two nodes. Null if there is none or they are adjacent. */
   cutBetween(from: number, to: number, wanted: number, work: Work): number[] | null {
-    if (this.next[from]?.includes(to) || this.fan?.hasPaths(from, to, wanted, work)) return null;
+    if (this.next[from]?.includes(to) || this.fan?.hasPaths(from, this.markLastRelays(to), wanted, work)) return null;
     if (this.flow.maximum(2 * from + 1, 2 * to, wanted, work) >= wanted) return null;
     return this.cut(from, work);
+  }
+
+  private markLastRelays(to: number): Uint8Array {
+    const relays = this.previous[to]!.filter((node) => !this.hosts?.[node]);
+    return mark(relays, this.next.length);
   }
 
   /** Connects a node to the sink, so that paths end there from now on. */

@@ -16,11 +16,10 @@ export class GreedyFan {
     this.region = new Int32Array(arcs.starts.length).fill(-1);
   }
 
-  /** @param target a node in which all paths end, or a set of nodes in each of which one can. */
-  hasPaths(source: number, target: number | Uint8Array, wanted: number, work: Work): boolean {
+  /** One path can end in each target. */
+  hasPaths(source: number, isTarget: Uint8Array, wanted: number, work: Work): boolean {
     const { region } = this;
     const { starts, ends } = this.arcs;
-    const isTarget = typeof target === 'number' ? null : target;
     const arrived = new Set<number>();
     const queue = [source];
     region[source] = source;
@@ -31,10 +30,11 @@ export class GreedyFan {
         const to = ends[arc]!;
         if (region[to]! >= 0) continue;
         const own = head === 0 ? to : region[node]!;
-        if (to === target || isTarget?.[to]) arrived.add(own);
-        if (to === target || this.hosts?.[to]) continue;
+        if (isTarget[to]) arrived.add(own);
+        if (this.hosts?.[to]) continue;
         region[to] = own;
         queue.push(to);
+        if (isTarget[to] && head > 0) break;
       }
     }
     for (const node of queue) region[node] = -1;

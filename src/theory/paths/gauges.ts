@@ -71,6 +71,40 @@ export function measureGauges(
   return readGauges(arcs, load, extra);
 }
 
+/** A pair of nodes whose traffic loads a gauge, and by how much. It is found by halving, so it is large, but not always the largest. */
+export function findCarried(
+  { network, nodeCount, flows }: LoadedNetwork,
+  gauge: number,
+  faults: PathFaults,
+): { readonly from: number; readonly to: number; readonly rate: number } | null {
+  const measure = (some: readonly Flow[]): number => measureGauges({ network, nodeCount, flows: some }, faults)[gauge]!;
+  let left = flows;
+  let rate = measure(left);
+  if (rate === 0) return null;
+  const narrow = (end: 'from' | 'to'): number => {
+    let [low, high] = [0, nodeCount];
+    while (high - low > 1) {
+      const middle = (low + high) >> 1;
+      const below = measure(keepDemands(left, end, low, middle));
+      [low, high] = 2 * below >= (1 - roundingError) * rate ? [low, middle] : [middle, high];
+      rate = high === middle ? below : rate - below;
+      left = keepDemands(left, end, low, high);
+    }
+    return low;
+  };
+  // Each receiver costs a tree of routes.
+  const to = narrow('to');
+  const from = narrow('from');
+  return { from, to, rate };
+}
+
+function keepDemands(flows: readonly Flow[], end: 'from' | 'to', low: number, high: number): Flow[] {
+  return flows.map((flow) => {
+    const isKept = (_: number, at: number): boolean => low <= flow[end][at]! && flow[end][at]! < high;
+    return { hosts: flow.hosts, from: flow.from.filter(isKept), to: flow.to.filter(isKept), rate: flow.rate.filter(isKept) };
+  });
+}
+
 /** Sums in another order differ by less than this share. */
 export const roundingError = 1e-9;
 

@@ -55,6 +55,25 @@ describe.runIf(hasBrowser)('the first screen', () => {
     expect([await styleOf('.tally text', 'opacity'), await styleOf('.crash .body', 'opacity')]).toEqual(['1', '0.2']);
   });
 
+  test('names the workloads that a harm reaches, and keeps an endless outage endless', async () => {
+    const text = `system Shop {
+      node db  node web  node till[2]
+      faults Loss { crash 1 of db }
+      service Pay { needs db  survives Loss with (rto: 5s) }
+      service Browse { needs web }
+      workload buyers on till { call Pay with (rate: 5/s, timeout: 1s) }
+      workload readers { call Browse with (rate: 5/s, timeout: 1s) }
+      scenario Gone under Loss (duration: 20s, seeds: 1) { at 5s crash(db)  expect success(Pay) >= 99% }
+    }`;
+    const { overview } = await panel.showSystem('callers', text);
+    const facts = (await texts('.frame-facts li > span')).map((fact) => fact.slice(1, -1));
+    expect(facts.filter((fact) => !overview.headline.cause!.replaceAll('`', '').includes(fact))).toEqual([]);
+    expect(JSON.stringify(overview.headline.explanation)).toContain(`${Number.MAX_VALUE}`);
+    expect(await texts('.frame-words .reason code')).toEqual(['buyers', 'till']);
+    await panel.showScenario('callers-run', { runs: 1 });
+    expect(await texts('.frame-victims code')).toEqual(['buyers', 'till']);
+  });
+
   test('draws the links of a fix, which moves no node, and then the previous run', async () => {
     await panel.showSystem('ring', ring);
     const before = await node(4).boundingBox();

@@ -190,6 +190,11 @@ export function factSamples(count: number): Fact[] {
     'single-points': [{ names }],
     'also-lacks': [{ name: 'Shop', names }],
     affected: [{ names }],
+    callers: [
+      { names: ['buyers'], clients: ['wallet'] },
+      { names: ['buyers', 'staff'], clients: [] },
+    ],
+    carried: [{ from: 'paris', to: 'rome', rate: 5e9 }],
     'other-models': both.map((isMet) => ({ names: ['Churn'], isMet })),
     'other-steps': [{ numbers: names.map((_, at) => at + 2) }],
     'more-causes': [{ count: some }],

@@ -9,7 +9,7 @@ import type { System } from '../../../src/language/model/system.ts';
 import type { Damage } from '../../../src/theory/graphs/faults/fallible-graph.ts';
 import { arcsOf } from '../../../src/theory/paths/arcs.ts';
 import { noDamage, toPathFaults } from '../../../src/theory/paths/failures.ts';
-import { listCapacities, measureGauges } from '../../../src/theory/paths/gauges.ts';
+import { findCarried, listCapacities, measureGauges } from '../../../src/theory/paths/gauges.ts';
 import { findLostRoute } from '../../../src/theory/paths/lost-routes.ts';
 import { findWorstLoads, type LoadQuestion } from '../../../src/theory/paths/worst-loads.ts';
 import { FaultFamily } from '../../../src/theory/quorums/fault-sets.ts';
@@ -173,4 +173,18 @@ test('tries only a few of equal nodes', () => {
 test('says when the work has run out, and can be canceled', () => {
   expect(findWorstLoads(ask(fabric), new Work(2e5)).isComplete).toBe(false);
   expect(() => findWorstLoads(ask(fabric), new Work(1e9, () => true))).toThrow(Cancelled);
+});
+
+test('the demand that is named for a gauge loads it by the stated rate', () => {
+  for (const seed of seedsOf(200)) {
+    const question = ask(drawSystem(seed));
+    const flow = question.flows[0]!;
+    const faults = { down: [seed % 6] };
+    for (const [gauge, load] of measureGauges(question, faults).entries()) {
+      const carried = findCarried(question, gauge, faults);
+      expect((carried?.rate ?? 0) > 1).toBe(load > 0);
+      const rate = flow.rate.map((own, at) => (flow.from[at] === carried?.from && flow.to[at] === carried?.to ? own : 0));
+      expect(measureGauges({ ...question, flows: [{ ...flow, rate }] }, faults)[gauge]).toBeCloseTo(carried?.rate ?? 0);
+    }
+  }
 });

@@ -1,3 +1,4 @@
+import { addAsides } from '../../../base/explanation/explanation.ts';
 import type { Finding } from '../../../base/finding.ts';
 import { fixedSpan } from '../../../base/source.ts';
 import type { Statement, StatementKind } from '../../../base/statement.ts';
@@ -7,6 +8,7 @@ import type { System } from '../../../language/model/system.ts';
 import { Engine, YearlyDowntime } from '../../engine/index.ts';
 import { defaultLimit } from '../../facts/facts.ts';
 import { loadedServices } from '../../goals/load/figures.ts';
+import { explainCallers } from '../../harms/callers.ts';
 import { serviceGraphOf } from '../../needs/service-graph.ts';
 import { componentAt, componentsIn, isMet, leavesOf, neededBy, type ServiceGraph } from '../../services/graph.ts';
 import { standbysOf } from '../../services/stores.ts';
@@ -90,7 +92,7 @@ export function buildOverview(input: OverviewInput): SystemOverview {
   return {
     system: code.name,
     span,
-    headline,
+    headline: system ? addCallers(system, headline) : headline,
     others,
     columns,
     rows: withProblems(rows, [headline, ...others]),
@@ -286,4 +288,10 @@ function downtimeOf(input: OverviewInput & CheckResults, graph: ServiceGraph, ro
     .sort((a, b) => rank(a) - rank(b))
     .slice(0, mostDowntimes)
     .flatMap((row) => yearlyOverview(yearly, row, goals.get(row.component) ?? null) ?? []);
+}
+
+function addCallers(system: System, headline: Headline): Headline {
+  const { explanation, affected } = headline;
+  if (!explanation) return headline;
+  return { ...headline, explanation: addAsides(explanation, explainCallers(system, explanation.subject, affected)) };
 }

@@ -34,6 +34,15 @@ export function writeFact(fact: Fact): (Node | string)[] {
   return [...parts, '.'];
 }
 
+export function isAboutVictims({ kind }: Fact): boolean {
+  return kind === 'affected' || kind === 'callers' || kind === 'carried';
+}
+
+/** Those of the facts that say who is hurt. */
+export function writeVictims(facts: readonly Fact[]): (Node | string)[] {
+  return facts.filter(isAboutVictims).flatMap((fact) => [...writeFact(fact), ' ']);
+}
+
 /** The nodes of a map have the same short names as in the picture. */
 function writeNames(text: string): (Node | string)[] {
   return rich(text.replace(/`([^`]*)`/g, (_, name: string) => `\`${shorten(name)}\``));

@@ -1,6 +1,7 @@
 // What the first screen says about a run, and what it leaves to the drawer.
 
 import type { Fact } from '../../../base/explanation/explanation.ts';
+import { unpackInfinities } from '../../../base/explanation/infinities.ts';
 import type { Tone } from '../../../base/tone.ts';
 import type { RunSummary } from '../../../execution/simulator/summary/summary.ts';
 import { describeBands, groupBands } from '../../../output/editor-api/band-words.ts';
@@ -10,7 +11,7 @@ import { toSentence } from '../../../output/words/grammar.ts';
 import { writeHeadline } from '../../../output/words/headline.ts';
 import { listDetails } from '../../../output/words/run-summary.ts';
 import { describeRule } from '../cause/broken-rule.ts';
-import { buildHeadline, type FactLine, listFacts, writeFact } from '../frame/words.ts';
+import { buildHeadline, type FactLine, isAboutVictims, listFacts, writeFact, writeVictims } from '../frame/words.ts';
 import { button, h, rich } from '../shared/dom.ts';
 import { explainRun, listLeadingFacts } from '../stage/account.ts';
 import { bandsAt } from '../stage/faults.ts';
@@ -61,7 +62,8 @@ function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLEl
   const own = isOfCause ? toSentence(writeHeadline(explanation) + describeFaults(run)) : (summary?.sentence ?? run.scenario);
   const wave = film && tellWave(run, film);
   const isPartial = film?.wave && wave && film.wave.timesMs.length < film.wave.audience;
-  const others = explanation && facts.length > 0 ? listDetails(explanation).filter((fact) => !facts.includes(fact)) : undefined;
+  const others =
+    explanation && facts.length > 0 ? listDetails(explanation).filter((fact) => !facts.includes(fact) && !isAboutVictims(fact)) : undefined;
   const rest = [wave && own, ...(others?.map(describeFact) ?? [summary?.detail])].filter(Boolean).join(' ');
   const changes = film ? compareWithPrevious(film) : [];
   const isUnexplained = facts.length === 0 || (run.passed && !cause);
@@ -72,6 +74,8 @@ function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLEl
     ...(isUnexplained ? tellForeseen(run) : []),
     h('p', { class: 'lead' }, ...rich(rest)),
   ];
+  const victims = writeVictims([...(others ? (explanation?.asides ?? []) : []), ...(run.callers ?? [])]);
+  if (changes.length === 0) remark?.prepend(h('span', { class: 'frame-victims' }, ...victims));
   return [
     buildHeadline(cause ? 'stops' : findTone(summary, Boolean(isPartial)), wave ?? own),
     ...listFacts(facts.map((fact) => tellFact(fact, run, actions))),
@@ -102,7 +106,7 @@ function findTone(summary: RunSummary | undefined, isPartial: boolean): Tone {
 
 function tellFact(fact: Fact, { summary, summaryPlaces, comparison, isGenerated }: RunView, { reveal }: Actions): FactLine {
   const place = summaryPlaces?.[summary?.links.findIndex(({ span }) => span.start === fact.span?.start) ?? -1];
-  const predicted = comparison?.facts?.find(({ kind }) => kind === fact.kind);
+  const predicted = unpackInfinities(comparison?.facts)?.find(({ kind }) => kind === fact.kind);
   const remark = predicted && compareFacts(predicted, fact);
   return {
     content: [...writeFact(fact), ...(remark ? [' ', h('span', { class: 'note' }, ...rich(remark))] : [])],
@@ -116,7 +120,8 @@ function compareFacts(predicted: Fact, measured: Fact): string | null {
   const matches = Object.entries(predicted).flatMap(([name, value]) => {
     const other = figures.get(name);
     if (name === 'at' || typeof value !== 'number' || typeof other !== 'number') return [];
-    return Math.abs(other - value) <= (Number.isInteger(value) && Number.isInteger(other) ? 0 : tolerance * value);
+    const isExact = (Number.isInteger(value) && Number.isInteger(other)) || value === Infinity;
+    return isExact ? other === value : Math.abs(other - value) <= tolerance * value;
   });
   if (matches.length === 0) return null;
   return matches.every(Boolean) ? '=\u00a0as\u00a0predicted' : `≠ predicted: ${phraseFact(predicted)}`;
@@ -128,7 +133,8 @@ function compareWithPrediction({ comparison }: RunView): HTMLElement[] {
   return [h('p', { class: 'note' }, ...rich(`The checks predict that ${comparison.predicted}. ${ending}`))];
 }
 
-function tellForeseen({ foreseen }: RunView): HTMLElement[] {
+function tellForeseen(run: RunView): HTMLElement[] {
+  const foreseen = unpackInfinities(run.foreseen);
   if (!foreseen) return [];
   const facts = listLeadingFacts(foreseen.facts);
   return [h('p', {}, h('b', {}, 'The checks say: '), ...rich([toSentence(writeHeadline(foreseen)), ...facts.map(describeFact)].join(' ')))];

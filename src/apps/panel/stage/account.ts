@@ -1,6 +1,7 @@
 // The explanation of a harm, with its names resolved, so that the words and the picture number and mark the same things.
 
 import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
+import { unpackInfinities } from '../../../base/explanation/infinities.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { Box } from '../../../output/diagram/diagram.ts';
 import type { PlayedRun, TopologyView } from '../../../output/editor-api/view-model.ts';
@@ -62,7 +63,8 @@ export class Account {
 
 /** What users saw while a liveness property broke says more than the property does. */
 export function explainRun({ summary, cause }: Pick<PlayedRun, 'summary' | 'cause'>): Explanation | undefined {
-  return summary?.isInferred || summary?.explainsDelay ? summary.explanation : (cause?.explanation ?? summary?.explanation);
+  const summed = unpackInfinities(summary?.explanation);
+  return summary?.isInferred || summary?.explainsDelay ? summed : (cause?.explanation ?? summed);
 }
 
 /** A protocol's rule gives way to two facts about the user's system. A long chain keeps its start and its root. */

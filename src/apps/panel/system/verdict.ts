@@ -2,14 +2,14 @@
 
 import type { Headline } from '../../../analysis/views/overview/system-overview.ts';
 import { dropRanges, type Located, type SystemView } from '../../../output/editor-api/system-view.ts';
-import { buildHeadline, listFacts, writeFact } from '../frame/words.ts';
+import { buildHeadline, listFacts, writeFact, writeVictims } from '../frame/words.ts';
 import { button, h } from '../shared/dom.ts';
 import { listLeadingFacts } from '../stage/account.ts';
 import { listInsertions } from './fix-card.ts';
 import type { SystemChoices, SystemHost } from './host.ts';
 import { heading, mark, placeLink, rich, sentence, shortList, toneOfVerdict } from './parts.ts';
 
-export function tellVerdict({ overview: { headline, notChecked } }: SystemView, host: SystemHost): HTMLElement[] {
+export function tellVerdict({ overview: { headline, notChecked, rows } }: SystemView, host: SystemHost): HTMLElement[] {
   const { explanation, verdict, span } = headline;
   const title = buildHeadline(
     toneOfVerdict[verdict],
@@ -22,8 +22,13 @@ export function tellVerdict({ overview: { headline, notChecked } }: SystemView, 
     const open = gap ? [h('p', { class: 'lead reason' }, ...sentence(`Not checked: ${gap.briefText ?? gap.text}${more}`))] : [];
     return [title, h('p', { class: 'reason' }, ...causeOf(headline, host)), ...open];
   }
-  const facts = listLeadingFacts(dropRanges(explanation).facts);
-  const scope = headline.affected?.length ? writeFact({ kind: 'affected', names: headline.affected }) : [];
+  const { facts: causes, asides = [] } = dropRanges(explanation);
+  const facts = listLeadingFacts(causes);
+  // The deployments below a service are its causes.
+  const isVictim = (name: string): boolean =>
+    explanation.subject.kind !== 'service' || rows.some((row) => row.name === name && row.kind === 'service');
+  const names = headline.affected?.filter(isVictim) ?? [];
+  const scope = writeVictims(names.length > 0 ? [{ kind: 'affected', names }, ...asides] : asides);
   return [
     title,
     ...listFacts(

@@ -17,7 +17,10 @@ export interface Figure {
 export function explainFigure(run: ObservedRun, figure: Figure, isMet: boolean): Explanation {
   const [subject, outcome] = interpret(run, figure);
   const isPartial = outcome.kind === 'connected' && outcome.share < 1;
-  return isMet && !isPartial ? explainHarmless(run, subject, outcome) : explainHarm(run, subject, outcome, blameFigure(run, figure));
+  if (isMet && !isPartial) return explainHarmless(run, subject, outcome);
+  const { faults, causes: facts } = blameFigure(run, figure);
+  const victims = facts.filter(({ kind }) => kind === 'carried');
+  return explainHarm(run, subject, outcome, { faults, causes: facts.filter((fact) => !victims.includes(fact)) }, victims);
 }
 
 /** Null unless the metric is the `reach` of an event among several members. */

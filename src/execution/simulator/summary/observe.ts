@@ -242,7 +242,8 @@ function observedOperation(
   const victims = counting.filter(
     ({ invokedAt, answeredAt }) => answeredAt < 0 || (hasOutage && invokedAt >= wait.from && invokedAt < wait.to),
   );
-  const victim = victims[victims.length >> 1];
+  const [worst = []] = [...groupBy(victims, ({ client }) => client).values()].sort((a, b) => b.length - a.length);
+  const victim = worst[worst.length >> 1];
   return {
     deployment,
     operation,

@@ -12,10 +12,12 @@ const lanes: readonly number[] = [6, 18, 30];
 
 /** Messages of one kind at one spot are drawn once. */
 export function mergeFlights(flights: readonly Flight[], isStill: boolean): Flight[] {
-  const merged = new Map<string, Flight>();
+  const nodeCount = 1 + flights.reduce((most, { from, to }) => Math.max(most, from, to), 0);
+  const merged = new Map<number, Flight>();
   for (const flight of flights) {
     const progress = isStill ? 0.5 : flight.progress;
-    const key = `${flight.from} ${flight.to} ${flight.type} ${flight.type === lossType ? '' : Math.round(progress * 9)}`;
+    const step = flight.type === lossType ? 0 : Math.round(progress * 9);
+    const key = ((flight.type * nodeCount + flight.from) * nodeCount + flight.to) * 10 + step;
     if (!merged.has(key)) merged.set(key, { ...flight, progress });
   }
   return [...merged.values()];

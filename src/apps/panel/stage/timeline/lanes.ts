@@ -121,7 +121,7 @@ function listCandidates(film: Film): Lane[] {
     ...latencies.map((strip): Lane => ({ ...strip, kind: 'latency', name: `${strip.name} takes` })),
     ...listCalls(film),
     ...listOutages(film),
-    { kind: 'messages', name: 'messages' },
+    ...(film.run.scene.flights.startMs.length > 0 ? [{ kind: 'messages', name: 'messages' } as const] : []),
   ];
 }
 

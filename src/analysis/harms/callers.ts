@@ -1,0 +1,41 @@
+import type { Fact, Subject } from '../../base/explanation/explanation.ts';
+import { groupBy } from '../../base/group-by.ts';
+import type { System } from '../../language/model/system.ts';
+import { nodeNames } from '../../language/model/text/node-names.ts';
+
+interface Calling {
+  readonly workload: string;
+  readonly clients: readonly number[];
+  /** The names under which a harm can concern these calls. */
+  readonly callees: readonly (string | undefined)[];
+}
+
+/** Who calls the subject of a harm, or one of the other services and deployments that it has `affected`. */
+export function explainCallers(system: System, subject: Subject, affected: readonly string[] = []): Fact[] {
+  const harmed = new Set<string | undefined>([subject.name, ...affected]);
+  const hurt = listCalling(system).filter(({ callees }) => callees.some((callee) => harmed.has(callee)));
+  if (hurt.length === 0) return [];
+  const names = [...new Set(hurt.map(({ workload }) => workload))];
+  const arePlaced = hurt.every(({ clients }) => clients.length > 0);
+  return [{ kind: 'callers', names, clients: arePlaced ? nameClients(system, hurt) : [] }];
+}
+
+function listCalling({ workloads, traffic = [], services, deployments }: System): Calling[] {
+  const ofServices = traffic.flatMap(({ workload, clients, callee }) =>
+    callee.kind === 'service' ? { workload, clients, callees: [services[callee.service]?.name] } : [],
+  );
+  const ofOperations = workloads.flatMap(({ name: workload, clients, calls }) =>
+    calls.map(({ deployment, operation }) => {
+      const called = deployments[deployment]?.called;
+      return { workload, clients, callees: [called, operation, `${called}.${operation}`] };
+    }),
+  );
+  return [...ofServices, ...ofOperations];
+}
+
+function nameClients(system: System, calling: readonly Calling[]): string[] {
+  const clients = new Set(calling.flatMap((each) => each.clients));
+  return [...groupBy([...clients], (node) => system.groups[system.nodes[node]!.group]!)].flatMap(([group, own]) =>
+    own.length === group.size ? group.name : nodeNames(system, own),
+  );
+}
