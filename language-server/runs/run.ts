@@ -207,7 +207,8 @@ function traceFile(uri: string, { code }: SystemToRun, result: ScenarioResult, t
 }
 
 function findCallers(system: System, { summary, shown }: ScenarioResult): Fact[] {
-  if (summary?.result !== 'breaks' || !summary.explanation) return [];
+  if (!summary?.explanation || summary.explanation.trigger.run?.isHarmless || !(summary.result === 'breaks' || summary.isWarning))
+    return [];
   const { subject, asides = [] } = summary.explanation;
   const broken = shown?.violations.flatMap(({ deployment }) => system.deployments[deployment]?.called ?? []) ?? [];
   return explainCallers(system, subject, [...broken, ...(findFact(asides, 'affected')?.names ?? [])]);

@@ -7,7 +7,7 @@ import type { Breach, Engine, Violation } from '../engine/index.ts';
 import { deploymentAt, hasOtherPartitions } from '../needs/service-graph.ts';
 import { failuresIn } from '../needs/what-if.ts';
 import { explainChain, explainNeeds } from '../services/chain-facts.ts';
-import { componentAt } from '../services/graph.ts';
+import { componentAt, neededBy } from '../services/graph.ts';
 import type { Link } from '../services/what-if.ts';
 import { explainSplit } from './network.ts';
 import { explainPlacement, stateAfter } from './quorums.ts';
@@ -48,7 +48,23 @@ function listBreachFacts(engine: Engine, component: number, model: FaultModel | 
   const rule = findBrokenRule(engine, chain, model);
   if (rule !== null) return [...explainNeeds(graph, chain), ...listViolationFacts(rule.requirement, rule.failure, rule.facts)];
   if (chain.length > 0) return explainChain(graph, chain, stateAfter(breach.faults));
-  return [...explainSplit(system, breach.sides, breach.how === 'apart'), explainSides(engine, component, breach.sides)];
+  const split = explainSplit(system, breach.sides, breach.how === 'apart');
+  const [needs, lack] = findSplitNeed(engine, component, breach.sides) ?? [[], explainSides(engine, component, breach.sides)];
+  return [...needs, ...split, lack];
+}
+
+/** How a component depends on a deployment that has too few members on every side, and that count. */
+function findSplitNeed(engine: Engine, component: number, sides: Breach['sides']): [Fact[], Fact] | undefined {
+  const { graph, outageOf } = engine;
+  const placed = new Set(sides.flat());
+  for (const need of neededBy(graph, component)) {
+    const { kind, members } = componentAt(graph, need);
+    if (kind !== 'deployment' || !members.every((node) => placed.has(node))) continue;
+    const lack = explainSides(engine, need, sides);
+    const without = outageOf({ components: [need] });
+    if (lack.kind === 'too-few' && !without.isUp(component)) return [explainNeeds(graph, without.chainOf(component)), lack];
+  }
+  return undefined;
 }
 
 /** The numbers of the largest side, if no side has enough of the same nodes. */

@@ -1,3 +1,4 @@
+import { findFact } from '../../base/explanation/explanation.ts';
 import type { Finding } from '../../base/finding.ts';
 import type { Suggestion } from '../../base/suggestion.ts';
 import type { FaultModel } from '../../language/model/system.ts';
@@ -55,12 +56,16 @@ export function harmFinding(engine: Engine, component: number, under: FaultModel
   const faults = findHarmFaults(model, harm);
   const [outcome] = harm.outcomes;
   const timeline = harm.cause.kind === 'timeline' && harm.cause.course.details?.().timeline;
+  const explanation = explainHarm(engine, component, model, harm);
   const remedy =
-    (timeline && adviseOnCongestion(timeline, component)) || remedies[harm.cause.kind] || 'Give that dependency an alternative';
+    (timeline && adviseOnCongestion(timeline, component)) ||
+    (findFact(explanation.facts, 'storm') && 'Retry less often, add capacity') ||
+    remedies[harm.cause.kind] ||
+    'Give that dependency an alternative';
   return {
     ...(harm.cause.kind === 'disruption' ? { code: 'DS3902', severity: 'warning' } : { code: 'DS3901', severity: 'error' }),
     span: (deployment ?? system.services[component] ?? system).nameSpan,
-    ...tell(explainHarm(engine, component, model, harm)),
+    ...tell(explanation),
     ...(deployment ? { deployment: name } : { service: name }),
     outcome,
     outcomes: harm.outcomes,

@@ -4,12 +4,14 @@ import type { System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { graphOf } from '../../theory/graphs/graph.ts';
 import { percolateAtRandom } from '../../theory/graphs/percolation.ts';
+import { toPathFaults } from '../../theory/paths/failures.ts';
 import { separateSides } from '../../theory/paths/sides.ts';
 import type { Facts } from '../facts/facts.ts';
 import { listDamage } from '../facts/named-faults.ts';
 import type { NetworkHarm } from '../facts/network-figures.ts';
 import { isSplit, listSidesAfter } from '../facts/network-figures.ts';
 import { countSinglePoints } from '../rules/cut-off.ts';
+import { traceRoute } from '../rules/slow-route.ts';
 import type { JudgedHarm } from '../wording/network-words.ts';
 import { explainCarriers } from './carriers.ts';
 
@@ -33,7 +35,8 @@ export function explainDamage(facts: Facts, harm: JudgedHarm, limit: number | nu
   if (isSplit(harm)) return [...split, ...draws];
   const names = nodeNames(system, pair ?? []);
   const unit = figure === 'worst_latency' ? 'duration' : 'hops';
-  return [{ kind: 'too-far', names, distance: value, limit, unit, nodes: names, span: findLinkLine(system, pair ?? []) }, ...draws];
+  const links = unit === 'hops' ? undefined : traceRoute(facts.carried, pair ?? [], toPathFaults(system, harm));
+  return [{ kind: 'too-far', names, distance: value, limit, unit, nodes: names, links, span: findLinkLine(system, pair ?? []) }, ...draws];
 }
 
 const luckyDraws = 30;

@@ -1,3 +1,4 @@
+import type { Whereabouts } from '../../base/explanation/explanation.ts';
 import { OutOfWork, Work } from '../../base/work.ts';
 import type { NetworkFigure } from '../../language/model/network-goal.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
@@ -8,6 +9,7 @@ import { graphOf } from '../../theory/graphs/graph.ts';
 import { keepArcs } from '../../theory/paths/arcs.ts';
 import { Facts, type FactsOptions } from '../facts/facts.ts';
 import { findLatencyDoubt } from '../facts/network-figures.ts';
+import { traceRoute } from './slow-route.ts';
 
 /** The facts that a goal for all nodes would be judged by, whether or not the system has one. */
 export function factsOfNetwork(
@@ -23,7 +25,7 @@ export function factsOfNetwork(
   return new Facts(system, deployment, model, options);
 }
 
-export interface WorkingFigure extends Pick<FigureRange, 'value' | 'pair'> {
+export interface WorkingFigure extends Pick<FigureRange, 'value' | 'pair'>, Pick<Whereabouts, 'links'> {
   /** The members that are up, and those of them outside the largest part. */
   readonly survivors: number;
   readonly cutOff: number;
@@ -56,5 +58,6 @@ export function measureWorkingNetwork(
   const doubt = figure === 'worst_latency' && value < Infinity && findLatencyDoubt({ system, model: null });
   if (doubt) throw new OutOfWork(doubt);
   const sides = sidesOf(graphOf(working, length), left, []).toSorted((a, b) => b.length - a.length);
-  return { value, pair, survivors: left.length, cutOff: left.length - (sides[0]?.length ?? 0), sides };
+  const links = figure === 'worst_latency' ? traceRoute({ ...system, network: working }, pair ?? [], {}) : undefined;
+  return { value, pair, links, survivors: left.length, cutOff: left.length - (sides[0]?.length ?? 0), sides };
 }

@@ -30,6 +30,8 @@ export type NetworkFact =
   | { readonly kind: 'draws'; readonly misses: number; readonly total: number; readonly risk: number | null }
   | { readonly kind: 'other-cuts'; readonly count: number; readonly noun: 'node' | 'link' }
   /** Estimates of how a value spreads. */
-  | { readonly kind: 'spread-time'; readonly event: string; readonly share: number; readonly takes: number }
+  | { readonly kind: 'spread-time'; readonly event: string; readonly share: number; readonly takes: number; readonly limit: number | null }
+  /** The slowest uplink in a node group, and the one that would meet the goal, in bits per second. */
+  | { readonly kind: 'spread-uplink'; readonly name: string; readonly uplink: number; readonly needed: number }
   | { readonly kind: 'spread-upload'; readonly bytes: number }
   | { readonly kind: 'spread-repeats'; readonly event: string; readonly share: number };

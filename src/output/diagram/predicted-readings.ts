@@ -29,7 +29,7 @@ export class PredictedReadings {
     return box.readings.flatMap((kind) => readingsOver(kind, times, (time) => this.gaugeOf(kind, box, time)));
   }
 
-  private gaugeOf(kind: ReadingKind, { id, nodes, readings }: Box, time: number): Gauge | null {
+  private gaugeOf(kind: ReadingKind, { id, nodes, readings, isService }: Box, time: number): Gauge | null {
     const { graph, timeline } = this;
     if (kind === 'lag') return lagGauge(graph, id, this.actions, time);
     if (!readings.includes('backlog')) return statedLoadGauge(graph, nodes, this.failedAt(time));
@@ -39,6 +39,8 @@ export class PredictedReadings {
     );
     const utilizations = getOrInsert(this.utilizations, time, () => this.utilizationsAt(time));
     const most = Math.max(0, ...nodes.map((node) => utilizations.get(node) ?? 0), ...(jams ?? []).map(({ utilization }) => utilization));
+    // The timeline doesn't follow the requests of a service that is down, although they keep arriving.
+    if (most === 0 && isService) return { tone: 'unknown', text: '' };
     if (kind === 'backlog') return backlogGauge(jams?.[0], most);
     return most === 0 ? noRequests : loadGauge(most);
   }

@@ -15,13 +15,9 @@ export function findReason(graph: ServiceGraph, component: number, nodes: readon
   if (!hasWorkingSite(sites, corruptions)) return 'corrupted';
   const isNodeUp = (node: number): boolean => frame.nodes.get(node) !== 'down';
   const own = new Set(nodes.filter((node) => !isNodeUp(node)));
-  const isEnough = (need: Condition): boolean =>
-    isMet(
-      need,
-      (node) => !own.has(node),
-      () => true,
-    );
-  if (own.size > 0 && !needs.every(isEnough)) return `${nodes.length - own.size} of ${nodes.length} left`;
+  const isAny = (): boolean => true;
+  const isLacking = (need: Condition): boolean => isMet(need, isAny, isAny) && !isMet(need, (node) => !own.has(node), isAny);
+  if (own.size > 0 && needs.some(isLacking)) return `${nodes.length - own.size} of ${nodes.length} left`;
   const unmet = needs.filter((need) => !isMet(need, isNodeUp, (other) => !isDown(other)));
   const lacking = componentsIn(graph, unmet).find(isDown);
   return lacking === undefined ? null : `needs \`${componentAt(graph, lacking).name}\``;

@@ -198,7 +198,7 @@ class RunStory {
     if (kind === 'deployment' && this.isToldAsDown(name, time)) return { tone: 'stops', text: down() };
     if (broken) return { tone: 'risk', text: `violates \`${broken.property}\`` };
     if (isOpen) return { tone: 'unknown', text: 'not measured' };
-    const impairment = degraded.get(component) ?? this.describeSlowdown(name, time);
+    const impairment = degraded.get(component) ?? this.describeSlowdown(name, time) ?? this.describeLatency(name, time);
     if (impairment) return { tone: 'degraded', text: impairment };
     if (kind === 'group') return nodesStatus(nodes, frame.nodes);
     const left = nodes.filter((node) => frame.nodes.get(node) !== 'down').length;
@@ -211,6 +211,13 @@ class RunStory {
   private isToldAsDown(name: string, time: number): boolean {
     const outages = this.strips.flatMap((strip) => (strip.shows === 'service' && strip.name === name ? strip.outages : []));
     return outages.some(({ from, to }) => from <= time && (time < to || to >= this.shown.end));
+  }
+
+  private describeLatency(name: string, time: number): string | undefined {
+    const { result, explanation, seed } = this.result.summary ?? {};
+    if (result !== 'breaks' || seed !== undefined || explanation?.outcome.kind !== 'latency') return undefined;
+    const { subject, trigger } = explanation;
+    return subject.name === name && time >= (trigger.faults[0]?.at ?? 0) ? 'misses its latency goal' : undefined;
   }
 
   private describeSlowdown(external: string, time: number): string | undefined {

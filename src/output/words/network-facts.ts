@@ -2,6 +2,7 @@ import type { NetworkFact } from '../../base/explanation/network-facts.ts';
 import {
   counted,
   formatApart,
+  formatBandwidth,
   formatCount,
   formatHops,
   formatRatio,
@@ -60,8 +61,12 @@ export const networkFacts: FactTable<NetworkFact> = {
   },
   'other-cuts': { sentence: ({ count, noun }) => `${counted(count, `other ${noun}`)} can split it too` },
   'spread-time': {
-    sentence: ({ event, share, takes }) =>
-      `${quote(event)} takes about ${formatTime(takes, 2)} to reach ${formatRatio(share)} of the members`,
+    sentence: ({ event, share, takes, limit }) =>
+      `${quote(event)} takes about ${formatTime(takes, 2)} to reach ${formatRatio(share)} of the members${limit === null ? '' : `, and the goal is ${formatTime(limit)}`}`,
+  },
+  'spread-uplink': {
+    sentence: ({ name, uplink, needed }) =>
+      `${quote(name)} has an \`uplink\` of ${formatBandwidth(uplink)}, and needs about ${formatBandwidth(needed)}`,
   },
   'spread-upload': { sentence: ({ bytes }) => `each node uploads about ${formatSize(Number(bytes.toPrecision(2)))}` },
   'spread-repeats': {

@@ -22,6 +22,7 @@ export const runFacts: FactTable<RunFact> = {
   ...violationFacts,
   ...historyFacts,
   unanswered: { sentence: ({ name, operation }) => `${quote(name)} answers no ${quote(operation)} calls` },
+  'queue-wait': { sentence: ({ name, time }) => `${quote(name)} is so busy that requests wait up to ${formatTime(time)} in its queue` },
   'pile-up': { sentence: ({ names }) => `requests pile up at ${listNames(names)}` },
   'shared-workers': {
     sentence: ({ name, names, awaited }) =>

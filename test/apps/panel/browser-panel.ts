@@ -49,6 +49,17 @@ const unlabelled = `(known) => {
   ];
 }`;
 
+/** Runs in the page, and lists the cards and nodes that look unharmed although the headline of a failure names them. */
+const unmarked = `(() => {
+  const names = [...document.querySelectorAll('h1:has(.is-stops) > span > code')].map((element) => element.textContent);
+  const cards = [...document.querySelectorAll('.card.fine:not([data-facts]) .name')].map((name) => name.firstChild.textContent);
+  const nodes = [...document.querySelectorAll('[class="stage-node"]:not([data-facts])')].map(
+    (node) => (node.querySelector('[aria-label]') ?? node).getAttribute('aria-label'),
+  );
+  const hasCuts = document.querySelector('.stage-view :is(.cut, .cut-mark)') !== null;
+  return [...cards, ...(hasCuts ? [] : nodes)].filter((name) => names.includes(name));
+})()`;
+
 export type Panel = Awaited<ReturnType<typeof openPanel>>;
 
 export async function openPanel(screen: { width: number; height: number }) {
@@ -116,6 +127,7 @@ export async function openPanel(screen: { width: number; height: number }) {
   async function expectLabelled({ system, nodes, zones, domains = [] }: TopologyView, components: readonly { name: string }[]) {
     const known = [...nodes, ...zones, ...domains, ...components].map(({ name }) => nodeLabel(name)).filter((name) => name !== system);
     expect(await page.evaluate(`(${unlabelled})(${JSON.stringify(known)})`), await page.locator('h1').innerText()).toEqual([]);
+    expect(await page.evaluate(unmarked), await page.locator('h1').innerText()).toEqual([]);
   }
 
   async function expectTidyAtBothWidths() {

@@ -95,7 +95,8 @@ export function factSamples(count: number): Fact[] {
     ],
     draws: [0.001, null].map((risk) => ({ misses: some, total: 300, risk })),
     'other-cuts': [{ count: some, noun: 'link' }],
-    'spread-time': [{ event: 'Heard', share: 0.95, takes: 1.52e9 }],
+    'spread-time': [{ event: 'Heard', share: 0.95, takes: 1.52e9, limit: 1e9 }],
+    'spread-uplink': [{ name: 'peer', uplink: 1e7, needed: 4e7 }],
     'spread-upload': [{ bytes: 8e6 }],
     'spread-repeats': [{ event: 'Mined', share: 0.041 }],
     step: [

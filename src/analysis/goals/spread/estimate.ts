@@ -35,12 +35,16 @@ interface Asked {
 
 export interface Figure extends Asked, Margin {
   readonly value: number;
+  /** Null unless the line is a plain upper limit. */
+  readonly limit: number | null;
 }
 
 /** For all members in the group of the slowest one. */
 export interface Uplink {
   readonly group: string;
   readonly bandwidth: number;
+  /** What the slowest one has. */
+  readonly present: number;
 }
 
 /** A step is one copy of a value. */
@@ -63,6 +67,7 @@ export function estimateScenario(system: System, scenario: Scenario, work: Work)
       const figures = asked.map((each) => ({
         ...each,
         value: valueIn(samples, each.question, waves),
+        limit: all.length === 1 ? findLimit(system, condition) : null,
         ...marginOf(samples, each.question),
       }));
       const obstacle = asked.length < all.length ? 'metric' : figures.find((each) => each.obstacle)?.obstacle;
@@ -71,6 +76,11 @@ export function estimateScenario(system: System, scenario: Scenario, work: Work)
       return [{ spread, scenario, expectation, verdict, figures, findUplink }];
     });
   });
+}
+
+function findLimit(system: System, condition: Expression): number | null {
+  if (condition.kind !== 'binary' || condition.left.kind !== 'metric' || !['<', '<='].includes(condition.operator)) return null;
+  return ifEvaluable(() => evaluate(condition.right, systemEnvironment(system)) as number);
 }
 
 /** Null stands for a metric that needs a run. */
@@ -116,7 +126,8 @@ function leastUplink(samples: Samples, condition: Expression, asked: readonly As
   const { system, spread, starts } = samples;
   const present = accessOf(system).uplink;
   if (asked.some(({ question }) => question.kind === 'upload')) return null;
-  const { group } = system.nodes[spread.deployment.members.reduce((a, b) => (present[b]! < present[a]! ? b : a))]!;
+  const slowest = spread.deployment.members.reduce((a, b) => (present[b]! < present[a]! ? b : a));
+  const { group } = system.nodes[slowest]!;
   const { name, first, size } = system.groups[group]!;
   // While the user types, a large network leaves this search to the background.
   work.spend(uplinkStepsPerNode * system.nodes.length);
@@ -136,5 +147,5 @@ function leastUplink(samples: Samples, condition: Expression, asked: readonly As
     );
   });
   const bandwidth = uplinks[tooSlow + 1];
-  return tooSlow < 0 || bandwidth === undefined ? null : { group: name, bandwidth };
+  return tooSlow < 0 || bandwidth === undefined ? null : { group: name, bandwidth, present: present[slowest]! };
 }

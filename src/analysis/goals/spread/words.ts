@@ -50,7 +50,8 @@ export function describeEstimate(estimate: Estimate): EstimatedLine {
 
 export function missedFinding({ spread, scenario, expectation, figures, findUplink }: Estimate): Finding {
   const uplink = findUplink();
-  const suggestion: Suggestion | null = uplink && { kind: 'uplink', ...uplink };
+  const suggestion: Suggestion | null = uplink && { kind: 'uplink', group: uplink.group, bandwidth: uplink.bandwidth };
+  const lack: Fact[] = uplink ? [{ kind: 'spread-uplink', name: uplink.group, uplink: uplink.present, needed: uplink.bandwidth }] : [];
   const otherwise = 'Change the payload, the links or the limit. A run measures the exact figure.';
   return {
     code: 'DS3620',
@@ -60,7 +61,7 @@ export function missedFinding({ spread, scenario, expectation, figures, findUpli
       subject: { kind: 'scenario', name: scenario.name },
       outcome: { kind: 'missed-goal', goals: ['expectation'] },
       trigger: noTrigger,
-      facts: figures.map((figure) => explainFigure(figure, spread)),
+      facts: [...lack, ...figures.map((figure) => explainFigure(figure, spread))],
     }),
     why: `This is an estimate from the \`spreads\` line of \`${spread.deployment.called}\`, and it misses the limit by more than its margin of error.`,
     help: suggestion ? `${phraseSuggestion(suggestion)}, and confirm it with a run.` : otherwise,
@@ -68,10 +69,10 @@ export function missedFinding({ spread, scenario, expectation, figures, findUpli
   };
 }
 
-function explainFigure({ question, value }: Figure, { code, source }: Estimate['spread']): Fact {
+function explainFigure({ question, value, limit }: Figure, { code, source }: Estimate['spread']): Fact {
   if (question.kind === 'upload') return { kind: 'spread-upload', bytes: value };
   if (question.kind === 'repeats') return { kind: 'spread-repeats', event: source ?? code.event, share: value };
-  return { kind: 'spread-time', event: code.event, share: question.share, takes: value };
+  return { kind: 'spread-time', event: code.event, share: question.share, takes: value, limit };
 }
 
 export function contradictionFinding({ spread, expectation }: Estimate, figure: Figure, measured: number): Finding {

@@ -39,8 +39,8 @@ export function isAboutVictims({ kind }: Fact): boolean {
 }
 
 /** Those of the facts that say who is hurt. */
-export function writeVictims(facts: readonly Fact[]): (Node | string)[] {
-  return facts.filter(isAboutVictims).flatMap((fact) => [...writeFact(fact), ' ']);
+export function writeVictims(facts: readonly Fact[]): HTMLElement {
+  return h('span', { class: 'frame-victims' }, ...facts.filter(isAboutVictims).flatMap((fact) => [...writeFact(fact), ' ']));
 }
 
 /** The nodes of a map have the same short names as in the picture. */

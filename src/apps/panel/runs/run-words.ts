@@ -75,7 +75,7 @@ function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLEl
     h('p', { class: 'lead' }, ...rich(rest)),
   ];
   const victims = writeVictims([...(others ? (explanation?.asides ?? []) : []), ...(run.callers ?? [])]);
-  if (changes.length === 0) remark?.prepend(h('span', { class: 'frame-victims' }, ...victims));
+  if (changes.length === 0) remark?.prepend(victims);
   return [
     buildHeadline(cause ? 'stops' : findTone(summary, Boolean(isPartial)), wave ?? own),
     ...listFacts(facts.map((fact) => tellFact(fact, run, actions))),

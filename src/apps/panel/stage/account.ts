@@ -67,11 +67,11 @@ export function explainRun({ summary, cause }: Pick<PlayedRun, 'summary' | 'caus
   return summary?.isInferred || summary?.explainsDelay ? summed : (cause?.explanation ?? summed);
 }
 
-/** A protocol's rule gives way to two facts about the user's system. A long chain keeps its start and its root. */
+/** A protocol's rule gives way to two facts with a figure about the user's system. A long chain keeps its start and its root. */
 export function listLeadingFacts<Told extends Pick<Fact, 'kind'>>(facts: readonly Told[]): Told[] {
   const effects = facts.filter(({ kind }) => !timelineKinds.includes(kind));
   const specific = effects.filter(({ kind }) => kind !== 'authored');
-  const kept = specific.length >= 2 ? specific : effects;
+  const kept = specific.length >= 2 && specific.some(({ kind }) => kind !== 'needs' && kind !== 'down') ? specific : effects;
   return kept.toSpliced(1, Math.max(0, kept.length - maxFacts));
 }
 

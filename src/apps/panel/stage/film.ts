@@ -161,7 +161,8 @@ function listPictures(film: Film): PictureName[] {
   // A service that only stands for one protocol, as the probe of a replay does, adds nothing to its network.
   const [first, second, ...others] = playback?.diagram.boxes ?? [];
   const isThin = first?.nodes.length === 0 && second?.isService === false && second.nodes.length > 0 && others.length === 0;
-  return playback?.hasServices && !isThin ? [...ofComponents, ...ofNodes] : [...ofNodes, ...ofComponents];
+  const isAboutPlaces = complete && topology.zones.length > 1;
+  return playback?.hasServices && (!isThin || isAboutPlaces) ? [...ofComponents, ...ofNodes] : [...ofNodes, ...ofComponents];
 }
 
 /** Whether the declared links join every two nodes, and are all alike. */

@@ -57,13 +57,13 @@ function listFaults({ film, moment, hasCards }: StatusProps): VNode[] {
 }
 
 /** The worst first. A run leaves out what it hasn't measured. */
-function listComponents({ film: { playback, isPredicted }, timeMs }: StatusProps): VNode[] {
+function listComponents({ film: { playback, isPredicted }, timeMs, general }: StatusProps): VNode[] {
   if (!playback) return [];
   const { statusOf } = playback.situationAt(timeMs);
   return playback.diagram.boxes
     .filter(({ component }) => component >= 0)
     .map(({ id, name }) => ({ name, ...statusOf(id) }))
-    .filter(({ tone }) => isPredicted || (tone !== 'unknown' && tone !== 'ok'))
+    .filter(({ tone }) => (isPredicted && general.length === 0) || (tone !== 'unknown' && tone !== 'ok'))
     .sort((a, b) => tones.indexOf(a.tone) - tones.indexOf(b.tone))
     .slice(0, maxKeys)
     .map(({ name, tone, text }) => (

@@ -34,7 +34,7 @@ export function tellVerdict({ overview: { headline, notChecked, rows } }: System
     ...listFacts(
       facts.map((fact, at) => ({ content: writeFact(fact), range: places[at], aside: places[at] && placeLink(places[at], host) })),
     ),
-    h('p', { class: 'reason' }, ...scope),
+    h('p', { class: 'reason' }, scope),
   ];
 }
 

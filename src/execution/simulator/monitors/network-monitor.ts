@@ -87,11 +87,11 @@ export class NetworkMonitor {
   private explain({ metric, worst }: Watched): Fact[] {
     if (worst === null) return [];
     if ('facts' in worst) return worst.facts.map((fact) => ({ ...fact, at: worst.at }));
-    const { sides, pair, value, at } = worst;
+    const { sides, pair, links, value, at } = worst;
     const names = nodeNames(this.kernel.system, sides.length > 1 ? sides.slice(1).flat() : (pair ?? []));
     if (sides.length > 1) return [{ kind: 'split', sizes: sides.map(({ length }) => length), names, nodes: names, at }];
     const unit = metric.kind === 'worst_latency' ? 'duration' : 'hops';
-    return pair ? [{ kind: 'too-far', names, nodes: names, distance: value, limit: null, unit, at }] : [];
+    return pair ? [{ kind: 'too-far', names, nodes: names, links, distance: value, limit: null, unit, at }] : [];
   }
 
   private estimate({ metric, worst, doubt }: Watched): Estimate {

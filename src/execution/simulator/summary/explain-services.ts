@@ -48,7 +48,8 @@ export function explainSlowRequests(
   time: number,
   limit: number,
 ): Explanation {
-  const blame = blameJam(requests) ?? { faults: requests.faults, causes: [] };
+  const { faults, wait } = requests;
+  const blame = blameJam(requests) ?? { faults, causes: wait && 2 * wait.time >= time ? [wait] : [] };
   return explainHarm(run, nameSubject(run, requests.service), { kind: 'latency', statistic, time, limit }, blame, countFailures(requests));
 }
 

@@ -1,6 +1,6 @@
 // Collects, at the end of a run, what its summary needs beyond the result: how each operation and service fared over time.
 
-import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { Fact, FactOf } from '../../../base/explanation/explanation.ts';
 import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { excessOf } from '../../../language/model/fault-budget.ts';
@@ -95,6 +95,7 @@ export interface ObservedRequests extends ServiceRequests {
   readonly failures: Period | undefined;
   /** The longest time during which a node on their way was behind. */
   readonly jam: ExplainedPeriod | undefined;
+  readonly wait: FactOf<'queue-wait'> | undefined;
   /** The faults of the run that can have affected the service. */
   readonly faults: readonly InjectedFault[];
 }
@@ -144,6 +145,7 @@ export function observe(
         ...requests,
         failures: sent?.requests.log.failures.get(service),
         jam: sent?.findJam(service),
+        wait: sent?.findLongestWait(service),
         faults: faultsBehind(system, graph, service, faults),
       };
     }),

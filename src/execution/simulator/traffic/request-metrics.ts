@@ -4,7 +4,7 @@ import { latencyOf, type Untimed } from '../../../analysis/services/traffic/late
 import { isLayered } from '../../../analysis/services/traffic/pools.ts';
 import { visitsOf } from '../../../analysis/services/traffic/visits.ts';
 import { nodesText, untimedText } from '../../../analysis/wording/service-words.ts';
-import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { Fact, FactOf } from '../../../base/explanation/explanation.ts';
 import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { RequestMetric } from '../../../language/model/metric.ts';
@@ -121,6 +121,14 @@ export class RequestMetrics {
         ),
       }
     );
+  }
+
+  /** Where its requests have waited longest for a worker. */
+  findLongestWait(service: number): FactOf<'queue-wait'> | undefined {
+    const waits = this.queuesOf(service).map(({ node, queue }) => ({ node, time: queue.waits.reduce((a, b) => Math.max(a, b), 0) }));
+    const [longest] = waits.sort((a, b) => b.time - a.time);
+    const node = longest && this.graph.nodes[longest.node];
+    return node && { kind: 'queue-wait', name: node.group, time: longest.time, nodes: [node.name] };
   }
 
   private listJams(service: number, warmUp: number): Jam[] {

@@ -96,6 +96,8 @@ export function layOutCard(box: Box, { story, diagram, zeroMs }: Playback, { wid
 interface CardProps {
   readonly card: Card & Point;
   readonly situation: Situation;
+  /** Of a split network. Only the members in one of them can work together. */
+  readonly parts?: readonly (readonly number[])[];
   readonly isCause: boolean;
   /** The numbers of the facts about it. */
   readonly facts: readonly number[] | undefined;
@@ -105,7 +107,7 @@ interface CardProps {
   readonly point?: (id: string | null) => void;
 }
 
-export function CardView({ card, situation, isCause, facts: numbers = [], look, choose, point }: CardProps): VNode {
+export function CardView({ card, situation, parts = [], isCause, facts: numbers = [], look, choose, point }: CardProps): VNode {
   const { box, width, height, title, aside, remarks, statusY, membersY, readingYs } = card;
   const { tone, text } = situation.statusOf(box.id);
   const readings = box.readings.map((kind) => situation.readingOf(box.id, kind));
@@ -138,13 +140,19 @@ export function CardView({ card, situation, isCause, facts: numbers = [], look, 
           ))}
           {drawLines(remarks, (statusY ?? 0) - remarks.length * lineHeight, 'dim')}
           {statusY !== null && drawLines(wrap(text, inner), statusY, 'status')}
-          {membersY !== null && drawMembers(box, countWorking(box, situation), membersY, inner)}
+          {membersY !== null && drawMembers(box, countTogether(box, situation, parts), membersY, inner)}
           {readings.map((reading, at) => reading && readingYs[at] !== null && drawReading(reading, readingYs[at] as number, inner))}
         </g>
       </g>
       <FactMarks numbers={numbers} x={card.x + width - 6 - (numbers.length - 1) * markSize} y={Math.max(markSize / 2, card.y - 2)} />
     </>
   );
+}
+
+function countTogether(box: Box, situation: Situation, parts: readonly (readonly number[])[]): number {
+  if (parts.length < 2) return countWorking(box, situation);
+  const own = new Set(box.nodes);
+  return Math.max(...parts.map((part) => part.filter((node) => own.has(node)).length));
 }
 
 function drawLines(lines: readonly string[], y: number, look: string): VNode[] {

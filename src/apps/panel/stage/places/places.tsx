@@ -36,6 +36,7 @@ export function Places(props: PictureProps): VNode {
       diagram.arrows.map((arrow, at) => drawArrow(arrow, layout.routes[at] as Route, lookOfArrow(arrow, situation))),
       layout.rows.map((card) => (
         <CardView
+          parts={props.moment.faults.parts}
           key={card.box.id}
           {...{ card, situation, choose }}
           facts={facts.get(card.box)}
@@ -67,6 +68,7 @@ export function Places(props: PictureProps): VNode {
       <div class="stage-legend">
         {listArrowKeys(diagram)}
         {listNodeKeys(props)}
+        {props.moment.faults.stranded.size > 0 && <Key path={icons.dot} look="bad dotted" text="cut off" />}
         {talks.some(({ isLost }) => !isLost) && <Key path={icons.line} look="hue-0" text="messages" />}
         {talks.some(({ isLost }) => isLost) && <Key path={icons.line} look="bad dashed" text="lost" />}
       </div>
