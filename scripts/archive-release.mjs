@@ -14,7 +14,7 @@ if (!commit || !cli) {
 }
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const folders = ['examples', 'library-tests'];
+const folders = ['examples', 'test/library-tests'];
 const output = (command, args, cwd) => execFileSync(command, args, { cwd, encoding: 'utf8', maxBuffer: 2 ** 28 });
 
 const paths = output('git', ['ls-tree', '-r', '--name-only', commit, ...folders], root).split('\n');

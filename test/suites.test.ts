@@ -40,7 +40,20 @@ const foldersIn = (folder: string) =>
   readdirSync(folder, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? entry.name : []));
 
 /** These test the product as a whole, or what is outside `src`. */
-const others = ['fuzz', 'language-server', 'library', 'released', 'servers', 'specs', 'support', 'surface', 'systems', 'upgrade', 'vscode'];
+const others = [
+  'fuzz',
+  'language-server',
+  'library',
+  'library-tests',
+  'released',
+  'servers',
+  'specs',
+  'support',
+  'surface',
+  'systems',
+  'upgrade',
+  'vscode',
+];
 
 const stages = ['analysis', 'apps', 'execution', 'language', 'output', 'pipeline', 'platforms'];
 

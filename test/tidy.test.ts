@@ -644,12 +644,14 @@ describe('files have one subject', () => {
   });
 });
 
-it('the manual for users points to nothing in test/', () => {
+it('the manual for users points to nothing in test/ but the systems that the pages of the library cite', () => {
   const forContributors = ['architecture.md', join('background', 'dependencies.md')];
   const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' }).filter(
     (name) => name.endsWith('.md') && !forContributors.includes(name),
   );
-  expect(pages.filter((name) => /(^|[\s`(]|\.\.\/)test\/|vitest/.test(readFileSync(join(root, 'docs', name), 'utf8')))).toEqual([]);
+  expect(
+    pages.filter((name) => /(^|[\s`(]|\.\.\/)test\/(?!library-tests\/)|vitest/.test(readFileSync(join(root, 'docs', name), 'utf8'))),
+  ).toEqual([]);
 });
 
 describe('every finding has its page', () => {

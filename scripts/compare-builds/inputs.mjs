@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { importSource } from '../import-source.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const shipped = ['bench/systems', 'docs', 'examples', 'library', 'library-tests', 'proofs', 'src/apps/cli/templates', 'walkthrough'];
+const shipped = ['bench/systems', 'docs', 'examples', 'library', 'test/library-tests', 'proofs', 'src/apps/cli/templates', 'walkthrough'];
 
 export const hasChange = (text) => /^\s*change \w+/m.test(text);
 
@@ -22,7 +22,7 @@ export async function readInputs(generatedCount) {
     export { textOf } from './test/systems/print.ts';
     export { runnableTextOf } from './test/systems/runnable.ts';`);
   // Only one shipped file has a migration.
-  const migrations = readFolder('test').filter(({ text }) => hasChange(text));
+  const migrations = readFolder('test').filter(({ path, text }) => hasChange(text) && !path.startsWith('test/library-tests/'));
   const twins = sources
     .realisticSystems(root)
     .map(({ name, text, broken }) => ({ path: `twins/${name}.dsys`, text: broken, earlier: text }));

@@ -5,12 +5,12 @@ import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { uncheckedSystems } from '../support/library.ts';
 import { simulate } from './checks/simulated.ts';
 
-export const libraryTests = readdirSync('library-tests', { recursive: true, encoding: 'utf8' })
+export const libraryTests = readdirSync('test/library-tests', { recursive: true, encoding: 'utf8' })
   .filter((path) => path.endsWith('.dsys'))
   .sort();
 
-/** The first system of a file of `library-tests`, which is inside its requirements. */
-export const firstSystemOf = (path: string): SystemCode => uncheckedSystems(`library-tests/${path}`)[0]!;
+/** The first system of a file of `test/library-tests`, which is inside its requirements. */
+export const firstSystemOf = (path: string): SystemCode => uncheckedSystems(`test/library-tests/${path}`)[0]!;
 
 /** One run without faults. It throws the error that stops the run. */
 export function runCalm(system: System, least: number) {

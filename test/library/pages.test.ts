@@ -7,7 +7,7 @@ import { checkedFile, library, libraryFile } from '../support/library.ts';
 import { expectedPage, libraryIndex, pagesFolder, products, writtenPage } from '../support/library-page.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const tested = library.list().filter((path) => existsSync(join(root, `library-tests/${path}.dsys`)));
+const tested = library.list().filter((path) => existsSync(join(root, `test/library-tests/${path}.dsys`)));
 const expectedPages = tested.map((path) => `${path}.md`).sort();
 
 /** The pages of protocols that there are. */
@@ -24,7 +24,7 @@ function write(file: string, text: string): void {
 
 if (process.env.UPDATE) {
   for (const page of pages()) if (!expectedPages.includes(page)) rmSync(join(pagesFolder, page));
-  for (const path of tested) write(`${path}.md`, expectedPage(path, checkedFile(`library-tests/${path}.dsys`)));
+  for (const path of tested) write(`${path}.md`, expectedPage(path, checkedFile(`test/library-tests/${path}.dsys`)));
   write('README.md', libraryIndex(tested));
 }
 

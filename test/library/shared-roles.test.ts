@@ -89,7 +89,7 @@ function brokenIn(name: string, system: System): string[] {
 
 test.each(withRoles)('%s keeps its properties when a node plays several roles', (path) => {
   const protocols = libraryFile(path).protocols.map(({ name }) => name);
-  const variants = uncheckedSystems(`library-tests/${path}.dsys`).flatMap((code) => variantsOf(code, protocols));
+  const variants = uncheckedSystems(`test/library-tests/${path}.dsys`).flatMap((code) => variantsOf(code, protocols));
   expect(variants).not.toEqual([]);
   expect((isSoak ? variants : variants.slice(0, 2)).flatMap(({ name, system }) => brokenIn(name, system))).toEqual([]);
 });

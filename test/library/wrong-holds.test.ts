@@ -12,7 +12,7 @@ import { allOf, seedsOf } from '../support/tries.ts';
  */
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const files = ['library-tests', 'examples'].flatMap((folder) =>
+const files = ['test/library-tests', 'examples'].flatMap((folder) =>
   readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.dsys'))
     .map((name) => `${folder}/${name}`),

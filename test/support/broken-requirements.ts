@@ -7,7 +7,7 @@ import type { System } from '../../src/language/model/system.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { checkedFile, libraryEntries } from './library.ts';
 
-/** A requirement, the system of `library-tests` that is written to violate it, and the replay of that violation. */
+/** A requirement, the system of `test/library-tests` that is written to violate it, and the replay of that violation. */
 export interface BrokenRequirement {
   /** `Raft: byzantine == 0` */
   readonly name: string;
@@ -21,7 +21,7 @@ export interface BrokenRequirement {
 
 /** One for each requirement in a file of the library. `path` is as in an import: `consensus/raft`. */
 export function breakRequirements(path: string): BrokenRequirement[] {
-  const report = checkedFile(`library-tests/${path}.dsys`);
+  const report = checkedFile(`test/library-tests/${path}.dsys`);
   return libraryEntries(path, report).flatMap(({ protocol, outside }) =>
     protocol.requirements.map((requirement, clause) => {
       const { code, system } = outside[clause]![0]!;

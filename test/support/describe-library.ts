@@ -15,7 +15,7 @@ import { scenarioProblems } from './scenario-problems.ts';
 import { allOf } from './tries.ts';
 
 /*
- * Every protocol of the library, both ways. library-tests/FOLDER/NAME.dsys holds systems in which all requirements of
+ * Every protocol of the library, both ways. test/library-tests/FOLDER/NAME.dsys holds systems in which all requirements of
  * library/FOLDER/NAME.dsys hold, with scenarios whose every seed must keep its properties; and for each `requires` clause a
  * system in which it does not, with the finding, and the run that breaks what the clause protects.
  */
@@ -28,7 +28,7 @@ const labels = ['Model', 'Guarantees', 'For', 'Not for', 'Messages'];
 /** The tests of all protocols of one folder of the library. */
 export function describeLibrary(folder: string): void {
   const paths = library.list().filter((path) => path.startsWith(`${folder}/`));
-  const tests = readdirSync(join(root, 'library-tests', folder)).map((name) => `${folder}/${name.replace('.dsys', '')}`);
+  const tests = readdirSync(join(root, 'test/library-tests', folder)).map((name) => `${folder}/${name.replace('.dsys', '')}`);
 
   test(`every protocol of library/${folder} has its tests, and they have theirs`, () => {
     expect(tests.sort()).toEqual([...paths].sort());
@@ -41,7 +41,7 @@ export function describeLibrary(folder: string): void {
     expect(paths.filter((path) => !examples.some((text) => showsLibraryFile(text, path)))).toEqual([]);
   });
 
-  for (const path of allOf(paths).filter((each) => existsSync(join(root, `library-tests/${each}.dsys`)))) describeProtocol(path);
+  for (const path of allOf(paths).filter((each) => existsSync(join(root, `test/library-tests/${each}.dsys`)))) describeProtocol(path);
 }
 
 /** These runs end before the replicas have converged, and give no wrong answer. */
@@ -58,7 +58,7 @@ function isClean({ system, findings }: CheckedSystem): boolean {
 }
 
 function describeProtocol(path: string): void {
-  const report = checkedFile(`library-tests/${path}.dsys`);
+  const report = checkedFile(`test/library-tests/${path}.dsys`);
 
   describe(path, () => {
     test('the checks find what is expected and nothing else', () => {

@@ -65,7 +65,7 @@ function libraryPage(path: string, tests: CheckReport, examples: readonly string
     ),
   );
   const links = [
-    `- [Source](../../../library/${path}.dsys) and [tests](../../../library-tests/${path}.dsys)`,
+    `- [Source](../../../library/${path}.dsys) and [tests](../../../test/library-tests/${path}.dsys)`,
     '- [How to read this page](../README.md)',
     ...examples.map((name) => `- Example: [${name}](../../../examples/${name})`),
   ];
@@ -163,7 +163,7 @@ function proofsOf({ protocol }: LibraryEntry, path: string, tests: CheckReport):
     return system.explorations.map((exploration) => {
       // What it would prove is known before it has tried anything.
       const claim = claimOf(explore(system, programs, { ...exploration, states: 1 }));
-      const place = `[${system.name}.${exploration.name}](../../../library-tests/${path}.dsys)`;
+      const place = `[${system.name}.${exploration.name}](../../../test/library-tests/${path}.dsys)`;
       return filled(`- ${place} with ${code(nodes)}: ${markdownText(claim)}.`).replaceAll('\n', '\n  ');
     });
   });
@@ -265,7 +265,7 @@ function breakOf({ code: system }: CheckedSystem, path: string): string {
   const said = markdownCell(flat(system.documentation));
   const scenario = system.scenarios.find((each) => breaking(each).length > 0) ?? system.scenarios[0];
   if (scenario === undefined) return said;
-  return `${said} Run: [${system.name}.${scenario.name}](../../../library-tests/${path}.dsys)`;
+  return `${said} Run: [${system.name}.${scenario.name}](../../../test/library-tests/${path}.dsys)`;
 }
 
 function breaking(scenario: ScenarioCode): ScenarioCode['expectations'] {

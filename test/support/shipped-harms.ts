@@ -6,7 +6,7 @@ export function listFiles(folder: string, ending: string): string[] {
   return readdirSync(new URL(folder, root), { recursive: true }).flatMap((name) => (`${name}`.endsWith(ending) ? `${folder}/${name}` : []));
 }
 
-export const shippedFiles = ['examples', 'library-tests'].flatMap((folder) => listFiles(folder, '.dsys'));
+export const shippedFiles = ['examples', 'test/library-tests'].flatMap((folder) => listFiles(folder, '.dsys'));
 
 /** The text of a file, in which the harms that it expects are errors. */
 export function readWithErrors(path: string): string {

@@ -3,7 +3,7 @@ import { releasedFiles } from './releases.ts';
 import { alreadyCovered, isRepeatedLater, repeatedSystems } from './repetitions.ts';
 
 const path = 'library-tests/consensus/paxos.dsys';
-const file = releasedFiles.findLast((each) => each.path === path)!;
+const file = releasedFiles.findLast((each) => each.path.endsWith(path))!;
 const [firstSystem = '', ...otherSystems] = [...file.text.matchAll(/^system (\w+)/gm)].map(([, name]) => name);
 
 test('a new comment leaves a released file repeated', () => {

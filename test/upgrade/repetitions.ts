@@ -8,9 +8,9 @@ import { tokenize } from '../../src/language/frontend/syntax/lexer.ts';
 import { textOf } from '../../src/language/frontend/syntax.ts';
 import { type ReleasedFile, releasedFiles, releasedText } from './releases.ts';
 
-/** Today's version of a released file. Releases up to 0.3 kept the library's tests in other folders. */
+/** Today's version of a released file. Releases up to 0.6 kept the library's tests in other folders. */
 export function currentText(path: string): string | undefined {
-  const url = new URL(`../../${path.replace(/^(test\/library|docs\/systems)\//, 'library-tests/')}`, import.meta.url);
+  const url = new URL(`../../${path.replace(/^(test\/library|docs\/systems|library-tests)\//, 'test/library-tests/')}`, import.meta.url);
   return existsSync(url) ? readFileSync(url, 'utf8') : undefined;
 }
 

@@ -59,7 +59,7 @@ const protocols = someOf(runnableFiles, 8).flatMap((path) =>
 );
 
 function runsOf(name: string, path: string) {
-  return uncheckedSystems(`library-tests/${path}.dsys`)
+  return uncheckedSystems(`test/library-tests/${path}.dsys`)
     .flatMap((code) => expand(code).system ?? [])
     .filter((system) => system.nodes.length <= 40 && system.deployments.every(({ uses }) => uses.length === 0))
     .flatMap((system) => {

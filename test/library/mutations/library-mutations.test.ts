@@ -98,7 +98,7 @@ it('the protocols that have deployments are in the library', () => {
 describe.each(paths)('%s', (path) => {
   const name = nameOf(path);
   const original = library.read(path) as string;
-  const own = readFileSync(new URL(`../../../library-tests/${path}.dsys`, import.meta.url), 'utf8');
+  const own = readFileSync(new URL(`../../../test/library-tests/${path}.dsys`, import.meta.url), 'utf8');
   const matrix = deployments[name] as string;
   let accepted: readonly boolean[];
 

@@ -14,7 +14,7 @@ const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.m
 const examples = readdirSync(new URL('../../../examples', import.meta.url)).flatMap((name) =>
   name.endsWith('.dsys') ? `examples/${name}` : [],
 );
-const protocols = runnableFiles.filter((path) => !path.startsWith('products/')).map((path) => `library-tests/${path}.dsys`);
+const protocols = runnableFiles.filter((path) => !path.startsWith('products/')).map((path) => `test/library-tests/${path}.dsys`);
 const services = examples.filter((path) => /^ {2}service /m.test(read(path)));
 const topologies = examples.filter((path) => /^ {2}link /m.test(read(path)) && !/^ {2}run /m.test(read(path)));
 

@@ -27,7 +27,7 @@ const specs = filesIn('test/specs', '.md').flatMap(({ name, text }) =>
       : [],
   ),
 );
-const files = [...filesIn('library-tests', '.dsys'), ...filesIn('examples', '.dsys')].filter(({ text }) =>
+const files = [...filesIn('test/library-tests', '.dsys'), ...filesIn('examples', '.dsys')].filter(({ text }) =>
   /^\s*(expect finding|accept) /m.test(text),
 );
 
