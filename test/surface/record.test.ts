@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import { library } from '../support/library.ts';
 import { recordModule } from './library.ts';
-import { brokenPromises, type Exception, parseSurface, Recorder, type Surface, surfaceText } from './record.ts';
+import { addRelease, brokenPromises, type Exception, parseSurface, Recorder, readRelease, type Surface, surfaceText } from './record.ts';
 
 const released = `const base = 50ms
 protocol P(size: Int, beat: Duration = 2 * base, wait: Duration = 1000ms, mode: Mode = Mode.Fast) {
@@ -86,5 +86,20 @@ describe('a comparison with a release', () => {
     const recorder = new Recorder();
     recorder.add('a').add('b', { type: 'x: Int | String', default: 'one\ntwo' });
     expect(parseSurface(`# comment\r\n${surfaceText(recorder.surface).replaceAll('\n', '\r\n')}`)).toEqual(recorder.surface);
+  });
+});
+
+describe('the record of all releases', () => {
+  const surfaces = ['a\nb | default: 1\nc', 'a\nb | default: 2\nd | default: ', 'a\nb | default: 1\nc\ne'].map(parseSurface);
+  const record = surfaces.reduce((text, surface, at) => addRelease(text, `v${at}`, surface), '');
+
+  it('gives each release back, also if an item changes, goes or returns', () => {
+    expect(surfaces.map((_, at) => readRelease(record, `v${at}`))).toEqual(surfaces);
+    expect(record.match(/^a$/gm)).toHaveLength(1);
+  });
+
+  it('refuses to rewrite a release, or to read one that it lacks', () => {
+    expect(() => addRelease(record, 'v1', new Map())).toThrow('already recorded');
+    expect(() => readRelease(record, 'v')).toThrow("isn't recorded");
   });
 });

@@ -3,6 +3,7 @@
  *
  *   library consensus/raft > protocol Raft > parameter heartbeat | position: 1 | type: Duration | default: 50ms
  */
+import { groupBy } from '../../src/base/group-by.ts';
 
 /** `required` marks what users must write, so that adding it to something released breaks their files. */
 export type Facts = Readonly<Record<string, string | number | boolean | undefined>>;
@@ -54,6 +55,31 @@ export function parseSurface(text: string): Surface {
       return [item, Object.fromEntries(facts.map((fact) => [fact.slice(0, fact.indexOf(': ')), fact.slice(fact.indexOf(': ') + 2)]))];
     }),
   );
+}
+
+/** The record of all releases has each line once, below a heading with the releases that had it: `## 5fc7739b b52c062c`. */
+function splitRecord(record: string): { readonly releases: readonly string[]; readonly lines: readonly string[] }[] {
+  const sections = record.split(/^## /m).slice(1);
+  return sections.map((section) => {
+    const [heading = '', ...lines] = section.split('\n').filter((line) => line !== '');
+    return { releases: heading.split(' '), lines };
+  });
+}
+
+export function readRelease(record: string, release: string): Surface {
+  const own = splitRecord(record).flatMap(({ releases, lines }) => (releases.includes(release) ? lines : []));
+  if (own.length === 0) throw new Error(`The surface of ${release} isn't recorded.`);
+  return parseSurface(own.join('\n'));
+}
+
+export function addRelease(record: string, release: string, surface: Surface): string {
+  const sections = splitRecord(record);
+  if (sections.some(({ releases }) => releases.includes(release))) throw new Error(`The surface of ${release} is already recorded.`);
+  const releasesOf = new Map(sections.flatMap(({ releases, lines }) => lines.map((line) => [line, releases] as const)));
+  for (const line of surfaceText(surface).match(/[^\n]+/g) ?? []) releasesOf.set(line, [...(releasesOf.get(line) ?? []), release]);
+  const byHeading = groupBy(releasesOf.keys(), (line) => `## ${releasesOf.get(line)!.join(' ')}`);
+  const header = '# The public surface of the releases that each heading names. Only test/surface/surface.test.ts may write this file.';
+  return [header, ...[...byHeading].flatMap(([heading, lines]) => ['', heading, ...lines]), ''].join('\n');
 }
 
 const promises: Readonly<Record<string, string>> = {

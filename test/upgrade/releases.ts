@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 import type { Library } from '../../src/language/frontend/library.ts';
-import { parseSurface, type Surface } from '../surface/record.ts';
+import { readRelease, type Surface } from '../surface/record.ts';
 
 /** The commit of each version in the changelog, oldest first. */
 export const releases = [
@@ -41,7 +41,7 @@ export function releasedText(release: string, path: string): string | undefined 
 }
 
 export function releasedSurface(release: Release): Surface {
-  return parseSurface(readRecord(`surface-${release}.txt`).toString());
+  return readRelease(readRecord('surface.txt').toString(), release);
 }
 
 export function releasedLibrary(release: Release): Library {
