@@ -1,5 +1,5 @@
+import { DisjointSets } from '../../base/disjoint-sets.ts';
 import { Random } from '../../base/random.ts';
-import { DisjointSets } from './disjoint-sets.ts';
 import type { Graph } from './graph.ts';
 import { pack } from './packed.ts';
 

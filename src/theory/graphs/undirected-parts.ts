@@ -1,4 +1,4 @@
-import { DisjointSets } from './disjoint-sets.ts';
+import { DisjointSets } from '../../base/disjoint-sets.ts';
 import type { Packed } from './packed.ts';
 
 /** For each node, a node that stands for its component, or -1 if it is down. */

@@ -1,3 +1,4 @@
+import { DisjointSets } from '../../base/disjoint-sets.ts';
 import type { Work } from '../../base/work.ts';
 import type { Formula } from '../quorums/formula.ts';
 import type { FailureCauses } from './causes.ts';
@@ -138,15 +139,7 @@ export class ReadOnce {
     /** For each outermost zone, the first subformula that uses it and the number that do. */
     const first = new Map<number, number>();
     const counts = new Map<number, number>();
-    const leader = parts.map((_, i) => i);
-    const find = (i: number): number => {
-      let at = i;
-      while (leader[at] !== at) {
-        leader[at] = leader[leader[at] as number] as number;
-        at = leader[at] as number;
-      }
-      return at;
-    };
+    const sets = new DisjointSets(parts.length);
     const zonesOf: number[][] = parts.map((part, i) => {
       const seen: number[] = [];
       for (const node of part.nodes) {
@@ -161,7 +154,7 @@ export class ReadOnce {
         counts.set(outermost, (counts.get(outermost) ?? 0) + 1);
         const other = first.get(outermost);
         if (other === undefined) first.set(outermost, i);
-        else leader[find(i)] = find(other);
+        else sets.join(i, other);
       }
       this.work.spend(nodeCost * part.nodes.length);
       return seen;
@@ -169,7 +162,7 @@ export class ReadOnce {
     if (first.size === 0) return [{ zone: -1, parts }];
     const clusters = new Map<number, { zone: number; parts: Part[] }>();
     parts.forEach((part, i) => {
-      const root = find(i);
+      const root = sets.find(i);
       const cluster = clusters.get(root) ?? { zone: -1, parts: [] };
       clusters.set(root, cluster);
       cluster.parts.push(part);

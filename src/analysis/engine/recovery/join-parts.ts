@@ -1,3 +1,4 @@
+import { DisjointItems } from '../../../base/disjoint-sets.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
 import { type Condition, componentAt, componentsIn, type ServiceGraph } from '../../services/graph.ts';
@@ -12,10 +13,11 @@ import { graphIndexOf } from '../../services/timeline/scope.ts';
 
 /** Returns a function whose result is the same for the parts of one cluster. */
 export function joinParts(graph: ServiceGraph, parts: readonly Condition[]): (part: Condition) => Condition {
-  const joiner = new Joiner(graph);
+  const clusters = new DisjointItems(parts);
+  const joiner = new Joiner(graph, clusters);
   const claims = joiner.sortUsersFirst(parts).map((part) => joiner.claim(part));
-  for (const [leader, own] of groupBy(claims, ({ part }) => joiner.findLeader(part))) joiner.joinLender(leader, own);
-  return (part) => joiner.findLeader(part);
+  for (const [leader, own] of groupBy(claims, ({ part }) => clusters.find(part))) joiner.joinLender(leader, own);
+  return (part) => clusters.find(part);
 }
 
 interface Claim {
@@ -27,12 +29,14 @@ interface Claim {
 }
 
 class Joiner {
-  private readonly above = new Map<Condition, Condition>();
   private readonly owners = new Map<number, Condition>();
   private readonly targets: readonly (readonly number[])[];
   private readonly usersOfCopies: ReadonlySet<number>;
 
-  constructor(private readonly graph: ServiceGraph) {
+  constructor(
+    private readonly graph: ServiceGraph,
+    private readonly clusters: DisjointItems<Condition>,
+  ) {
     this.targets = graphIndexOf(graph).reliedOn.map((own, component) => [primaryOf(graph, component), ...own]);
     this.usersOfCopies = findUsers(this.targets, (component) => this.hasCopies(component));
   }
@@ -56,7 +60,7 @@ class Joiner {
     for (const component of reached) {
       const owner = owners.get(component);
       if (owner !== undefined) {
-        if (this.usersOfCopies.has(component)) this.join(part, owner);
+        if (this.usersOfCopies.has(component)) this.clusters.join(part, owner);
         else borrowed.push(component);
         continue;
       }
@@ -73,29 +77,16 @@ class Joiner {
     const reached = new Set(claims.flatMap(({ borrowed }) => borrowed));
     for (const component of reached) {
       const owner = this.owners.get(component);
-      const lender = owner && this.findLeader(owner);
-      if (lender === this.findLeader(leader)) continue;
+      const lender = owner && this.clusters.find(owner);
+      if (lender === this.clusters.find(leader)) continue;
       for (const next of this.targets[component] ?? []) reached.add(next);
       if (lender === undefined) continue;
       const count = (repeats.get(lender) ?? 0) + 1;
       repeats.set(lender, count);
       if (count < size) continue;
-      this.join(leader, lender);
+      this.clusters.join(leader, lender);
       return;
     }
-  }
-
-  findLeader(part: Condition): Condition {
-    const { above } = this;
-    let leader = part;
-    for (let next = above.get(leader); next !== undefined; next = above.get(leader)) leader = next;
-    if (leader !== part) above.set(part, leader);
-    return leader;
-  }
-
-  private join(part: Condition, other: Condition): void {
-    const leader = this.findLeader(other);
-    if (this.findLeader(part) !== leader) this.above.set(this.findLeader(part), leader);
   }
 
   private hasCopies(component: number): boolean {

@@ -1,3 +1,4 @@
+import { DisjointItems } from '../../../base/disjoint-sets.ts';
 import type { Expression, ProtocolCode } from '../../../language/model/code.ts';
 import type { Type } from '../../../language/model/types.ts';
 import { childrenOf, walkExpression, walkStatements } from '../../../language/model/walk.ts';
@@ -10,38 +11,36 @@ export const keysName = (map: string): string => `${map}.keys`;
  * function that gives one name for each group. Variables and fields of the same name count as one.
  */
 export function dimensionsOf(code: ProtocolCode): (name: string) => string {
-  const parents = new Map<string, string>();
-  const find = (name: string): string => (parents.has(name) ? find(parents.get(name) as string) : name);
-  const join = (names: readonly string[]): void => {
-    for (const name of names) if (find(name) !== find(names[0] as string)) parents.set(find(name), find(names[0] as string));
-  };
+  const groups: (readonly string[])[] = [];
   const pass = (declared: readonly { readonly name: string }[] = [], given: readonly Expression[] = []): void => {
-    for (const [at, { name }] of declared.entries()) join([name, ...namesIn(given[at])]);
+    for (const [at, { name }] of declared.entries()) groups.push([name, ...namesIn(given[at])]);
   };
   const visit = (part: Expression): void => {
-    if (part.kind === 'binary') join([...namesIn(part.left), ...elementsOf(part.right)]);
+    if (part.kind === 'binary') groups.push([...namesIn(part.left), ...elementsOf(part.right)]);
     else if (part.kind === 'call') pass(code.functions.find(({ name }) => name === part.function)?.parameters, part.arguments);
     else if (part.kind === 'record') pass(code.records.find(({ name }) => name === part.record)?.fields, part.fields);
-    else if (part.kind === 'quantifier') join([part.variable, ...elementsOf(part.domain)]);
+    else if (part.kind === 'quantifier') groups.push([part.variable, ...elementsOf(part.domain)]);
   };
   for (const { body } of [...code.handlers, ...code.functions]) {
     walkStatements(
       body,
       (each) => {
         if (each.kind === 'let') pass([each], [each.value]);
-        else if (each.kind === 'for') join([each.variable, ...elementsOf(each.domain)]);
+        else if (each.kind === 'for') groups.push([each.variable, ...elementsOf(each.domain)]);
         else if ('message' in each) pass(code.messages.find(({ name }) => name === each.message)?.fields, each.fields);
         if (each.kind !== 'assign') return;
         const { root, steps, type } = each.place;
         const { name } = steps.findLast((step) => step.kind === 'field') ?? root;
-        join([type.kind === 'Map' && each.operator === 'remove' ? keysName(name) : name, ...namesIn(each.value)]);
-        if (steps[0]?.kind === 'index') join([keysName(root.name), ...namesIn(steps[0].index)]);
+        groups.push([type.kind === 'Map' && each.operator === 'remove' ? keysName(name) : name, ...namesIn(each.value)]);
+        if (steps[0]?.kind === 'index') groups.push([keysName(root.name), ...namesIn(steps[0].index)]);
       },
       visit,
     );
   }
   for (const { condition } of code.invariants) walkExpression(condition, visit);
-  return find;
+  const sets = new DisjointItems(groups.flat());
+  for (const names of groups) for (const name of names) sets.join(name, names[0]!);
+  return (name) => sets.find(name);
 }
 
 function holdsIntegers(type: Type): boolean {

@@ -1,3 +1,4 @@
+import { DisjointSets } from '../../../base/disjoint-sets.ts';
 import { ln } from '../../../base/exact-math.ts';
 import type { Random } from '../../../base/random.ts';
 import { EdgeList } from './edges.ts';
@@ -185,25 +186,13 @@ function joinComponents(n: number, edges: EdgeList, links: LinkSet, stream: Rand
   }
 }
 
-/** Labels each node with the smallest node of its connected component, using union-find. Edges count as undirected. */
+/** Labels each node with the smallest node of its connected component. Edges count as undirected. */
 export function components(n: number, edges: EdgeList): Int32Array {
-  const parent = new Int32Array(n);
-  for (let i = 0; i < n; i++) parent[i] = i;
-  const root = (node: number): number => {
-    let at = node;
-    while (parent[at] !== at) {
-      parent[at] = parent[parent[at] as number] as number;
-      at = parent[at] as number;
-    }
-    return at;
-  };
+  const sets = new DisjointSets(n);
   edges.forEach((a, b) => {
-    const ra = root(a);
-    const rb = root(b);
-    // The smaller root wins, so that a component is named by its least node.
-    if (ra < rb) parent[rb] = ra;
-    else parent[ra] = rb;
+    sets.join(a, b);
   });
-  for (let i = 0; i < n; i++) parent[i] = root(i);
-  return parent;
+  const smallest = new Int32Array(n);
+  for (let node = n - 1; node >= 0; node--) smallest[sets.find(node)] = node;
+  return smallest.map((_, node) => smallest[sets.find(node)]!);
 }

@@ -1,3 +1,4 @@
+import { DisjointSets } from '../../../base/disjoint-sets.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { Budgets } from './budgets.ts';
 import type { Candidate } from './configuration.ts';
@@ -16,23 +17,18 @@ export function lastWord({ name }: Workload): string {
 
 /** Workloads that share any key are in the same group. */
 export function grouped(candidates: readonly Candidate[], budgets: Budgets, scheduler: Scheduler): readonly (readonly Candidate[])[] {
-  const leaders = candidates.map((_, index) => index);
-  const leaderOf = (index: number): number => {
-    let leader = index;
-    while (leaders[leader] !== leader) leader = leaders[leader] as number;
-    leaders[index] = leader;
-    return leader;
-  };
+  const sets = new DisjointSets(candidates.length);
   const firsts = new Map<string, number>();
   for (const [index, candidate] of candidates.entries()) {
     for (const key of keysOf(candidate, budgets, scheduler)) {
       const scoped = `${candidate.workload.resource.namespace ?? 'default'} ${key}`;
       const first = firsts.get(scoped);
       if (first === undefined) firsts.set(scoped, index);
-      else leaders[leaderOf(index)] = leaderOf(first);
+      else sets.join(index, first);
     }
   }
-  return [...groupBy(candidates.keys(), leaderOf).values()].map((indices) => indices.map((index) => candidates[index] as Candidate));
+  const groups = groupBy(candidates.keys(), (index) => sets.find(index));
+  return [...groups.values()].map((indices) => indices.map((index) => candidates[index] as Candidate));
 }
 
 function keysOf({ workload, entry, configuration }: Candidate, budgets: Budgets, scheduler: Scheduler): readonly string[] {

@@ -32,3 +32,23 @@ export class DisjointSets {
     return size;
   }
 }
+
+/** The same for items that aren't indices. Only the given items can be joined, and any other one is alone in its set. */
+export class DisjointItems<Item> {
+  private readonly indices: ReadonlyMap<Item, number>;
+  private readonly sets: DisjointSets;
+
+  constructor(private readonly items: readonly Item[]) {
+    this.indices = new Map(items.map((item, index) => [item, index]));
+    this.sets = new DisjointSets(items.length);
+  }
+
+  find(item: Item): Item {
+    const index = this.indices.get(item);
+    return index === undefined ? item : this.items[this.sets.find(index)]!;
+  }
+
+  join(one: Item, other: Item): void {
+    this.sets.join(this.indices.get(one)!, this.indices.get(other)!);
+  }
+}
