@@ -17,6 +17,7 @@ export const hasChange = (text) => /^\s*change \w+/m.test(text);
 export async function readInputs(generatedCount) {
   const sources = await importSource(`
     export { realisticSystems } from './bench/systems.ts';
+    export { readKnownBugs } from './test/support/known-bugs.ts';
     export { Dice } from './test/systems/dice.ts';
     export { draw } from './test/systems/draw.ts';
     export { textOf } from './test/systems/print.ts';
@@ -26,8 +27,9 @@ export async function readInputs(generatedCount) {
   const twins = sources
     .realisticSystems(root)
     .map(({ name, text, broken }) => ({ path: `twins/${name}.dsys`, text: broken, earlier: text }));
+  const bugs = sources.readKnownBugs(root).map(({ name, text }) => ({ path: `known-bugs/${name}.dsys`, text }));
   const generated = Array.from({ length: generatedCount }, (_, at) => generateSystem(at + 1, sources));
-  return [...shipped.flatMap(readFolder), ...migrations, ...twins, ...generated];
+  return [...shipped.flatMap(readFolder), ...migrations, ...twins, ...bugs, ...generated];
 }
 
 function readFolder(folder) {

@@ -3,6 +3,7 @@ import { DebugSession } from '../../../src/apps/debugger/debug-session.ts';
 import { matchesLaunch } from '../../../src/apps/debugger/launch.ts';
 import { Replay } from '../../../src/apps/debugger/replay.ts';
 import type { RunView } from '../../../src/output/editor-api/view-model.ts';
+import { plantedText } from '../../support/planted.ts';
 import { debuggedRun } from '../../support/run-view.ts';
 
 interface Message {
@@ -13,7 +14,7 @@ interface Message {
   readonly body?: never;
 }
 
-const { view: run, runs } = debuggedRun('docs/known-bugs/R2-vote-not-durable.dsys', 4);
+const { view: run, runs } = debuggedRun('R2-vote-not-durable.dsys', 4, plantedText('R2-vote-not-durable'));
 
 /** A session with an editor that keeps what it hears. */
 class Editor {

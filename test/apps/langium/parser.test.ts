@@ -5,6 +5,7 @@ import { createDsysServices } from '../../../src/apps/langium/index.ts';
 import { parseText } from '../../../src/language/frontend/parser.ts';
 import { samples } from '../../language/frontend/samples.ts';
 import { plainTree } from '../../support/plain-tree.ts';
+import { plantedBugs } from '../../support/planted.ts';
 import { root, shipped } from './shipped.ts';
 
 const { Dsys } = createDsysServices();
@@ -20,6 +21,8 @@ describe("Langium's parser and ours read the same tree", () => {
   it.each(Object.keys(samples))('%s', (name) => expectSameTree(samples[name]!));
 
   it.each(shipped)('%s', (path) => expectSameTree(readFileSync(join(root, path), 'utf8')));
+
+  it.each(plantedBugs())('$name', ({ text }) => expectSameTree(text));
 
   it.each(['reply\n log.add(1)', 'reply\n x = 1', 'return\n f(1)', 'reply\n to p', 'reply x\n to p', 'x = m.reply\n (1)'])(
     '%j',

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { compileDeployment } from '../../../src/compiler/compile.ts';
 import { runOnce } from '../../../src/execution/simulator/run-once.ts';
+import { plantedText } from '../../support/planted.ts';
 import { checked, reportOf } from './kit.ts';
 
-const planted = readFileSync(new URL('../../../docs/known-bugs/B4-three-generals.dsys', import.meta.url), 'utf8');
+const planted = plantedText('B4-three-generals');
 /** Three or four generals, one of them a traitor, for two rounds. */
 const generals = (count: number, attributes = '') =>
   planted

@@ -96,7 +96,7 @@ function tables(all: readonly Planted[], found: ReadonlyMap<string, string>): st
     '|---|---|---|---|',
     ...all.map((bug) => row([`[${bug.id}]`, bug.breaks, `[${nameOf(bug)}]`, bug.source])),
     '',
-    ...all.map(({ id, file }) => `[${id}]: ../known-bugs/${file}`),
+    ...all.map(({ id, name }) => `[${id}]: ../known-bugs/${name}.bug`),
     ...[...twins].sort().map(([name, path]) => `[${name}]: ${posix.relative('docs/background', path)}`),
     '',
   ].join('\n');
@@ -105,12 +105,6 @@ function tables(all: readonly Planted[], found: ReadonlyMap<string, string>): st
 const bugs = plantedBugs();
 
 describe.each(bugs.map((bug, at) => [`${bug.id}: ${bug.title}`, bug, triesAll || at % 10 === 0] as const))('%s', (_, bug, shrinks) => {
-  it('is its twin with one change', () => {
-    const path = new URL(`../../../docs/known-bugs/${bug.file}`, import.meta.url);
-    if (process.env.UPDATE) writeFileSync(path, bug.text);
-    expect(readFileSync(path, 'utf8')).toBe(bug.text);
-  });
-
   it(shrinks ? 'is found and shrunk' : 'is found', () => {
     const seed = firstSeed(systemWith(bug, bug.protocol), triesAll ? 1 : knownSeed(bug));
     expect(seed).not.toBeNull();

@@ -1,6 +1,6 @@
 /**
  * Runs that show a planted bug, written by hand to be as small as they get: what shrinking the run of a campaign is measured
- * against. Each scenario is put into the system of `docs/known-bugs/ID-….dsys`.
+ * against. Each scenario is put into the system of `docs/known-bugs/ID-….bug`.
  */
 export const smallestKnown: Readonly<Record<string, string>> = {
   // The primary is cut off with its client, and answers although another one takes over.

@@ -9,10 +9,11 @@ import { writeCause } from '../../../../src/output/words/cause.ts';
 import { defaultLimits } from '../../../../src/pipeline/api.ts';
 import { runExplorations } from '../../../../src/pipeline/explore.ts';
 import { checkedFile } from '../../../support/library.ts';
+import { plantedText } from '../../../support/planted.ts';
 import { runScenarios } from '../../../support/run-scenarios.ts';
 
-function run(file: string, seed: number | null, system?: string): ScenarioResult {
-  const { systems } = checkedFile(file);
+function run(file: string, seed: number | null, system?: string, text?: string): ScenarioResult {
+  const { systems } = checkedFile(file, text);
   const code = systems.find((each) => system === undefined || each.code.name === system)?.code as SystemCode;
   const { results } = runScenarios({
     code,
@@ -27,7 +28,7 @@ function run(file: string, seed: number | null, system?: string): ScenarioResult
 }
 
 function planted(name: string, seed: number | null): Cause {
-  return run(`docs/known-bugs/${name}.dsys`, seed).cause!;
+  return run(`${name}.dsys`, seed, undefined, plantedText(name)).cause!;
 }
 
 const listFacts = (cause?: Cause) => [...cause!.explanation.facts, ...cause!.explanation.asides!];
