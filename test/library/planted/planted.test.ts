@@ -6,6 +6,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { groupBy } from '../../../src/base/group-by.ts';
 import { formatDuration } from '../../../src/base/units.ts';
 import type { RunSize, ShrinkReport } from '../../../src/execution/simulator/shrink/report.ts';
 import { expand } from '../../../src/language/model/expand/expand.ts';
@@ -22,7 +23,7 @@ const shrinkRuns = 150;
 const page = new URL('../../../docs/background/known-bugs.md', import.meta.url);
 const pageBefore = readFileSync(page, 'utf8');
 /** By id: what was found, as the page tells it. */
-const rows = new Map([...pageBefore.matchAll(/^\| \[(\w+)\] \|(?: [^|]* \|){7}$/gm)].map(([text, id]) => [id as string, text]));
+const rows = new Map([...pageBefore.matchAll(/^\| \[(\w+)\]\S+ \|(?: [^|]* \|){7}$/gm)].map(([text, id]) => [id as string, text]));
 const triesAll = Boolean(isSoak || process.env.UPDATE);
 
 /** The seed that shows the bug, as the page tells it. */
@@ -81,10 +82,20 @@ function row(cells: readonly string[]): string {
   return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
 }
 
-/** The part of the page that is generated: what a campaign finds, where each bug is from, and the links of both tables. */
+/** The source without the place in it, which the bug's file has. */
+function paperOf({ source }: Planted): string {
+  return source.replace(/, (section|Figure|algorithm|theorem|equation|ch\.|P\d)[^;]*$/, '');
+}
+
+/** For the bugs of one protocol and paper. */
+function sourceRow(own: readonly Planted[]): string {
+  const { twin } = own[0]!;
+  const broken = [...groupBy(own, ({ breaks }) => breaks)].map(([breaks, same]) => `${same.map(({ id }) => id).join(', ')}: ${breaks}`);
+  return row([broken.join('; '), `[${posix.basename(twin, '.dsys')}](${posix.relative('docs/background', twin)})`, paperOf(own[0]!)]);
+}
+
+/** The part of the page that is generated: what a campaign finds, and where each bug is from. */
 function tables(all: readonly Planted[], found: ReadonlyMap<string, string>): string {
-  const nameOf = ({ twin }: Planted): string => twin.replace(/^.*\/(.*)\.dsys$/, '$1');
-  const twins = new Map(all.map((bug) => [nameOf(bug), bug.twin]));
   return [
     row(['id', 'bug', 'seed', 'faults', 'requests', 'nodes', 'events', 'time']),
     '|---|---|---|---|---|---|---|---|',
@@ -92,12 +103,9 @@ function tables(all: readonly Planted[], found: ReadonlyMap<string, string>): st
     '',
     '## What breaks',
     '',
-    row(['id', 'breaks', 'correct protocol', 'source']),
-    '|---|---|---|---|',
-    ...all.map((bug) => row([`[${bug.id}]`, bug.breaks, `[${nameOf(bug)}]`, bug.source])),
-    '',
-    ...all.map(({ id, name }) => `[${id}]: ../known-bugs/${name}.bug`),
-    ...[...twins].sort().map(([name, path]) => `[${name}]: ${posix.relative('docs/background', path)}`),
+    row(['breaks', 'correct protocol', 'source (details in each patch)']),
+    '|---|---|---|',
+    ...[...groupBy(all, (bug) => `${bug.twin} ${paperOf(bug)}`).values()].map(sourceRow),
     '',
   ].join('\n');
 }
@@ -123,7 +131,7 @@ describe.each(bugs.map((bug, at) => [`${bug.id}: ${bug.title}`, bug, triesAll ||
       expect(report?.after.requests).toBeLessThanOrEqual(byHand?.requests ?? 0);
       expect(report?.after.events).toBeLessThanOrEqual(3 * (byHand?.events ?? 0));
     }
-    rows.set(bug.id, row([`[${bug.id}]`, bug.title, String(seed), ...sizeCells(report)]));
+    rows.set(bug.id, row([`[${bug.id}](../known-bugs/${bug.name}.bug)`, bug.title, String(seed), ...sizeCells(report)]));
   });
 
   it('is not in the twin', () => {
