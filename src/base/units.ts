@@ -13,6 +13,11 @@ const durations: readonly (readonly [unit: string, nanoseconds: number])[] = [
   ['ns', 1],
 ];
 
+/** Rounds to so many significant digits. */
+export function roundTo(value: number, digits: number): number {
+  return Number(value.toPrecision(digits));
+}
+
 /** `2.5ms`, `90s`, `1.5h`: the largest unit in which the value is short, at most four significant digits. */
 export function formatDuration(nanoseconds: number): string {
   if (!Number.isFinite(nanoseconds)) return nanoseconds > 0 ? 'unbounded' : String(nanoseconds);
@@ -36,7 +41,7 @@ export function formatTime(nanoseconds: number, digits: number = 3): string {
     if (length <= 1e9) return inUnit >= 1;
     return inUnit >= 3 || Number.isInteger(inUnit);
   }) as (typeof durations)[number];
-  return `${Number((nanoseconds / size).toPrecision(digits))}${unit}`;
+  return `${roundTo(nanoseconds / size, digits)}${unit}`;
 }
 
 /** For tables and cards, in up to two units: `2 h 27 min`, `57 min 25 s`, `315 ms`. */
@@ -65,7 +70,7 @@ export function formatLatency(nanoseconds: number): string {
   if (nanoseconds === Infinity) return 'unbounded';
   if (nanoseconds === 0) return '0 ms';
   const [unit, size] = durations.find(([name, length]) => (name === 's' || name === 'ms') && nanoseconds >= length) ?? ['us', 1e3];
-  return `${Number((nanoseconds / size).toPrecision(3))} ${unit}`;
+  return `${roundTo(nanoseconds / size, 3)} ${unit}`;
 }
 
 /** In the unit that suits the longest of several times, so that they can be compared at a glance. */
@@ -78,13 +83,13 @@ export function formatTimeAmong(nanoseconds: number, longest: number): string {
 
 /** An estimated share or utilization: `62.5%`, `240%`. */
 export function formatShare(share: number, digits: number = 2 + Number(share >= 0.1) + Number(share >= 10)): string {
-  return share > 1e4 ? 'far over 100%' : `${Number((100 * share).toPrecision(digits))}%`;
+  return share > 1e4 ? 'far over 100%' : `${roundTo(100 * share, digits)}%`;
 }
 
 /** Without decimals from 10% up, to avoid false precision. */
 export function formatWholeShare(share: number): string {
   if (!Number.isFinite(share)) return 'over 100%';
-  return share >= 0.1 ? `${Math.round(share * 100)}%` : formatRatio(Number(share.toPrecision(2)));
+  return share >= 0.1 ? `${Math.round(share * 100)}%` : formatRatio(roundTo(share, 2));
 }
 
 /** If the availability would round to 100%, the shortfall is written out. */
@@ -100,7 +105,7 @@ export function formatShareDown(share: number): string {
 
 /** An availability, whose digits are counted in its distance to 100%: `99.9899%`. */
 export function formatNines(share: number, digits: number = 3): string {
-  return `${Number((100 - Number((100 * (1 - share)).toPrecision(digits))).toPrecision(14))}%`;
+  return `${roundTo(100 - roundTo(100 * (1 - share), digits), 14)}%`;
 }
 
 export function formatHops(hops: number): string {
@@ -145,7 +150,7 @@ export function formatSeconds(nanoseconds: number, digits = 6): string {
 
 /** A ratio as an exact percentage literal, or null if it has no exact one. */
 export function exactRatio(ratio: number): string | null {
-  const digits = String(Number((ratio * 100).toPrecision(15)));
+  const digits = String(roundTo(ratio * 100, 15));
   return !digits.includes('e') && Number(`${digits}e-2`) === ratio ? `${digits}%` : null;
 }
 
@@ -169,7 +174,7 @@ export function formatRate(perSecond: number): string {
 }
 
 export function formatRoundedRate(perSecond: number, digits: number = 3): string {
-  return formatRate(Number(perSecond.toPrecision(digits)));
+  return formatRate(roundTo(perSecond, digits));
 }
 
 /** `512B`, `64KiB`, `1.5GiB`. */
@@ -203,7 +208,7 @@ export function formatQuantity(value: number, unit: Unit): string {
 export function formatNumber(value: number): string {
   if (!Number.isFinite(value) && !Number.isNaN(value)) return value > 0 ? '∞' : '-∞';
   if (Number.isInteger(value) && Math.abs(value) < 1e15) return String(value);
-  return String(Number(value.toPrecision(4)));
+  return String(roundTo(value, 4));
 }
 
 /** An integer with thousands separators: `12,345`. It avoids `Intl`, which takes longer to load than most checks take to run. */

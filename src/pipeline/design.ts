@@ -1,7 +1,7 @@
 import { betterQuorums, type DesignResult, designQuorums } from '../analysis/design/design.ts';
 import { type Design, DesignError, type DesignRequest } from '../analysis/design/request.ts';
 import type { Finding, Fix, TextEdit } from '../base/finding.ts';
-import { formatNumber } from '../base/units.ts';
+import { formatNumber, roundTo } from '../base/units.ts';
 import { expand } from '../language/model/expand/expand.ts';
 import type { System } from '../language/model/system.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
@@ -44,7 +44,7 @@ export function quorumFix(code: SystemCode): Fix | null {
     if (better === null) return null;
     const { edits } = replacement(code, system, better.replaces, better.quorums, {});
     const [reads, writes] = better.replaces;
-    const title = `Replace \`${reads}\` and \`${writes}\`: the same nodes can serve ${formatNumber(Number(better.times.toPrecision(2)))}× as much`;
+    const title = `Replace \`${reads}\` and \`${writes}\`: the same nodes can serve ${formatNumber(roundTo(better.times, 2))}× as much`;
     return edits.length === 0 ? null : { title, edits };
   } catch (error) {
     if (error instanceof DesignError) return null;

@@ -2,6 +2,7 @@
 
 import type { FindingCode } from '../base/finding.ts';
 import { sameSpan } from '../base/source.ts';
+import { roundTo } from '../base/units.ts';
 import type { LoadSearchReport, ScenarioResult, Verdict } from '../execution/simulator/result.ts';
 import { type RateRange, type Resource, resources } from '../language/model/load-search.ts';
 import type { ScenarioCode } from '../language/model/system-code.ts';
@@ -66,7 +67,7 @@ function listProbes(rate: number): Required<LoadTrial>[] {
 }
 
 function roundRate(rate: number): number {
-  return Number(rate.toPrecision(2));
+  return roundTo(rate, 2);
 }
 
 export function judgeTrial({ passed, stopped, findings, verdicts }: ScenarioResult, { expectations }: ScenarioCode): TrialOutcome {

@@ -1,5 +1,6 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
+import { roundTo } from '../../base/units.ts';
 import type { Work } from '../../base/work.ts';
 import { asCarried } from '../../language/model/network/carriers.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
@@ -80,5 +81,5 @@ export function slowestBetween(
 
 /** 1 - quantile without floating-point noise, such as exactly 0.001 for 99.9%. */
 export function tailOf(quantile: number): number {
-  return Number((1 - quantile).toPrecision(12));
+  return roundTo(1 - quantile, 12);
 }

@@ -1,6 +1,6 @@
 import type { Fix, TextEdit } from '../../base/finding.ts';
 import { type Span, spanAfter, spanBefore } from '../../base/source.ts';
-import { counted, durationLiteral } from '../../base/units.ts';
+import { counted, durationLiteral, roundTo } from '../../base/units.ts';
 import type { Expression } from '../../language/model/code.ts';
 import { argumentKey, type Overrides } from '../../language/model/expand/expand.ts';
 import { NumberOrigins } from '../../language/model/number-origins.ts';
@@ -153,7 +153,7 @@ export function* argumentFixes(code: SystemCode, system: System, deployment: Dep
   const others = allowed?.kind === 'list' ? otherChoices(value, allowed.items) : keepInRange(otherValues(value, type), range, value, type);
   const isPercentage = type.kind === 'Real' && isWrittenAsPercentage(code, system, deployment, name);
   for (const plain of others) {
-    const other = isPercentage ? { ...plain, text: `${Number((100 * Number(plain.value)).toPrecision(12))}%` } : plain;
+    const other = isPercentage ? { ...plain, text: `${roundTo(100 * Number(plain.value), 12)}%` } : plain;
     if (sets('copies') && other.cost > maxAddedCopies) return;
     if (typeof least === 'number' && typeof other.value === 'number' && other.value < least) continue;
     // Another placement policy needs no more nodes or copies, so it comes before the fixes that do.
@@ -245,7 +245,7 @@ const oneSecond = 1e9;
 function fitInto({ least, most }: SettingRange, wanted: number, type: Type): Omit<OtherValue, 'cost'> {
   const capped = Math.min(most, wanted);
   const value = Math.max(least, type.kind === 'Duration' && least % oneSecond === 0 ? capped - (capped % oneSecond) : capped);
-  if (type.kind !== 'Duration') return { value, text: String(Number(value.toPrecision(12))) };
+  if (type.kind !== 'Duration') return { value, text: String(roundTo(value, 12)) };
   return { value, text: value === 0 ? '0s' : durationLiteral(value) };
 }
 
@@ -294,7 +294,7 @@ function* otherValues(value: Value, type: Type): Generator<OtherValue> {
   } else if ((type.kind === 'Int' || type.kind === 'Real') && typeof value === 'number') {
     const isProbability = value > 0 && value < 1;
     for (const { changed, step } of numbersNear(value)) {
-      if (!isProbability || changed <= 1) yield { value: changed, text: String(Number(changed.toPrecision(12))), cost: step };
+      if (!isProbability || changed <= 1) yield { value: changed, text: String(roundTo(changed, 12)), cost: step };
     }
     if (type.kind === 'Int') {
       const larger = roundNumbers.filter((number) => number > value + maxAdded);
@@ -305,7 +305,7 @@ function* otherValues(value: Value, type: Type): Generator<OtherValue> {
   }
   if (type.kind === 'Duration' && typeof value === 'number' && value > 0) {
     for (const factor of factors) {
-      for (const changed of [value * factor, Math.floor(Number((value / factor).toPrecision(3)))]) {
+      for (const changed of [value * factor, Math.floor(roundTo(value / factor, 3))]) {
         if (changed > 0) yield { value: changed, text: durationLiteral(changed), cost: factor / 2 };
       }
     }

@@ -1,4 +1,4 @@
-import { counted, formatDuration, formatNumber, formatRate, formatRoundedRate, formatWholeShare } from '../../base/units.ts';
+import { counted, formatDuration, formatNumber, formatRate, formatRoundedRate, formatWholeShare, roundTo } from '../../base/units.ts';
 import type { System } from '../../language/model/system.ts';
 import { serviceOf } from '../../theory/probability/queueing.ts';
 import type { Line } from '../facts/cost/lines.ts';
@@ -40,7 +40,7 @@ export function arithmetic(load: NodeLoad, { calls }: SystemLoad): string {
     .map(({ share, call }) => {
       if (load.limit.kind === 'capacity')
         return `${callName(call)}: ${formatRoundedRate(share * capacity)} of its \`capacity\` of ${formatRoundedRate(capacity)}`;
-      const messages = Number(messagesAt(load, call, share).toPrecision(3));
+      const messages = roundTo(messagesAt(load, call, share), 3);
       return `${callName(call)}: ${rateOf(call)} × ${counted(messages, 'message')} × ${time} = ${formatWholeShare(share)}`;
     });
   const idle = load.background - load.ofServices;

@@ -1,5 +1,5 @@
 import type { LoadDoubt } from '../../base/traffic.ts';
-import { formatLatency, formatShare } from '../../base/units.ts';
+import { formatLatency, formatShare, roundTo } from '../../base/units.ts';
 import type { LoadGoal } from '../../language/model/traffic.ts';
 import { phraseServers } from '../../output/words/load-facts.ts';
 import type { ServiceGraph } from '../services/graph.ts';
@@ -8,14 +8,10 @@ import { nameServers } from '../services/traffic/jam-facts.ts';
 
 type Measure = LoadGoal<number>['measure'];
 
-function rounded(value: number, digits: number): number {
-  return Number(value.toPrecision(digits));
-}
-
 /** "2.4×" */
 export function headroomText(factor: number): string {
   if (factor < 0.01) return 'under 0.01×';
-  return `${rounded(factor, factor < 100 ? 2 + Number(factor < 1.2 && factor >= 1) : 3)}×`;
+  return `${roundTo(factor, factor < 100 ? 2 + Number(factor < 1.2 && factor >= 1) : 3)}×`;
 }
 
 /** "p99 latency" */
@@ -25,7 +21,7 @@ export function goalName(measure: Measure): string {
 }
 
 export function limitText(measure: Measure, value: number): string {
-  if (measure === 'failures') return `${rounded(100 - rounded(100 * value, 3), 12)}%`;
+  if (measure === 'failures') return `${roundTo(100 - roundTo(100 * value, 3), 12)}%`;
   return measure === 'utilization' ? formatShare(value) : formatLatency(value);
 }
 

@@ -1,6 +1,7 @@
 // The metrics of a run as plots over time, each with its table.
 
 import uPlot from 'uplot';
+import { roundTo } from '../../base/units.ts';
 import type { PlotView, RunView } from '../../output/editor-api/view-model.ts';
 import { h, tableBesideChart } from './shared/dom.ts';
 import { momentText } from './shared/moment-text.ts';
@@ -132,5 +133,5 @@ class Plot {
 /** A value with three significant digits, large ones in full. */
 function number(value: number | null): string {
   if (value === null) return '–';
-  return Math.abs(value) >= 1000 ? Math.round(value).toLocaleString('en') : String(Number(value.toPrecision(3)));
+  return Math.abs(value) >= 1000 ? Math.round(value).toLocaleString('en') : String(roundTo(value, 3));
 }

@@ -2,7 +2,7 @@
 
 import { componentAt, type ServiceGraph } from '../../analysis/services/graph.ts';
 import { timeoutsInQueue } from '../../analysis/services/traffic/node-waits.ts';
-import { enumerated, formatDuration, formatShare } from '../../base/units.ts';
+import { enumerated, formatDuration, formatShare, roundTo } from '../../base/units.ts';
 import type { Cause } from '../../execution/simulator/cause/cause.ts';
 import type { RunResult } from '../../execution/simulator/result.ts';
 import { type Box, sideKinds } from '../diagram/diagram.ts';
@@ -64,7 +64,7 @@ export class RunReadings {
     const longest = Math.max(timeoutsInQueue * patience, ...waits);
     const backlogGauge = (wait: number): Gauge => {
       if (wait < patience / 4) return { tone: 'ok', text: 'no backlog', bar: [0, 0] };
-      const text = `backlog ${formatDuration(Number(wait.toPrecision(2)))}`;
+      const text = `backlog ${formatDuration(roundTo(wait, 2))}`;
       return { tone: wait > patience ? 'stops' : 'pause', text, bar: [0, wait / longest] };
     };
     const timed = (kind: Reading['kind'], gauges: readonly Gauge[]): Reading[] =>

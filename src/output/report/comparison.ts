@@ -5,7 +5,7 @@ import { getOrInsert } from '../../base/get-or-insert.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { outcomeNames, outcomes } from '../../base/outcomes.ts';
 import { jsonText, printableLine } from '../../base/printable.ts';
-import { formatSpacedTime } from '../../base/units.ts';
+import { formatSpacedTime, roundTo } from '../../base/units.ts';
 import type { NodeGroup } from '../../language/model/system.ts';
 import type * as json from './json-report.ts';
 import { markdownCell, markdownText } from './markdown.ts';
@@ -36,7 +36,7 @@ const nodesOf = ({ groups }: Alternative): number | null => groups && sum(groups
 
 export function costOf({ groups }: Pick<Alternative, 'groups'>): number | null {
   const costs = (groups ?? []).flatMap(({ size, attributes: { cost } }) => (cost === undefined ? [] : [size * cost]));
-  return costs.length === 0 ? null : Number(sum(costs).toPrecision(12));
+  return costs.length === 0 ? null : roundTo(sum(costs), 12);
 }
 
 function headlineOf({ overview: { headline } }: Alternative): string {

@@ -1,5 +1,5 @@
 import type { DesignPoint } from '../../analysis/design/request.ts';
-import { formatDuration, formatNumber, formatRate, formatRatio } from '../../base/units.ts';
+import { formatDuration, formatNumber, formatRate, formatRatio, roundTo } from '../../base/units.ts';
 import type { DesignedSystem } from '../../pipeline/design.ts';
 import { escapeXml } from './xml.ts';
 
@@ -53,7 +53,7 @@ export function designSvg({ system, tradeOff, best, today }: DesignedSystem): st
   const ticks = [0, 0.25, 0.5, 0.75, 1].flatMap((share) => {
     const along = rounded(left + share * (width - left - right));
     const up = rounded(height - bottom - share * (height - top - bottom));
-    const label = (axis: Axis, value: number): string => escapeXml(axis.format(Number((share * value).toPrecision(2))));
+    const label = (axis: Axis, value: number): string => escapeXml(axis.format(roundTo(share * value, 2)));
     return [
       `<line x1="${left}" x2="${width - right}" y1="${up}" y2="${up}" stroke="#d0d7de"/>`,
       `<text x="${left - 8}" y="${up + 4}" text-anchor="end" fill="#57606a">${label(y, maxY)}</text>`,

@@ -1,22 +1,18 @@
 import stringWidth from 'fast-string-width';
 import type { DesignPoint, DesignRequest } from '../../analysis/design/request.ts';
 import { printable } from '../../base/printable.ts';
-import { counted, enumerated, formatDuration, formatNumber, formatRate, formatRatio, listed } from '../../base/units.ts';
+import { counted, enumerated, formatDuration, formatNumber, formatRate, formatRatio, listed, roundTo } from '../../base/units.ts';
 import type { DesignedSystem } from '../../pipeline/design.ts';
 import type { Style } from './style.ts';
 import { wrapped } from './wrap.ts';
 
 /** The metrics of a quorum system. A metric is omitted if its value is null. */
 const designColumns: readonly { readonly title: string; readonly of: (point: DesignPoint) => string | null }[] = [
-  { title: 'throughput', of: ({ throughput }) => (throughput === null ? null : formatRate(significant(throughput))) },
+  { title: 'throughput', of: ({ throughput }) => (throughput === null ? null : formatRate(roundTo(throughput, 4))) },
   { title: 'busiest node', of: ({ load }) => (load === null ? null : formatRatio(load)) },
   { title: 'latency', of: ({ latency }) => (latency === null ? null : formatDuration(latency)) },
-  { title: 'nodes asked', of: ({ network }) => formatNumber(significant(network)) },
+  { title: 'nodes asked', of: ({ network }) => formatNumber(roundTo(network, 4)) },
 ];
-
-function significant(value: number): number {
-  return Number(value.toPrecision(4));
-}
 
 /** Renders a design: the `quorum` lines to paste, their metrics, the strategy for using them, and the alternatives. */
 export function renderDesign(design: DesignedSystem, request: DesignRequest, style: Style, width: number): string {

@@ -1,4 +1,4 @@
-import { formatLatency, formatRoundedRate } from '../../base/units.ts';
+import { formatLatency, formatRoundedRate, roundTo } from '../../base/units.ts';
 import type { LatencyChart } from '../../pipeline/latency-charts.ts';
 import { escapeXml } from './xml.ts';
 
@@ -28,7 +28,7 @@ function drawChart({ service, rate, goal, curves }: LatencyChart): string {
     `<text x="${at[0]}" y="${at[1]}" text-anchor="${anchor}" fill="${colour}">${escapeXml(text)}</text>`;
   const line = (x1: number, y1: number, x2: number, y2: number, style: string): string =>
     `<line x1="${x1}" y1="${y1}" x2="${x2}" y2="${y2}" ${style}/>`;
-  const trafficText = (factor: number): string => (rate > 0 ? formatRoundedRate(factor * rate, 4) : `${Number(factor.toPrecision(3))}×`);
+  const trafficText = (factor: number): string => (rate > 0 ? formatRoundedRate(factor * rate, 4) : `${roundTo(factor, 3)}×`);
   const dashed = 'stroke="#57606a" stroke-dasharray="4 4"';
   const grid = [0, 0.25, 0.5, 0.75, 1].flatMap((share) => [
     line(left, y(share * highest), right, y(share * highest), 'stroke="#d0d7de"'),

@@ -1,6 +1,6 @@
 import { groupBy } from '../../base/group-by.ts';
 import type { ForbiddingFigure, Proposal, RepairChange, RepairGoal, RepairReplay, RepairSize, SystemRepair } from '../../base/repair.ts';
-import { counted, enumerated, formatDuration, formatRatio, formatSpacedHours, listed } from '../../base/units.ts';
+import { counted, enumerated, formatDuration, formatRatio, formatSpacedHours, listed, roundTo } from '../../base/units.ts';
 import { capitalised } from '../words/grammar.ts';
 
 /** The problems that a report of a failed search quotes. */
@@ -65,7 +65,7 @@ function describePart(repair: SystemRepair, name: string, isApplied: boolean): s
 /** "2 changes and 3 more nodes, which cost 420" */
 export function sizeText({ changes, addedNodes, addedCost }: SystemRepair): string {
   const nodes = addedNodes > 0 ? counted(addedNodes, 'more node') : 'no more nodes';
-  return `${counted(changes.length, 'change')} and ${nodes}${addedCost && addedCost > 0 ? `, at a cost of ${Number(addedCost.toPrecision(12))}` : ''}`;
+  return `${counted(changes.length, 'change')} and ${nodes}${addedCost && addedCost > 0 ? `, at a cost of ${roundTo(addedCost, 12)}` : ''}`;
 }
 
 function changeText({ title, goal, price, sizes }: RepairChange): string {

@@ -1,8 +1,8 @@
-import { formatCount, formatRoundedRate } from '../../base/units.ts';
+import { formatCount, formatRoundedRate, roundTo } from '../../base/units.ts';
 
 /** `150,000/s`, in three digits. */
 export function formatLoad(rate: number): string {
-  return rate < 1_000 ? formatRoundedRate(rate) : `${formatCount(Number(rate.toPrecision(3)))}/s`;
+  return rate < 1_000 ? formatRoundedRate(rate) : `${formatCount(roundTo(rate, 3))}/s`;
 }
 
 export function describeBounds({ holdsUpTo, failsAt }: { readonly holdsUpTo: number | null; readonly failsAt: number | null }): string {

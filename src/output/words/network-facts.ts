@@ -9,6 +9,7 @@ import {
   formatShareDown,
   formatSize,
   formatTime,
+  roundTo,
 } from '../../base/units.ts';
 import type { FactTable } from './grammar.ts';
 import { agree, listNames, quote } from './grammar.ts';
@@ -63,7 +64,7 @@ export const networkFacts: FactTable<NetworkFact> = {
     sentence: ({ event, share, takes }) =>
       `${quote(event)} takes about ${formatTime(takes, 2)} to reach ${formatRatio(share)} of the members`,
   },
-  'spread-upload': { sentence: ({ bytes }) => `each node uploads about ${formatSize(Number(bytes.toPrecision(2)))}` },
+  'spread-upload': { sentence: ({ bytes }) => `each node uploads about ${formatSize(roundTo(bytes, 2))}` },
   'spread-repeats': {
     sentence: ({ event, share }) => `about ${formatShare(share, 2)} of the ${quote(event)} events repeat a value that is still spreading`,
   },

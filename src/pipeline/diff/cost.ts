@@ -1,3 +1,4 @@
+import { roundTo } from '../../base/units.ts';
 import { inBoth, type Versions } from '../../base/versions.ts';
 import type { System } from '../../language/model/system.ts';
 import type { LocalChange } from './change.ts';
@@ -6,7 +7,7 @@ import type { LocalChange } from './change.ts';
 export function costChanges(systems: Versions<System>): LocalChange[] {
   const { old, now } = inBoth(systems, ({ groups }) => {
     const sum = groups.reduce((total, { size, attributes: { cost = 0 } }) => total + size * cost, 0);
-    return Number(sum.toPrecision(12));
+    return roundTo(sum, 12);
   });
   if (old === 0 || now === 0 || old === now) return [];
   const isPartial = systems.now.groups.some(({ attributes }) => attributes.cost === undefined);

@@ -5,7 +5,7 @@ import { uniqueBy } from '../../base/group-by.ts';
 import type { Proposal } from '../../base/repair.ts';
 import { contains } from '../../base/source.ts';
 import type { Suggestion } from '../../base/suggestion.ts';
-import { durationLiteral, formatBandwidth, listed } from '../../base/units.ts';
+import { durationLiteral, formatBandwidth, listed, roundTo } from '../../base/units.ts';
 import { childrenOf } from '../../language/frontend/elaborate/walk.ts';
 import type * as ast from '../../language/frontend/generated/ast.ts';
 import { spanOf } from '../../language/frontend/syntax.ts';
@@ -84,7 +84,7 @@ function writeSuggestion(subject: Subject, system: System, suggestion: Suggestio
 /** Null unless the callee states its usual time. */
 function writeTimeout({ services }: System, callee: string | undefined, factor: number): string | null {
   const latency = services.find(({ name }) => name === callee)?.external?.latency;
-  return latency ? durationLiteral(Number((factor * mean(latency)).toPrecision(2))) : null;
+  return latency ? durationLiteral(roundTo(factor * mean(latency), 2)) : null;
 }
 
 function setUplink(subject: Subject, { group, bandwidth }: Extract<Suggestion, { readonly kind: 'uplink' }>): TextEdit[] {

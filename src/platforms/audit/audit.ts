@@ -4,7 +4,7 @@ import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { once } from '../../base/once.ts';
 import { type OutcomeName, predicateOf } from '../../base/outcomes.ts';
 import type { Statement } from '../../base/statement.ts';
-import { listed } from '../../base/units.ts';
+import { listed, roundTo } from '../../base/units.ts';
 import type { Library } from '../../language/frontend/library.ts';
 import type { CheckedApplication } from './application/check.ts';
 import { lacksSpare } from './application/check.ts';
@@ -183,7 +183,7 @@ function assess(whole: Cluster, judge: Judge): Pick<Reading, 'findings' | 'state
   const isSlow = pause > 0 && pause > 2 * judge.pause(withDefaultTiming(whole));
   if (isSlow) {
     const text = `\`${name}\` can stop ${pauseText(pause)}, because of its timeouts`;
-    const slow = clause('slow-failover', [name], text, [Number(pause.toPrecision(3))]);
+    const slow = clause('slow-failover', [name], text, [roundTo(pause, 3)]);
     risks.push(pause > maxBriefStop ? risk(['stops'], slow) : assumedAt(at, `it is acceptable that ${text}`));
   }
   const isPlaced = members.some(({ machine, zone }) => machine !== undefined || zone !== undefined);

@@ -1,6 +1,6 @@
 import type { Finding } from '../../base/finding.ts';
 import type { Statement } from '../../base/statement.ts';
-import { enumerated, formatDuration } from '../../base/units.ts';
+import { enumerated, formatDuration, roundTo } from '../../base/units.ts';
 import { copiesOf, entryOf, settingFor, stopsOf, votersOf } from './catalogue.ts';
 import type { Cluster, Member, Proviso, SurvivedLoss } from './cluster.ts';
 import type { Judge, Verdict } from './judge.ts';
@@ -72,7 +72,7 @@ export function withFewUnread(statement: Statement): Statement {
 
 /** The pause of a failover, which is an estimate. */
 export function pauseText(time: number): string {
-  return `for up to ${formatDuration(Number(time.toPrecision(3)))} after a failure`;
+  return `for up to ${formatDuration(roundTo(time, 3))} after a failure`;
 }
 
 /** The faults that a cluster survives, as a list. */

@@ -1,4 +1,5 @@
 import { groupBy } from '../../base/group-by.ts';
+import { roundTo } from '../../base/units.ts';
 import { Identifiers } from './identifiers.ts';
 import { type Chain, cometChain, isUrl, type Validator } from './validator.ts';
 
@@ -36,7 +37,7 @@ const comment = (text: string): string => text.replace(/[^\p{L}\p{N} -~]/gu, '?'
 function exponentFor(stakes: readonly number[]): number {
   const most = Math.floor(Math.log10(maxTotal / stakes.reduce((sum, stake) => sum + stake, 0)));
   let exponent = Math.min(0, most);
-  while (exponent < most && !stakes.every((stake) => Number.isInteger(Number((stake * 10 ** exponent).toPrecision(15))))) exponent++;
+  while (exponent < most && !stakes.every((stake) => Number.isInteger(roundTo(stake * 10 ** exponent, 15)))) exponent++;
   return exponent;
 }
 

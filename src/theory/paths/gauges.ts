@@ -1,3 +1,4 @@
+import { roundTo } from '../../base/units.ts';
 import type { Work } from '../../base/work.ts';
 import type { Access } from '../../language/model/network/access.ts';
 import type { Network } from '../../language/model/system.ts';
@@ -82,5 +83,5 @@ export function sumTraffic({ flows, extra }: LoadedNetwork): number {
 
 /** Drops that error, so that a link that is exactly at a limit meets it. */
 export function roundShare(utilization: number): number {
-  return Number(utilization.toPrecision(9));
+  return roundTo(utilization, 9);
 }

@@ -6,7 +6,7 @@ import { gapId } from '../../../base/gap-names.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { Replay } from '../../../base/replay.ts';
 import type { Span } from '../../../base/source.ts';
-import { formatBandwidth, formatDuration, formatRoundedRate } from '../../../base/units.ts';
+import { formatBandwidth, formatDuration, formatRoundedRate, roundTo } from '../../../base/units.ts';
 import { limitsBandwidth } from '../../../language/model/network/access.ts';
 import { limitsAllLinks } from '../../../language/model/network-goal.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
@@ -223,9 +223,9 @@ function lineArithmetic(line: LineLoad, { calls }: SystemLoad): string {
     .map((share, i) => ({ share, call: calls[i] as CallLoad }))
     .filter(({ share }) => share > 0.0005)
     .sort((a, b) => b.share - a.share)
-    .map(({ share, call }) => `${callName(call)} needs ${formatBandwidth(Number((share * line.bandwidth).toPrecision(3)))}`);
+    .map(({ share, call }) => `${callName(call)} needs ${formatBandwidth(roundTo(share * line.bandwidth, 3))}`);
   if (line.background > 0.0005) {
-    parts.push(`background messages need ${formatBandwidth(Number((line.background * line.bandwidth).toPrecision(3)))}`);
+    parts.push(`background messages need ${formatBandwidth(roundTo(line.background * line.bandwidth, 3))}`);
   }
   return parts.join(', ');
 }

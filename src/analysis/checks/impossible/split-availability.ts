@@ -1,5 +1,5 @@
 import type { Finding } from '../../../base/finding.ts';
-import { formatDuration, formatRatio, listed } from '../../../base/units.ts';
+import { formatDuration, formatRatio, listed, roundTo } from '../../../base/units.ts';
 import type { Criterion } from '../../../language/model/builtins/criteria.ts';
 import { targetedNodes } from '../../../language/model/fault-targets.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
@@ -190,9 +190,7 @@ function describe(
 ): Finding {
   const operations = [...new Set(promises.map(({ operation }) => operation))];
   const asked =
-    allowed === 0
-      ? `every call of ${listed(operations)}`
-      : `${formatRatio(Number((1 - allowed).toPrecision(4)))} of the calls of ${listed(operations)}`;
+    allowed === 0 ? `every call of ${listed(operations)}` : `${formatRatio(roundTo(1 - allowed, 4))} of the calls of ${listed(operations)}`;
   const [first, second] = nodeNames(system, [writer.client, reader.client]);
   return {
     code: 'DS3702',
@@ -200,7 +198,7 @@ function describe(
     span,
     message:
       `No protocol can keep \`${scenario.name}\` linearizable and answer ${asked}: the network is split for ${formatDuration(split.to - split.from)}, and ` +
-      `${keyed ? 'some calls' : `at least ${formatRatio(Number(share.toPrecision(2)))} of the calls`} must wait for the other side.`,
+      `${keyed ? 'some calls' : `at least ${formatRatio(roundTo(share, 2))} of the calls`} must wait for the other side.`,
     why:
       'During a partition, a linearizable object cannot answer on both sides: a read on one side would miss the writes on the other. The side ' +
       'with a majority can stay available, and the other one has to wait.',

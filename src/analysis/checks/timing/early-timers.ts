@@ -1,7 +1,7 @@
 import type { Finding } from '../../../base/finding.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
 import { WeakMemo } from '../../../base/memo.ts';
-import { formatDuration, formatRatio } from '../../../base/units.ts';
+import { formatDuration, formatRatio, roundTo } from '../../../base/units.ts';
 import { Work } from '../../../base/work.ts';
 import type { Handler, ProtocolCode } from '../../../language/model/code.ts';
 import { fingerprintOf } from '../../../language/model/fingerprint.ts';
@@ -117,7 +117,7 @@ function describe(
     span: deployment.nameSpan,
     message:
       `${deploymentName(system, deployment)} ${wait.resends ? 'sends again' : 'gives up'} too early: \`${wait.timer}\` can fire after ${formatDuration(shortest)}, ` +
-      `but ${formatRatio(Number(chance.toPrecision(3)))} of round trips from \`${from}\` to \`${to}\` take longer (${quantile}: ${round}).`,
+      `but ${formatRatio(roundTo(chance, 3))} of round trips from \`${from}\` to \`${to}\` take longer (${quantile}: ${round}).`,
     why:
       `\`${head(wait.by)}\` sends \`${wait.asks}\` and sets the timer, and \`on ${wait.endedBy}\` stops it. That takes at least a round trip. ` +
       (wait.resends

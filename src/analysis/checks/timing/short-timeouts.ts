@@ -1,5 +1,5 @@
 import type { Finding } from '../../../base/finding.ts';
-import { counted, formatDuration, formatRatio } from '../../../base/units.ts';
+import { counted, formatDuration, formatRatio, roundTo } from '../../../base/units.ts';
 import { orOutOfWork, Work } from '../../../base/work.ts';
 import type { System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
@@ -148,17 +148,17 @@ function describe(system: System, workload: Workload, call: WorkloadCall, late: 
 function describeExpected(system: System, workload: Workload, call: WorkloadCall, { answered, latency, queueing }: InTime): Finding {
   const timeout = call.timeout ?? 0;
   const deployment = system.deployments[call.deployment];
-  const time = formatDuration(Number(latency.toPrecision(3)));
+  const time = formatDuration(roundTo(latency, 3));
   const isQueued = queueing > latency / 100;
   const cause = isQueued
-    ? `of which it spends ${formatDuration(Number(queueing.toPrecision(3)))} in queues`
+    ? `of which it spends ${formatDuration(roundTo(queueing, 3))} in queues`
     : 'even if nothing fails and nobody else calls';
   return {
     ...describeAttempts(call, isQueued),
     message:
       `Most attempts of \`${call.operation}\` (\`${workload.name}\`) time out after ${formatDuration(timeout)}: ` +
       `${deployment ? deploymentName(system, deployment) : 'the protocol'} takes about ${time} to answer, ${cause}. ` +
-      `${answered < 0.005 ? 'Hardly any are' : `About ${formatRatio(Number(answered.toPrecision(2)))} are`} answered in time.`,
+      `${answered < 0.005 ? 'Hardly any are' : `About ${formatRatio(roundTo(answered, 2))} are`} answered in time.`,
     help: `Set the timeout to several times ${time}, or ${isQueued ? 'add capacity' : 'place members and clients closer together'}.`,
     numbers: { timeout, latency, answered, attempts: call.retries + 1 },
   };

@@ -1,4 +1,4 @@
-import { formatDuration } from '../../../base/units.ts';
+import { formatDuration, roundTo } from '../../../base/units.ts';
 import { inBoth } from '../../../base/versions.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
@@ -14,7 +14,7 @@ export function describePauseChanges(comparison: Comparison<MeasuredComponent>):
   const change = changes.find(({ trend }) => trend === 'worse') ?? changes.find(({ now }) => now.faults === null);
   // A pause also goes away if it turns into an outage.
   if (change === undefined || (change.trend === 'better' && comparison.survival === 'worse')) return [];
-  const { old, now } = inBoth(change, ({ value }) => formatDuration(Number(value.toPrecision(3))));
+  const { old, now } = inBoth(change, ({ value }) => formatDuration(roundTo(value, 3)));
   const predicate =
     change.now.value === 0
       ? `no longer pause(s) after a failure (previously for up to ${old})`

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts';
-import { counted, formatDuration, formatRatio, formatRoundedRate } from '../../../base/units.ts';
+import { counted, formatDuration, formatRatio, formatRoundedRate, roundTo } from '../../../base/units.ts';
 import type { NonEmpty } from '../../../base/verdict.ts';
 import { inBoth, type Versions } from '../../../base/versions.ts';
 import { mean } from '../../../language/model/distributions.ts';
@@ -141,7 +141,7 @@ function describeLatency(comparison: Comparison<Service>): GoalChange[] {
   return worst
     .filter(({ now }) => now.value <= (now.limit as number))
     .map(({ old, now, trend }) => {
-      const time = inBoth({ old, now }, ({ value }) => formatDuration(Number(value.toPrecision(3))));
+      const time = inBoth({ old, now }, ({ value }) => formatDuration(roundTo(value, 3)));
       const predicate = `now answer(s) with a ${goalName(now.part)} of ${time.now} instead of ${time.old}${describeFaults(now)}`;
       return { effect: trend, kind: 'survival', predicate };
     });

@@ -1,4 +1,4 @@
-import { formatRatio } from '../../../base/units.ts';
+import { formatRatio, roundTo } from '../../../base/units.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { AttributeCode, SystemCode } from '../../../language/model/system-code.ts';
 import { constantFixes, type FixCandidate } from '../../fixes/candidates.ts';
@@ -27,7 +27,7 @@ function* raiseOption({ links }: SystemCode, at: number, option: AttributeCode):
   if (edges.kind !== 'shape' || written.kind !== 'literal' || typeof written.value !== 'number') return;
   const isShare = written.value < 1;
   for (let step = 1; step <= maxSteps; step++) {
-    const value = isShare ? Number((written.value * 1.25 ** step).toPrecision(2)) : written.value + step;
+    const value = isShare ? roundTo(written.value * 1.25 ** step, 2) : written.value + step;
     const text = isShare ? formatRatio(value) : `${value}`;
     const options = edges.options.map((each) => (each === option ? { ...option, value: { ...written, value } } : each));
     yield {

@@ -1,6 +1,6 @@
 import type { Finding } from '../../../base/finding.ts';
 import { withAsides } from '../../../base/finding.ts';
-import { formatCount, formatRatio, listed } from '../../../base/units.ts';
+import { formatCount, formatRatio, listed, roundTo } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { Requirement } from '../../../language/model/code.ts';
 import type { Sharding } from '../../../language/model/shards/sharding.ts';
@@ -74,7 +74,7 @@ function totalShare(classes: readonly PartitionClass[]): number {
 
 /** Removes the noise of floating-point sums, which depends on the order of the nodes. */
 function rounded(share: number): number {
-  return Number(share.toPrecision(10));
+  return roundTo(share, 10);
 }
 
 function damageOf(requirement: Requirement, violation: ViolatingClass, facts: Facts, exposed: number): Damage {

@@ -2,7 +2,7 @@ import type { Fact } from '../../../base/explanation/explanation.ts';
 import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
 import type { Suggestion } from '../../../base/suggestion.ts';
-import { formatBandwidth, formatQuantity, formatSize } from '../../../base/units.ts';
+import { formatBandwidth, formatQuantity, formatSize, roundTo } from '../../../base/units.ts';
 import { metrics } from '../../../language/model/builtins/metrics.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';
 import { tell } from '../../../output/words/findings.ts';
@@ -92,5 +92,5 @@ export function largePayloadText(deployment: string): string {
 }
 
 function roughly({ metric, value }: Figure): string {
-  return formatQuantity(Number(value.toPrecision(2)), metrics[metric.kind].unit);
+  return formatQuantity(roundTo(value, 2), metrics[metric.kind].unit);
 }

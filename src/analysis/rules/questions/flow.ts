@@ -1,4 +1,4 @@
-import { formatNumber, listed } from '../../../base/units.ts';
+import { formatNumber, listed, roundTo } from '../../../base/units.ts';
 import { OutOfWork, Work } from '../../../base/work.ts';
 import type { flowQuestions } from '../../../language/model/builtins/questions.ts';
 import { type OperationFlow, operationFlow } from '../../facts/cost/index.ts';
@@ -12,7 +12,7 @@ export const flowAnswerers: Readonly<Record<keyof typeof flowQuestions, Answerer
 
 function messagesPer(asked: AskedQuestion): Answer {
   const { messages, total } = flowOf(asked);
-  const kinds = messages.map(({ kind, expected }) => `\`${kind}\` ${formatNumber(Number(expected.toPrecision(3)))}`);
+  const kinds = messages.map(({ kind, expected }) => `\`${kind}\` ${formatNumber(roundTo(expected, 3))}`);
   return { value: total.expected, remarks: kinds.length === 0 ? [] : [`One call sends: ${kinds.join(', ')}.`] };
 }
 

@@ -1,4 +1,4 @@
-import { counted, formatDuration, formatNumber, formatRate, formatRoundedRate, formatWholeShare } from '../../../base/units.ts';
+import { counted, formatDuration, formatNumber, formatRate, formatRoundedRate, formatWholeShare, roundTo } from '../../../base/units.ts';
 import { OutOfWork, Work } from '../../../base/work.ts';
 import { declaredScaling } from '../../../language/model/declared-scaling.ts';
 import { mean } from '../../../language/model/distributions.ts';
@@ -76,7 +76,7 @@ function flowRows(subject: CardSubject): CardRow[] {
       rows.push({
         label: 'with no calls',
         value: `${amount(background.total, 'message')} a second`,
-        notes: [`${background.messages.map(({ kind, rate }) => `\`${kind}\` ${formatRate(significant(rate))}`).join(', ')}.`],
+        notes: [`${background.messages.map(({ kind, rate }) => `\`${kind}\` ${formatRate(roundTo(rate, 3))}`).join(', ')}.`],
         data: {
           perSecond: background.total,
           messages: background.messages.map(({ kind, rate, bytes }) => ({ kind, perSecond: rate, bytes })),
@@ -129,7 +129,7 @@ function range({ least, most }: Estimate, noun: string): string {
 
 /** "1 message", "5.33 messages" */
 function amount(value: number, noun: string): string {
-  return counted(significant(value), noun);
+  return counted(roundTo(value, 3), noun);
 }
 
 function estimateData({ least, expected, most }: Estimate): { readonly [name: string]: CardData } {
@@ -315,7 +315,7 @@ function headroomRows(
   const rates = load.calls.filter(({ call }) => call.rate !== null);
   const notes = rates.map(
     ({ call, workload, clients }) =>
-      `\`${call.operation}\` of \`${workload.name}\`: up to ${formatRate(significant((call.rate ?? 0) * least))} per client (${counted(clients.length, 'client')}).`,
+      `\`${call.operation}\` of \`${workload.name}\`: up to ${formatRate(roundTo((call.rate ?? 0) * least, 3))} per client (${counted(clients.length, 'client')}).`,
   );
   return [
     {
@@ -430,11 +430,6 @@ function scalingRows({ system, deployment }: CardSubject): CardRow[] {
   return rows;
 }
 
-/** Rounds to three significant digits, because an estimate is no more precise than that. */
-function significant(value: number): number {
-  return Number(value.toPrecision(3));
-}
-
 function rounded(value: number): string {
-  return formatNumber(significant(value));
+  return formatNumber(roundTo(value, 3));
 }

@@ -1,4 +1,4 @@
-import { formatDuration, formatNumber, formatSpacedTime, listed } from '../../../base/units.ts';
+import { formatDuration, formatNumber, formatSpacedTime, listed, roundTo } from '../../../base/units.ts';
 import { zoneNoun } from '../../../language/model/domains.ts';
 import type { System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
@@ -75,7 +75,7 @@ function worstRow({ system, deployment, model, facts }: CardSubject): CardRow | 
 export function yearlyPauseRows(system: System, { causes }: YearlyPauses): CardRow[] {
   return causes.map(({ kind, index, count, time }) => ({
     label: `pauses when ${kind === 'zone' ? zoneNoun(system.zones[index]) : 'a node of'} \`${nameOf(system, kind, index)}\` fails`,
-    value: `${formatSpacedTime(time)} a year, from ${formatNumber(Number(count.toPrecision(2)))} ${count === 1 ? 'failure' : 'failures'}`,
+    value: `${formatSpacedTime(time)} a year, from ${formatNumber(roundTo(count, 2))} ${count === 1 ? 'failure' : 'failures'}`,
     data: { kind, names: [nameOf(system, kind, index)], failures_per_year: count, pause_ns_per_year: time },
   }));
 }

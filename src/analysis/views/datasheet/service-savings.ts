@@ -1,6 +1,6 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
-import { durationLiteral } from '../../../base/units.ts';
+import { durationLiteral, roundTo } from '../../../base/units.ts';
 import { ifDecided, Work } from '../../../base/work.ts';
 import { argumentKey } from '../../../language/model/expand/expand.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
@@ -94,7 +94,7 @@ export class Savings {
       const value = given.find((argument) => argument.name === name)?.value;
       if (!protocol || isDerived || type.kind !== 'Duration' || typeof value !== 'number' || goalsOf(protocol).has(name)) return [];
       const candidates = [2 / 3, 1 / 2].map((factor): FixCandidate => {
-        const shorter = Number((value * factor).toPrecision(2));
+        const shorter = roundTo(value * factor, 2);
         const key = argumentKey(index, name);
         const title = `Lower \`${name}\` of \`${called}\` from ${durationLiteral(value)} to ${durationLiteral(shorter)}, at the risk of needless failovers`;
         return { title, edits: [], cost: 1, key: `${key} ${shorter}`, overrides: { arguments: { [key]: shorter } } };

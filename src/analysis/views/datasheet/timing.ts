@@ -1,4 +1,4 @@
-import { counted, formatDuration, formatNumber, formatRatio } from '../../../base/units.ts';
+import { counted, formatDuration, formatNumber, formatRatio, roundTo } from '../../../base/units.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { knownBounds } from '../../facts/cost/index.ts';
 import { largestDrift } from '../../facts/drift.ts';
@@ -132,7 +132,7 @@ function timerRows({ system, deployment }: CardSubject, roundTrip: Slowest): Tim
       margin: null,
       row: {
         label: `timer \`${watch.timer}\``,
-        value: `${rangeWords(range)}, ${formatNumber(round(beats))} periods of \`${watch.beat}\` (${rangeWords(period)})`,
+        value: `${rangeWords(range)}, ${formatNumber(roundTo(beats, 2))} periods of \`${watch.beat}\` (${rangeWords(period)})`,
         notes: [`Each \`${watch.message}\` resets it.`, ...stateNote(range)],
         data: { timer: watch.timer, shortest: range.shortest, period: finite(period.longest), beats: finite(beats) },
       },
@@ -193,10 +193,5 @@ function driftRow({ system, deployment }: CardSubject): CardRow[] {
 
 /** "1.4×" */
 function times(factor: number | null): string {
-  return `${formatNumber(round(factor ?? Number.NaN))}×`;
-}
-
-/** Rounds to two significant digits, because margins are approximate. */
-function round(value: number): number {
-  return Number.isFinite(value) ? Number(value.toPrecision(2)) : value;
+  return `${formatNumber(roundTo(factor ?? Number.NaN, 2))}×`;
 }

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts';
-import { formatCount, formatRatio, listed, pluralOf } from '../../../base/units.ts';
+import { formatCount, formatRatio, listed, pluralOf, roundTo } from '../../../base/units.ts';
 import type { Coalition, Coalitions, SystemOverview } from './system-overview.ts';
 
 /** For each ledger, a title and one sentence for each kind of domain. */
@@ -12,7 +12,7 @@ export function coalitionLists({
   );
 }
 
-const shareText = (share: number): string => formatRatio(Number(share.toPrecision(3)));
+const shareText = (share: number): string => formatRatio(roundTo(share, 3));
 
 function kindSentence({ kind, total, covered, halt, fork }: Coalitions): string {
   const isSame = JSON.stringify(halt) === JSON.stringify(fork);

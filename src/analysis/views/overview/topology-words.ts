@@ -1,5 +1,5 @@
 import { describeParts } from '../../../base/network-text.ts';
-import { counted, formatBandwidth, formatCount, formatDuration, formatShare, formatShareDown } from '../../../base/units.ts';
+import { counted, formatBandwidth, formatCount, formatDuration, formatShare, formatShareDown, roundTo } from '../../../base/units.ts';
 import type { Between } from '../../../theory/graphs/profile.ts';
 import type { BusyLink, TopologyOverview, TopologyUnderFaults } from './system-overview.ts';
 
@@ -30,7 +30,7 @@ export function wordTopology(topology: TopologyOverview): TopologyWords {
   ];
   const size = `${counted(nodes, 'node')}, ${counted(links, 'link')}${hasOneWayLinks ? ', not all two-way' : ''}`;
   return {
-    title: `${size}; ${degrees}; clustering ${Number(clustering.toPrecision(2))}`,
+    title: `${size}; ${degrees}; clustering ${roundTo(clustering, 2)}`,
     rows: rows.filter((row): row is [string, string] => row[1] !== false),
   };
 }

@@ -1,5 +1,5 @@
 import { gapId } from '../../../base/gap-names.ts';
-import { formatDuration, formatRatio } from '../../../base/units.ts';
+import { formatDuration, formatRatio, roundTo } from '../../../base/units.ts';
 import { exceeds, median } from '../../../language/model/distributions.ts';
 import { budgetOf } from '../../../language/model/fault-targets.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
@@ -96,7 +96,7 @@ function lateMessages(system: System): Gap[] {
   const everyone = system.nodes.map(({ index }) => index);
   const late = largest(linksBetween(system, everyone, everyone), ({ latency }) => (median(latency) > delay ? 0 : exceeds(latency, delay)));
   if (late <= everyday) return [];
-  const text = `messages that take longer than the \`delay\` of ${formatDuration(delay)}, which ${formatRatio(Number(late.toPrecision(2)))} do on the slowest link`;
+  const text = `messages that take longer than the \`delay\` of ${formatDuration(delay)}, which ${formatRatio(roundTo(late, 2))} do on the slowest link`;
   return [{ gap: gapId('late-messages'), text, span: span ?? system.nameSpan }];
 }
 

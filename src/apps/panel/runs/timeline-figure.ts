@@ -1,7 +1,7 @@
 // One strip for each operation over time, with the faults as bands, the expectations as lines and the protocols' events underneath.
 // Only reports have it, because their scenarios run without the trace that a diagram needs.
 
-import { counted, formatDuration, formatMoment } from '../../../base/units.ts';
+import { counted, formatDuration, formatMoment, roundTo } from '../../../base/units.ts';
 import type { Strip, Timeline } from '../../../execution/simulator/summary/summary.ts';
 import { h, svg, tableBesideChart } from '../shared/dom.ts';
 import { bandLabels, type Drawn, fitted, label, responsiveFigure, stacked, textWidth } from './figure.ts';
@@ -11,7 +11,7 @@ const barHeight = 24;
 const eventHeight = 17;
 const eventsName = 'events';
 
-const rounded = (time: number): string => formatDuration(Number(time.toPrecision(2)));
+const rounded = (time: number): string => formatDuration(roundTo(time, 2));
 const nameOf = ({ name, shows }: Strip): string => (shows === 'latency' ? `${name} latency` : name);
 
 export function timelineFigure(timeline: Timeline): HTMLElement {

@@ -1,3 +1,5 @@
+import { roundTo } from '../../../base/units.ts';
+
 // The arithmetic of the time axis, independent of the DOM: the visible range, pixel positions and ticks.
 
 /** The visible time range, in milliseconds of simulated time. */
@@ -51,7 +53,7 @@ export function ticks(view: TimeView, width: number, gapPx: number): readonly nu
   const last = Math.floor(view.toMs / step);
   const moments: number[] = [];
   // Multiples, not a running sum: adding up a decimal step drifts away from round numbers.
-  for (let count = first; count <= last; count += 1) moments.push(Number((count * step).toPrecision(12)));
+  for (let count = first; count <= last; count += 1) moments.push(roundTo(count * step, 12));
   return moments;
 }
 

@@ -1,3 +1,4 @@
+import { roundTo } from '../../../base/units.ts';
 import type { Kernel } from '../kernel.ts';
 import { EventKind } from '../trace/trace.ts';
 import { faultsChanged, undoAfter } from './fault-effects.ts';
@@ -30,7 +31,7 @@ export class ClockFaults {
     const marks = nodes.map((node) => {
       if (!this.drawn.has(node)) this.drawn.set(node, status.clockRate[node] as number);
       this.setRate(node, 1 + rate);
-      recorder?.note(EventKind.drift, node, '', `${rate >= 0 ? '+' : '−'}${Number((Math.abs(rate) * 100).toPrecision(4))} %`);
+      recorder?.note(EventKind.drift, node, '', `${rate >= 0 ? '+' : '−'}${roundTo(Math.abs(rate) * 100, 4)} %`);
       this.changes[node] = (this.changes[node] as number) + 1;
       return this.changes[node];
     });

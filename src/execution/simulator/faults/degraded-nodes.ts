@@ -1,3 +1,4 @@
+import { roundTo } from '../../../base/units.ts';
 import type { ActionOf } from '../../../language/model/builtins/fault-actions.ts';
 import type { FaultySide } from '../../../language/model/system.ts';
 import type { Kernel } from '../kernel.ts';
@@ -42,7 +43,7 @@ export class DegradedNodes {
     status.omitsReceipts[node] = receipts;
     status.setFlag(node, Flag.omitsSend, sends > 0);
     status.setFlag(node, Flag.omitsReceive, receipts > 0);
-    const percent = (part: number): string => `${Number((part * 100).toPrecision(3))} %`;
+    const percent = (part: number): string => `${roundTo(part * 100, 3)} %`;
     const words = [sends > 0 ? `${percent(sends)} of what it sends` : '', receipts > 0 ? `${percent(receipts)} of what it receives` : ''];
     recorder?.note(EventKind.omit, node, '', words.filter((text) => text !== '').join(', '));
   }
@@ -54,7 +55,7 @@ export class DegradedNodes {
       // Rounding errors must not leave the node slightly slow after the fault has ended.
       status.slowness[node] = Math.abs(slowness - 1) < 1e-9 ? 1 : slowness;
       status.setFlag(node, Flag.slow, status.slowness[node] !== 1);
-      recorder?.note(EventKind.slow, node, '', status.slowness[node] === 1 ? '' : `×${Number(slowness.toPrecision(4))}`);
+      recorder?.note(EventKind.slow, node, '', status.slowness[node] === 1 ? '' : `×${roundTo(slowness, 4)}`);
     }
     faultsChanged(this.kernel);
   }

@@ -1,5 +1,5 @@
 import type { Limit } from '../../../base/explanation/run-facts.ts';
-import { formatQuantity, type Unit } from '../../../base/units.ts';
+import { formatQuantity, roundTo, type Unit } from '../../../base/units.ts';
 import { metrics } from '../../../language/model/builtins/metrics.ts';
 import { systemEnvironment } from '../../../language/model/environment.ts';
 import { EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';
@@ -35,6 +35,6 @@ export function limitOf(system: System, { expect }: Expectation): { readonly met
 /** A measurement in two significant digits, or in more if rounding would move it onto or across its limit. */
 export function roundedText(value: number, unit: Unit, limit: number | null = null): string {
   if (unit !== 'duration' && unit !== 'rate') return formatQuantity(value, unit);
-  const rounded = Number(value.toPrecision(unit === 'duration' && value >= 100e9 ? 3 : 2));
+  const rounded = roundTo(value, unit === 'duration' && value >= 100e9 ? 3 : 2);
   return formatQuantity(limit === null || Math.sign(rounded - limit) === Math.sign(value - limit) ? rounded : value, unit);
 }

@@ -1,5 +1,5 @@
 import { clopperPearson } from '../../../base/confidence.ts';
-import { formatRatio } from '../../../base/units.ts';
+import { formatRatio, roundTo } from '../../../base/units.ts';
 import type { Frequency } from '../result.ts';
 
 const confidence = 0.95;
@@ -18,7 +18,7 @@ export function frequencyText({ of, seen, runs, low, high }: Frequency, seeds = 
   const [what, would] = of === 'failures' ? ['fails', 'fail'] : ['seen', 'show it'];
   if (seen === 0) return `with ${sure}, fewer than ${rounded(high, 'up')} of runs would ${would}`;
   if (seen === runs) return `with ${sure}, more than ${rounded(low, 'down')} of runs would ${would}`;
-  const share = formatRatio(Number((seen / runs).toPrecision(2)));
+  const share = formatRatio(roundTo(seen / runs, 2));
   return `${what} in ${share} of ${runs < seeds ? `the ${runs} decided ` : ''}runs (${sure} interval: ${rounded(low, 'down')} … ${rounded(high, 'up')})`;
 }
 

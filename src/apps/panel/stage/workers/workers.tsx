@@ -2,7 +2,7 @@
 
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { counted, formatCount, formatRoundedRate, formatTime, formatWholeShare } from '../../../../base/units.ts';
+import { counted, formatCount, formatRoundedRate, formatTime, formatWholeShare, roundTo } from '../../../../base/units.ts';
 import { isOut } from '../../../../output/diagram/story.ts';
 import type { PoolCaller, PoolNeed } from '../../../../output/editor-api/scene.ts';
 import { FactMarks, ofFacts } from '../fact-mark.tsx';
@@ -239,5 +239,5 @@ function drawBar({ pool, held }: PoolProps, box: Box): VNode {
 }
 
 function roundCount(count: number): string {
-  return formatCount(Math.round(Number(count.toPrecision(2))));
+  return formatCount(Math.round(roundTo(count, 2)));
 }
