@@ -65,6 +65,12 @@ export function formatSpacedHours(nanoseconds: number): string {
   return rest === 0 ? `${hours} h` : `${hours} h ${formatSpacedTime(rest)}`;
 }
 
+/** Rounds up to a tenth of a second, or from 10 s to a second. */
+export function formatPause(nanoseconds: number): string {
+  const step = nanoseconds < 10e9 ? 1e8 : 1e9;
+  return formatSpacedTime(Math.ceil(nanoseconds / step) * step);
+}
+
 /** For tables and axes: `11.4 ms`. */
 export function formatLatency(nanoseconds: number): string {
   if (nanoseconds === Infinity) return 'unbounded';

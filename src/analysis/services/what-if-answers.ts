@@ -3,7 +3,7 @@ import { WeakMemo } from '../../base/memo.ts';
 import { once } from '../../base/once.ts';
 import { type OutcomeName, outcomeNames, predicateOf } from '../../base/outcomes.ts';
 import { type Tone, tones } from '../../base/tone.ts';
-import { formatDuration, formatNumber, formatRate } from '../../base/units.ts';
+import { formatNumber, formatPause, formatRate } from '../../base/units.ts';
 import { mark } from '../../theory/node-marks.ts';
 import type { DuctedGraph } from '../../theory/paths/ducted-graph.ts';
 import { type Condition, componentAt, type Failures, hasWorkingSite, isMet, neededBy, type ServiceGraph } from './graph.ts';
@@ -135,7 +135,7 @@ class Evaluation {
     const goal = this.goalOf(row.component);
     const mayRecover = graph.copies && !this.outage.isUp(row.component) && !this.selection.isByzantine && this.map.network === null;
     const time = mayRecover ? downtimeOf(this.timeline(), row.component) : Infinity;
-    const text = time < Infinity ? `down ${pauseLengthText(time)}` : answer.text;
+    const text = time < Infinity ? `down ${formatPause(time)}` : answer.text;
     const verdict = goal?.verdict ?? this.goalByRules(row);
     const missed = goal?.figures?.filter(({ isMissed }) => isMissed) ?? [];
     const isOnlyData = missed.length > 0 && missed.every(({ kind }) => kind === 'lost_data');
@@ -343,7 +343,7 @@ class Evaluation {
         isCause,
       };
     }
-    const pauses = pause > 0 ? [`pauses ${pauseLengthText(pause)}`] : [];
+    const pauses = pause > 0 ? [`pauses ${formatPause(pause)}`] : [];
     if (state === 'degraded') {
       const lacking = link?.reason.kind === 'needs' ? link.reason.component : -1;
       const text = lacking >= 0 && this.states[lacking]?.state === 'down' ? `degraded without ${this.nameOf(lacking)}` : 'degraded';
@@ -388,14 +388,4 @@ class Evaluation {
 function weightText({ left, needed, total }: Shortfall): string {
   const share = (weight: number): string => `${formatNumber(Math.round((1000 * weight) / total) / 10)}%`;
   return `${share(left)} of the weight left, needs ${share(needed)}`;
-}
-
-export function pauseLengthText(time: number): string {
-  return formatDuration(roundedUp(time)).replace(/[a-z]+$/, ' $&');
-}
-
-/** To a tenth of a second, or to a second for long pauses. */
-function roundedUp(time: number): number {
-  const step = time < 10e9 ? 1e8 : 1e9;
-  return Math.ceil(time / step) * step;
 }

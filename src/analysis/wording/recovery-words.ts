@@ -1,5 +1,5 @@
 import type { Proviso } from '../../base/recovery-row.ts';
-import { formatSpacedHours, formatSpacedTime, listed } from '../../base/units.ts';
+import { formatPause, formatSpacedHours, formatSpacedTime, listed } from '../../base/units.ts';
 import { phraseFact } from '../../output/words/facts.ts';
 import type { Condition, ServiceGraph } from '../services/graph.ts';
 import { openEnded } from '../services/timeline/incident.ts';
@@ -54,9 +54,5 @@ export function longerFailover(longestPause: number, stop: number): string {
 
 /** "pauses 42 s", rounded up. */
 export function pauseText(pause: number): string {
-  return `pauses ${formatSpacedTime(roundedUp(pause, pause < 10e9 ? 1e8 : 1e9))}`;
-}
-
-function roundedUp(time: number, step: number): number {
-  return Math.ceil(time / step) * step;
+  return `pauses ${formatPause(pause)}`;
 }

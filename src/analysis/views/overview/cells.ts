@@ -262,7 +262,7 @@ export class Cells {
 
 function courseText({ stops, time }: Course, isDegraded: boolean): string {
   if (stops) return `down ${downText(time)}`;
-  if (time > 0) return `pauses ${formatSpacedTime(time)}`;
+  if (time > 0) return pauseText(time);
   return isDegraded ? 'degraded' : 'up';
 }
 
