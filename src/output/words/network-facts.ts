@@ -10,6 +10,7 @@ import {
   formatShareDown,
   formatSize,
   formatTime,
+  roundTo,
 } from '../../base/units.ts';
 import type { FactTable } from './grammar.ts';
 import { agree, listNames, quote } from './grammar.ts';
@@ -68,7 +69,7 @@ export const networkFacts: FactTable<NetworkFact> = {
     sentence: ({ name, uplink, needed }) =>
       `${quote(name)} has an \`uplink\` of ${formatBandwidth(uplink)}, and needs about ${formatBandwidth(needed)}`,
   },
-  'spread-upload': { sentence: ({ bytes }) => `each node uploads about ${formatSize(Number(bytes.toPrecision(2)))}` },
+  'spread-upload': { sentence: ({ bytes }) => `each node uploads about ${formatSize(roundTo(bytes, 2))}` },
   'spread-repeats': {
     sentence: ({ event, share }) => `about ${formatShare(share, 2)} of the ${quote(event)} events repeat a value that is still spreading`,
   },
