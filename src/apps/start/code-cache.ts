@@ -19,7 +19,7 @@ import zlib from 'node:zlib';
 /** The cache is rewritten once the compiled code has grown by this factor, since earlier commands may have compiled little. */
 const growth = 1.1;
 
-/** Each version of dsys and of Node has up to seven files of a few megabytes, and uninstalling doesn't remove them. */
+/** Each version of dsys and of Node has about ten files of a few megabytes, and uninstalling doesn't remove them. */
 const maxFiles = 24;
 
 /** A V8 code cache in the user's cache folder. The file holds the bytecode size at the time of writing, a checksum, and V8's cached data. */

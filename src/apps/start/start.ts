@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
 import { CodeCache } from './code-cache.ts';
 
@@ -18,7 +19,8 @@ let loaded: Bundle | undefined;
 export async function start(part: Part, name: string): Promise<void> {
   if (loaded) return void (await loaded.parts[part]());
   const path = join(__dirname, name);
-  const cacheOf = (each: string): CodeCache => new CodeCache(`${name}-${each}-${process.versions.v8}-${process.arch}`);
+  // The tag stands for V8's version and flags. The editor has other flags than a command, and V8 rejects the other's cache.
+  const cacheOf = (each: string): CodeCache => new CodeCache(`${name}-${each}-${cachedDataVersionTag()}-${process.arch}`);
   // `check` is short and the most frequent command, so it has its own, smaller cache.
   const cache = cacheOf(part === 'cli' && process.argv[2] === 'check' ? 'check' : part);
   // A short command ends its analysis worker before that can save a cache, so the worker falls back to the command's
