@@ -1,4 +1,5 @@
 import { WeakMemo } from '../../../base/memo.ts';
+import { once } from '../../../base/once.ts';
 import type { Expression, ProtocolCode } from '../../../language/model/code.ts';
 import { fingerprintOf } from '../../../language/model/fingerprint.ts';
 import type { Type } from '../../../language/model/types.ts';
@@ -9,7 +10,7 @@ export interface CodeSummary {
   /** The protocol without its requirements and properties. */
   readonly code: ProtocolCode;
   /** A fingerprint of `code`, without its documentation. */
-  readonly content: string;
+  content(): string;
   /** The constants that it names, with their types. */
   readonly constants: ReadonlyMap<string, Type>;
   /** The parameters and quorum systems that the running code reads. The others matter only to requirements. */
@@ -45,7 +46,7 @@ function read(protocol: ProtocolCode): CodeSummary {
   ];
   return {
     code: { ...protocol, requirements: [], invariants: [], eventualities: [], responses: [], persistences: [], stores: [], shows: [] },
-    content: fingerprintOf([declarations, bodies]),
+    content: once(() => fingerprintOf([declarations, bodies])),
     constants: constantTypes,
     values,
     asksForNeighbors,

@@ -29,7 +29,7 @@ export function codeContent(system: System, deployment: Deployment): string {
   // Other protocols may read any argument or quorum system of a protocol that they use.
   const isRead = ({ name }: { readonly name: string }): boolean => readings.length > 1 || codeSummaryOf(protocol).values.has(name);
   const content = JSON.stringify([
-    readings.map((reading) => reading.content),
+    readings.map((reading) => reading.content()),
     groups.map(({ first, size, attributes }) => [nodes[first]?.name, size, attributes.signatures]),
     nodes.map(({ weight, zone }) => [weight, zone]),
     zones.map(({ parent }) => parent),
