@@ -16,7 +16,12 @@ const maxQuickSeconds = 1.5;
 const cpuLog = join(scratch, 'cpu.jsonl');
 writeFileSync(cpuLog, '');
 
-const types = (project) => ({ name: `types of ${project}`, ...tool('tsc', '--noEmit', '-p', project) });
+/** The tests keep the other cores busy, and each further checker would repeat work. `GOGC` makes it collect garbage less often. */
+const types = (project) => ({
+  name: `types of ${project}`,
+  ...tool('tsc', '--noEmit', '--checkers', '1', '-p', project),
+  env: { GOGC: '400' },
+});
 const suite = (name) => ({ name: `${name} tests`, ...vitest(), env: { DSYS_SUITE: name, DSYS_CPU_LOG: cpuLog }, isLive: true });
 
 /** The lanes run side by side, and the steps of a lane one after the other. */
