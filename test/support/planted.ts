@@ -97,7 +97,7 @@ export function systemWith(planted: Planted, protocol: string, what: 'scenarios'
   const uri = `file:///planted/${planted.file}`;
   const workspace = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
   workspace.setText(uri, `${protocol}\n\n${planted.system}`);
-  const { systems, findings } = checkFile(workspace, uri);
+  const { systems, findings } = checkFile(workspace, uri, { fixes: false });
   // The system that is explored may have a scenario of its own, from whose end the exploration starts.
   const [system, ...others] = systems.filter(
     ({ code }) => code[what].length > 0 && (what === 'explorations' || !code.explorations.some(({ from }) => from)),

@@ -8,7 +8,7 @@ import { replaysOf } from '../support/replays.ts';
 import { casesOf } from '../support/tries.ts';
 import type { Design } from './design.ts';
 import { runnableTextOf } from './runnable.ts';
-import { isValid, systems } from './systems.ts';
+import { drafts, isValid } from './systems.ts';
 
 /** Adds a fault model for each kind of budget that takes no node down, because few generated models have nothing else. */
 function withQuietModels(design: Design): Design {
@@ -20,7 +20,7 @@ function withQuietModels(design: Design): Design {
 
 test('a worst case has faults, and leaves open what `check` leaves open', { timeout: 3_600_000 }, () => {
   const seen = { cuts: 0, open: 0 };
-  const agrees = fc.property(systems.map(withQuietModels).filter(isValid), (design) => {
+  const agrees = fc.property(drafts.map(withQuietModels).filter(isValid), (design) => {
     const { system, checked, run } = replaysOf(runnableTextOf(design));
     for (const replay of worstCases(system).filter(({ measure }) => !predictsHarm(measure))) {
       const { faults, linkFaults = [], measure, faultModel } = replay;

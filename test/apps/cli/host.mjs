@@ -5,8 +5,11 @@
  */
 import os from 'node:os';
 import { pathToFileURL } from 'node:url';
+import v8 from 'node:v8';
 
 os.availableParallelism = () => 1;
+// This process keeps the flags that it has inherited from Vitest, which suit short runs.
+v8.setFlagsFromString = () => {};
 
 const [node, , bundle] = process.argv;
 let commands = 0;

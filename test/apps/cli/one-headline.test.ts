@@ -10,7 +10,7 @@ import { LspClient } from '../../support/lsp-client.ts';
 import { readWithErrors, shippedFiles } from '../../support/shipped-harms.ts';
 import { casesOf, isSample, scaleToSample } from '../../support/tries.ts';
 import { textOf } from '../../systems/print.ts';
-import { systems } from '../../systems/systems.ts';
+import { drafts } from '../../systems/systems.ts';
 import { folderWith, Package } from './dsys.ts';
 
 const inputs = new URL('../../output/words/inputs/', import.meta.url);
@@ -32,7 +32,7 @@ const hasFewHarms = (errors: Finding[]) => errors.length > 0 && errors.length <=
 
 const written = readdirSync(inputs).map((name) => [name, readFileSync(new URL(name, inputs), 'utf8')] as const);
 const generated = fc
-  .sample(systems, casesOf(scaleToSample(200), 8))
+  .sample(drafts, casesOf(scaleToSample(200), 8))
   .map((design, at) => [`generated${at}.dsys`, textOf(design)] as const)
   .filter(([name, text]) => hasFewHarms(checkedFile(name, text).findings.filter(({ severity }) => severity === 'error')));
 

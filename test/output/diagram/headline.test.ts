@@ -11,7 +11,7 @@ import { checkedFile } from '../../support/library.ts';
 import { listFiles, readWithErrors, shippedFiles } from '../../support/shipped-harms.ts';
 import { casesOf, isSample } from '../../support/tries.ts';
 import { textOf } from '../../systems/print.ts';
-import { systems } from '../../systems/systems.ts';
+import { drafts } from '../../systems/systems.ts';
 
 function listContradictions(path: string, text: string): string[] {
   const report = checkedFile(path, text);
@@ -37,6 +37,6 @@ test.each([...listFiles('test/output/words/inputs', '.dsys'), ...new Set(shipped
 });
 
 test('in generated systems', () => {
-  const texts = fc.sample(systems, casesOf(600)).map((design) => textOf(design));
+  const texts = fc.sample(drafts, casesOf(600)).map((design) => textOf(design));
   expect(texts.flatMap((text) => listContradictions('generated.dsys', text))).toEqual([]);
 });

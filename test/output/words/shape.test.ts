@@ -15,7 +15,7 @@ import { checkedFile } from '../../support/library.ts';
 import { listFiles, readWithErrors, shippedFiles } from '../../support/shipped-harms.ts';
 import { casesOf, scaleToSample } from '../../support/tries.ts';
 import { textOf } from '../../systems/print.ts';
-import { systems } from '../../systems/systems.ts';
+import { drafts } from '../../systems/systems.ts';
 import { judgeFinding, listWords, readProse } from './rules.ts';
 
 const root = new URL('../../../', import.meta.url);
@@ -103,7 +103,7 @@ test.each([...shippedFiles, ...listFiles('test/output/words/inputs', '.dsys')])(
 
 test('generated systems', () => {
   fc.assert(
-    fc.property(systems, (design) => {
+    fc.property(drafts, (design) => {
       expect(judge('generated.dsys', textOf(design)), textOf(design)).toEqual([]);
     }),
     casesOf(scaleToSample(3000)),

@@ -9,7 +9,7 @@ import { findUnusedValues } from '../../../src/pipeline/unused/unused-values.ts'
 import { checkedFile, uncheckedSystems } from '../../support/library.ts';
 import { casesOf, isSample, someOf } from '../../support/tries.ts';
 import { textOf } from '../../systems/print.ts';
-import { systems } from '../../systems/systems.ts';
+import { drafts } from '../../systems/systems.ts';
 import { check, problemsOf, valueAt } from './subjects.ts';
 
 const shipped = ['examples', 'src/apps/cli/templates'].flatMap((folder) =>
@@ -35,7 +35,7 @@ test.each(someOf(shipped, 1).slice(0, isSample ? 3 : undefined))(
 
 test('in generated systems, a faded value makes no difference between its ends either', { timeout: 900_000 }, () => {
   let hints = 0;
-  const law = fc.property(systems, fc.integer({ min: 1, max: 9 }), (design, tenths) => {
+  const law = fc.property(drafts, fc.integer({ min: 1, max: 9 }), (design, tenths) => {
     const code = uncheckedSystems('generated.dsys', textOf(design))[0]!;
     const faded = findUnusedValues(code, { effort: thorough })?.faded.map(({ span }) => span.start) ?? [];
     if (faded.length === 0) return;

@@ -20,7 +20,7 @@ import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import { expand } from '../../../../src/language/model/expand/expand.ts';
 import { casesOf } from '../../../support/tries.ts';
 import { textOf } from '../../../systems/print.ts';
-import { systems } from '../../../systems/systems.ts';
+import { drafts } from '../../../systems/systems.ts';
 
 const workspace = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
 
@@ -139,7 +139,7 @@ describe('a timeline on a slice', () => {
   test('is that of the whole graph in generated systems', () => {
     const query = cacheBySlice(describeTimeline);
     fc.assert(
-      fc.property(systems, (design) => {
+      fc.property(drafts, (design) => {
         const { askAll } = prepare(textOf(design));
         expect(askAll(query)).toEqual(askAll(describeTimeline));
         expect(askAll(playWaitingOnSlice)).toEqual(askAll(playWaiting));
@@ -151,7 +151,7 @@ describe('a timeline on a slice', () => {
 
 test('the shortcuts for the crash of one node change no answer', () => {
   fc.assert(
-    fc.property(systems, (design) => {
+    fc.property(drafts, (design) => {
       const { system, graph, planner, clusters, singles } = prepare(textOf(design));
       const components = [...graph.components.keys()];
       for (const { failures, outageIn } of singles) {
