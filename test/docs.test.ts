@@ -153,10 +153,9 @@ describe('docs/reference/language.md', () => {
   });
 });
 
-/** A whole file around an example: parts of a system or protocol get one, beside the nodes that the page says are there. */
+/** A whole file around an example: parts of a system get one, beside the nodes that the page says are there. */
 function whole(place: string, text: string): string {
   if (text.startsWith('adversary')) return `import Raft from "dsys/consensus/raft"\n${text}`;
-  if (place === 'protocol') return `protocol P {\n${text}}`;
   if (place !== 'system') return text;
   return `system S {\n  zone eu  zone us  node replica[3] in [eu, us, eu]  node client in us\n${text}}`;
 }
@@ -166,7 +165,7 @@ test.each(['docs/guides/simulation.md', 'docs/guides/trace.md'])('the opening ex
 });
 
 test.each([
-  ['docs/guides/exploring-byzantine.md', 'quorum Enough', 'var decided = 0'],
+  ['docs/guides/exploring.md', 'quorum Enough', 'var decided = 0'],
   [
     'docs/guides/simulation.md',
     'stores Write',

@@ -62,9 +62,9 @@ spec:
 /** The page, a part of the quote, and the command with its files. */
 const quotes: readonly (readonly [string, string, string, Record<string, string>])[] = [
   ['guides/audit', '$ dsys', 'audit', { 'etcd.yaml': example('audit', 'yaml') }],
-  ['guides/exploring', '$ dsys', 'explore', { 'ledger.dsys': example('exploring', 'dsys') }],
-  ['guides/exploring-time', 'Standstill', 'explore', { 'shop.dsys': example('exploring-time', 'dsys') }],
-  ['guides/exploring-tla', '$ dsys', 'explore', { 'bank.dsys': example('exploring-tla', 'dsys') }],
+  ['guides/exploring', 'ledger.dsys', 'explore', { 'ledger.dsys': example('exploring', 'dsys') }],
+  ['guides/exploring', 'Standstill', 'explore', { 'shop.dsys': example('exploring', 'dsys', 'Standstill') }],
+  ['guides/exploring', 'bank.dsys', 'explore', { 'bank.dsys': example('exploring', 'dsys', 'Transfers') }],
   ['guides/judge', 'lock.dsys', 'judge', { 'lock.dsys': example('judge', 'dsys'), 'calls.jsonl': example('judge', 'json') }],
   ['guides/judge', 'skew.edn', 'judge list-append', { 'skew.edn': example('judge', 'edn') }],
   ['guides/load', 'Load of', 'analyze', { 'a.dsys': shop }],

@@ -171,7 +171,7 @@ export const sections: readonly Section[] = [
   { title: 'Scenario options', about: 'As in `scenario Crash (duration: 30s) { … }`.', words: valueEntries(scenarioAttributes) },
   {
     title: 'Exploration options',
-    about: 'As in `explore TwoProposals (timeouts: 1) { … }`. The block can also have [these lines](../guides/exploring-tla.md#reference).',
+    about: 'As in `explore TwoProposals (timeouts: 1) { … }`. The block can also have [these lines](explorer.md#lines-of-an-exploration).',
     words: valueEntries(explorationAttributes),
   },
   { title: 'Schedules', about: 'For the scenario option `schedule`, and for `--schedule` on the command line.', words: scheduleEntries },

@@ -2,35 +2,25 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { reportOf } from './kit.ts';
 
-const examples = ['exploring', 'exploring-byzantine'].flatMap((page) =>
-  [...readFileSync(new URL(`../../../docs/guides/${page}.md`, import.meta.url), 'utf8').matchAll(/^```dsys\n(.*?)^```/gms)].flatMap(
-    ([, text], at) => (text?.includes('explore ') ? [[at + 1, page, text] as const] : []),
-  ),
-);
+const page = readFileSync(new URL('../../../docs/guides/exploring.md', import.meta.url), 'utf8');
+const blocks = Array.from(page.matchAll(/^```\w+\n(.*?)^```/gms), ([, text]) => text as string);
+const blockWith = (part: string): string => blocks.find((text) => text.includes(part))!;
+const explore = (text: string) => reportOf(text).results[0]?.explored;
 
-test.each(examples)('the explorations in example %i of docs/guides/%s.md pass', (_, __, text) => {
+test.each(blocks.filter((text) => /^system /m.test(text)))('the explorations in example %$ of docs/guides/exploring.md pass', (text) => {
   expect(reportOf(text).results.map(({ passed }) => passed)).toEqual(text.match(/^ +explore /gm)?.map(() => true));
 });
 
-const blocksOf = (page: string, kind: string) =>
-  [...readFileSync(new URL(`../../../docs/guides/${page}.md`, import.meta.url), 'utf8').matchAll(/^```(\w+)\n(.*?)^```/gms)].flatMap(
-    ([, own, text]) => (own === kind ? [text as string] : []),
-  );
-
 test('the worker that checks its clock still writes late', () => {
-  const worker = blocksOf('exploring-time', 'text').find((text) => text.startsWith('role worker'));
-  const lock = blocksOf('exploring-time', 'dsys')[0]!.replace(/ {2}role worker \{.*?\n {2}\}\n/s, worker!);
-  expect(lock).toContain('expiry');
-  expect(reportOf(lock).results[0]?.explored?.found[0]?.what).toBe('NoLateWrite');
+  const lock = blockWith('protocol Lock')
+    .replace('var token = 0', '$&  var expiry = 0s')
+    .replace('token = m.token', '$&  expiry = now + 80ms')
+    .replace('send Write(token) to store', 'if now < expiry { $& }');
+  expect(lock.match(/expiry/g)).toHaveLength(3);
+  expect(explore(lock)?.found[0]?.what).toBe('NoLateWrite');
 });
 
 test('the written adversary breaks agreement', () => {
-  const adversary = blocksOf('exploring-byzantine', 'text').find((text) => text.startsWith('adversary'));
-  const echo = blocksOf('exploring-byzantine', 'dsys')[0]!.replace('under OneByzantine', 'under OneByzantine (adversary: written)');
-  expect(reportOf(adversary + echo).results[0]?.explored?.found[0]?.what).toBe('Agreement');
-});
-
-test('a lease with too small a margin has two holders', () => {
-  const lease = blocksOf('exploring-time', 'dsys')[1]!.replace('run Lease', 'run Lease(margin: 10ms)');
-  expect(reportOf(lease).results[0]?.explored?.found[0]?.what).toBe('OneHolder');
+  const echo = blockWith('protocol Echo').replace('under OneByzantine', '$& (adversary: written)');
+  expect(explore(blockWith('adversary ') + echo)?.found[0]?.what).toBe('Agreement');
 });

@@ -137,13 +137,6 @@ describe('misuse', () => {
 });
 
 describe('the examples', () => {
-  test('of the manual pass', () => {
-    const blocks = [...read('docs/guides/exploring-tla.md').matchAll(/```dsys\n(.*?)```/gs)];
-    const results = blocks.flatMap(([, text]) => reportOf(text!).results);
-    expect(results.map(({ passed }) => passed)).toEqual([true, true, true]);
-    expect(read('docs/guides/exploring-tla.md')).toContain(results[0]?.explored?.claims[0]);
-  });
-
   test('EWD840 has as many states as in TLC', () => {
     const [safe, live] = reportOf(read('examples/ewd840.dsys')).results;
     expect([safe?.explored?.states, safe?.passed, live?.explored?.isProof]).toEqual([302, true, true]);

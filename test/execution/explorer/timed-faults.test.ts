@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { ExplorationReport } from '../../../src/execution/simulator/result.ts';
 import { reportOf } from './kit.ts';
@@ -67,13 +66,6 @@ test('a scenario keeps a partition although a client must reach the side that is
     'alone = not got }  var alone = false  operation Ask()  on op: Ask { bad = alone  reply }',
   );
   expect(explored(asked, 'partition', '', 'call Ask() from c to b').found[0]?.scenario?.text).toContain('disconnect(');
-});
-
-test('the examples of docs/guides/exploring-time.md pass', () => {
-  const page = readFileSync(new URL('../../../docs/guides/exploring-time.md', import.meta.url), 'utf8');
-  const results = [...page.matchAll(/```dsys\n(.*?)```/gs)].flatMap(([, text]) => reportOf(text!).results);
-  expect(results.map(({ passed }) => passed)).toEqual([true, true, true, true]);
-  expect(page).toContain(results[0]?.explored?.claims[0]);
 });
 
 const calm = 'role x { }  role y { var bad = false  on m: M { } }  invariant Safe { forall m in y: not m.bad }';
