@@ -40,7 +40,7 @@ it('no recorded proof is stale; src/execution/prover/README.md says how to renew
 });
 
 it('the manual lists exactly the recorded proofs', () => {
-  const rows = [...guideAround('proving', 'Limits').before.matchAll(/^\| `([A-Z]\w+)` \| (\w+(?:, [A-Z]\w+)*)/gm)];
+  const rows = [...guideAround('proving', "The library's proofs").after.matchAll(/^\| `([A-Z]\w+)` \| (\w+(?:, [A-Z]\w+)*)/gm)];
   expect(rows.map(([, protocol, invariants]) => [protocol, invariants]).sort()).toEqual(
     record().map((each) => [each.protocol, each.invariants.join(', ')]),
   );
