@@ -24,3 +24,10 @@ test('the written adversary breaks agreement', () => {
   const echo = blockWith('protocol Echo').replace('under OneByzantine', '$& (adversary: written)');
   expect(explore(blockWith('adversary ') + echo)?.found[0]?.what).toBe('Agreement');
 });
+
+test('the exploration in docs/guides/proving.md finds a false lemma', () => {
+  const guide = readFileSync(new URL('../../../docs/guides/proving.md', import.meta.url), 'utf8');
+  const election = /```dsys election.dsys\n(.*?)```/s.exec(guide)![1]!;
+  const lemma = 'lemma Counted { forall a in members, p in a.votes: p.choice == p }';
+  expect(explore(election.replace('proof OneLeader', `$&\n${lemma}`))?.found[0]?.what).toBe('Counted');
+});
