@@ -1,4 +1,4 @@
-import { serviceGraphOf } from '../analysis/needs/service-graph.ts';
+import { dropMargins, serviceGraphOf } from '../analysis/needs/service-graph.ts';
 import { componentAt, leavesOf, type ServiceGraph } from '../analysis/services/graph.ts';
 import type { MapRow } from '../analysis/services/what-if-map.ts';
 import { ifDecided } from '../base/work.ts';
@@ -12,7 +12,7 @@ export interface NamedParts {
 
 /** The components of a system with their nodes, without any check. Null if its graph is too large. */
 export function partsOf(system: System): NamedParts | null {
-  const graph = ifDecided(() => serviceGraphOf(system));
+  const graph = ifDecided(() => dropMargins(serviceGraphOf(system)));
   if (graph === null) return null;
   const rows = graph.components.map(({ kind, name, index, members, needs }, component) => {
     const deployment = kind === 'deployment' ? system.deployments[index] : undefined;

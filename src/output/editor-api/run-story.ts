@@ -1,6 +1,5 @@
 // The diagram of a run, and what happens on it.
 
-import { dropMargins } from '../../analysis/needs/service-graph.ts';
 import { componentAt, hasWorkingSite, type ServiceGraph } from '../../analysis/services/graph.ts';
 import { down } from '../../analysis/services/status-words.ts';
 import { Outage } from '../../analysis/services/what-if.ts';
@@ -63,7 +62,7 @@ export function playbackOf(
   const parts = shown?.trace?.nodes.length === system.nodes.length && !result.explored ? partsOf(system) : null;
   if (!shown || !parts || parts.rows.length === 0) return undefined;
   const whole = diagramOf(parts);
-  const run = new RunStory(system, dropMargins(parts.graph), result, shown, bands);
+  const run = new RunStory(system, parts.graph, result, shown, bands);
   const story = run.storyOn(whole);
   if (story === null) return undefined;
   const kindsOf = ({ id }: Box): Box['readings'] => [...new Set(story.readings?.[id]?.map(({ kind }) => kind))];

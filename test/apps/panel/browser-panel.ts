@@ -53,10 +53,10 @@ const unlabelled = `(known) => {
 const unmarked = `(() => {
   const names = [...document.querySelectorAll('h1:has(.is-stops) > span > code')].map((element) => element.textContent);
   const cards = [...document.querySelectorAll('.card.fine:not([data-facts]) .name')].map((name) => name.firstChild.textContent);
-  const nodes = [...document.querySelectorAll('[class="stage-node"]:not([data-facts])')].map(
-    (node) => (node.querySelector('[aria-label]') ?? node).getAttribute('aria-label'),
+  const nodes = [...document.querySelectorAll(':is([class="stage-node"], [class="stage-node named"]):not([data-facts])')].map(
+    (node) => (node.querySelector('[aria-label]') ?? node).getAttribute('aria-label')?.split(': ')[0],
   );
-  const hasCuts = document.querySelector('.stage-view :is(.cut, .cut-mark)') !== null;
+  const hasCuts = document.querySelector('.stage-view .cut-mark') !== null;
   return [...cards, ...(hasCuts ? [] : nodes)].filter((name) => names.includes(name));
 })()`;
 

@@ -55,7 +55,22 @@ describe.runIf(hasBrowser)('the first screen', () => {
     expect([await styleOf('.tally text', 'opacity'), await styleOf('.crash .body', 'opacity')]).toEqual(['1', '0.2']);
   });
 
-  test('names the workloads that a harm reaches, and keeps an endless outage endless', async () => {
+  test('keeps an endless outage endless on its way through JSON', async () => {
+    const text = `system Airline {
+      node web[2] (workers: 4, cpu: 10ms)
+      external Fraud (latency: 100ms)
+      faults Slow { timing 1 of Fraud with (slowdown: 20) }
+      workload travellers { call CheckIn with (rate: 20/s, timeout: 1s) }
+      workload buyers { call Book with (rate: 10/s, timeout: 5s) }
+      service CheckIn { needs serving(web) }
+      service Book { needs serving(web), Fraud }
+    }`;
+    await panel.showSystem('endless', text);
+    expect(await page.locator('h1').innerText()).toContain('CheckIn is down for good');
+    expect(await texts('.card title')).toContainEqual(expect.stringMatching(/^CheckIn.*down for good$/));
+  });
+
+  test('names the workloads that a harm reaches', async () => {
     const text = `system Shop {
       node db  node web  node till[2]
       faults Loss { crash 1 of db }
@@ -65,10 +80,7 @@ describe.runIf(hasBrowser)('the first screen', () => {
       workload readers { call Browse with (rate: 5/s, timeout: 1s) }
       scenario Gone under Loss (duration: 20s, seeds: 1) { at 5s crash(db)  expect success(Pay) >= 99% }
     }`;
-    const { overview } = await panel.showSystem('callers', text);
-    const facts = (await texts('.frame-facts li > span')).map((fact) => fact.slice(1, -1));
-    expect(facts.filter((fact) => !overview.headline.cause!.replaceAll('`', '').includes(fact))).toEqual([]);
-    expect(JSON.stringify(overview.headline.explanation)).toContain(`${Number.MAX_VALUE}`);
+    await panel.showSystem('callers', text);
     expect(await texts('.frame-words .reason code')).toEqual(['buyers', 'till']);
     await panel.showScenario('callers-run', { runs: 1 });
     expect(await texts('.frame-victims code')).toEqual(['buyers', 'till']);

@@ -75,11 +75,14 @@ function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLEl
     h('p', { class: 'lead' }, ...rich(rest)),
   ];
   const victims = writeVictims([...(others ? (explanation?.asides ?? []) : []), ...(run.callers ?? [])]);
-  if (changes.length === 0) remark?.prepend(victims);
+  // A narrow panel has no room for both the victims and the details.
+  const isBrief = victims.hasChildNodes() && facts.length > 1 && remark?.classList.contains('lead');
+  const closing = isBrief ? h('p', {}) : (remark as HTMLElement);
+  if (changes.length === 0) closing.prepend(victims);
   return [
     buildHeadline(cause ? 'stops' : findTone(summary, Boolean(isPartial)), wave ?? own),
     ...listFacts(facts.map((fact) => tellFact(fact, run, actions))),
-    remark as HTMLElement,
+    closing,
   ];
 }
 
