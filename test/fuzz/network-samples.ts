@@ -23,7 +23,7 @@ export const networkSamples: Readonly<Record<string, string>> = {
   node pop[3] (forwards: true)
   node host (forwards: false, uplink: 5Gbps)
   link ring(pop) with (bandwidth: 10Gbps, metric: 2, reroute: 50ms)
-  link access = host -- pop[0..1] with (bandwidth: 10Gbps, count: 2)
+  link access = host -- pop[0..1] with (bandwidth: 10Gbps, metric: 1, count: 2)
   link spare = pop[0] -- pop[1] with (bandwidth: 1Gbps, metric: 9)
   domain duct bridge = spare + links(pop[1], pop[2])
   traffic pop -> host with (rate: 1Gbps)
