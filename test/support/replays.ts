@@ -45,7 +45,7 @@ export interface ReplayRun extends Tried {
 /** Checks a file with one system. */
 export function replaysOf(text: string, limits = defaultLimits) {
   workspace.setText(uri, text);
-  const report = checkFile(workspace, uri, { fixes: false, draws: false, effort: 5 });
+  const report = checkFile(workspace, uri, { fixes: false, effort: 5 });
   const checked = report.systems[0]!;
   const { code, system } = checked;
   if (!system) throw new Error(report.findings.map(({ message }) => message).join('\n'));

@@ -53,7 +53,7 @@ test('the goals, quorums and services of a network agree with the reference', ()
 test('a goal changes no other verdict, adds only findings of its own, and shows in the headline', () => {
   fc.assert(
     fc.property(networks, ({ text, withoutGoals }) => {
-      const [before, after] = [check(withoutGoals, false, false), analyze(text, false)];
+      const [before, after] = [check(withoutGoals), analyze(text)];
       const others = ({ checked }: Pick<typeof after, 'checked'>) =>
         checked.findings.flatMap(({ code, severity, message }) =>
           /error|warning/.test(severity) && !/DS3005|DS3090|DS3603/.test(code) ? message : [],

@@ -46,7 +46,7 @@ export function* compareViews(network: Networked): Generator<string> {
   const [lost, reference] = [lostWith(network, 'pipe'), new Reference(design)];
   const stopped = namesOf(design.services).filter((name) => isStranded(network, reference, name, lost));
   if (!hasMajority({ ...network, hosts: carried!.hosts }, carried!.members, lost)) stopped.push('carried');
-  const { system, checked, overview, cell, click } = analyze(text, false);
+  const { system, checked, overview, cell, click } = analyze(text);
   const columns = overview.columns.filter(({ faultModels }) => faultModels.includes('Digger'));
   for (const name of stopped) {
     const [statuses, tone] = [columns.map(({ id }) => cell(name, id)?.status).join(), click('pipe')[name]!];

@@ -10,17 +10,16 @@ import { readMap } from '../../support/map-files.ts';
 const workspace = new Workspace({ readText: readMap, library: nodeLibrary(import.meta.url) });
 const uri = 'file:///assessed.dsys';
 
-/** @param draws whether to judge up to 100 other draws of a random shape, which only adds a caveat. */
-export function check(text: string, fixes = false, draws = true) {
+export function check(text: string, fixes = false) {
   workspace.setText(uri, text);
-  const report = checkFile(workspace, uri, { fixes, draws, effort: 5 });
+  const report = checkFile(workspace, uri, { fixes, effort: 5 });
   const [checked] = report.systems;
   if (!checked?.system) throw new Error(report.findings.map(({ message }) => message).join('\n'));
   return { report, checked, system: checked.system, errors: checked.findings.filter(({ severity }) => severity === 'error') };
 }
 
-export function analyze(text: string, draws = true) {
-  const { report, checked, system } = check(text, false, draws);
+export function analyze(text: string) {
+  const { report, checked, system } = check(text);
   const { overview, map } = mappedOverview(report, checked, { mostDowntimes: 0 });
   const { rows, columns } = overview;
   return {
