@@ -93,7 +93,7 @@ describe('the record of all releases', () => {
   const surfaces = ['a\nb | default: 1\nc', 'a\nb | default: 2\nd | default: ', 'a\nb | default: 1\nc\ne'].map(parseSurface);
   const record = surfaces.reduce((text, surface, at) => addRelease(text, `v${at}`, surface), '');
 
-  it('gives each release back, also if an item changes, goes or returns', () => {
+  it('gives each release back, even if an item changes, goes or returns', () => {
     expect(surfaces.map((_, at) => readRelease(record, `v${at}`))).toEqual(surfaces);
     expect(record.match(/^a$/gm)).toHaveLength(1);
   });
