@@ -61,7 +61,10 @@ test('a duct overloads the detour', () => {
       { failed: ['north', 'south'], rate: 70e9, via: ['site[2]'] },
       { offered: 70e9, capacity: 40e9, limit: 0.8 },
     ],
-    asides: [{ name: 'Cable', utilization: 0.7 }],
+    asides: [
+      { from: 'site[0]', to: 'site[1]', rate: 70e9 },
+      { name: 'Cable', utilization: 0.7 },
+    ],
   });
   expect(finding!.fixes!.map(({ edits }) => edits[0]?.text)).toEqual(['100Gbps', ', count: 3', undefined]);
   expect(repaired(backbone).text).toBe(edited(backbone, '40Gbps', '100Gbps'));
