@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { frameAt } from '../../../../src/output/diagram/story.ts';
 import type { RunView } from '../../../../src/output/editor-api/view-model.ts';
-import { someOf } from '../../../support/tries.ts';
+import { isSample, someOf } from '../../../support/tries.ts';
 import { hasBrowser, narrow, openPanel, type Panel, uri } from '../browser-panel.ts';
 
 const folder = new URL('../../../../examples/', import.meta.url);
@@ -40,7 +40,7 @@ describe.runIf(hasBrowser)('is drawn tidily:', () => {
   });
   afterAll(() => panel.close());
 
-  test.each(someOf(examples, 12))('the system view of %s', async (name) => {
+  test.each(isSample ? someOf(examples, 12) : examples)('the system view of %s', async (name) => {
     const { topology, overview } = await panel.showSystem(`${name}-system`, read(name));
     expect(await panel.page.locator('.stage-frame [role=group] :is(.stage-node, .card, .disc-name)').count()).toBeGreaterThan(0);
     await panel.expectTidy();
