@@ -89,6 +89,7 @@ export type RunOutcome =
   | { readonly kind: 'happens'; readonly count: number }
   | { readonly kind: 'messages-per-call'; readonly count: number }
   | { readonly kind: 'connected'; readonly share: number }
+  | { readonly kind: 'busiest-link'; readonly share: number; readonly limit: number }
   | { readonly kind: 'diameter'; readonly value: number; readonly limit: Limit }
   /** The subject is the text of a metric. */
   | { readonly kind: 'figure'; readonly value: number; readonly limit: Limit }

@@ -1,5 +1,5 @@
 import type { CountedCalls, RunOutcome } from '../../base/explanation/run-facts.ts';
-import { counted, enumerated, formatCount, formatNumber, formatRatio, formatTime } from '../../base/units.ts';
+import { counted, enumerated, formatApart, formatCount, formatNumber, formatRatio, formatShare, formatTime } from '../../base/units.ts';
 import { agree, type OutcomeTable, quote } from './grammar.ts';
 import { historyOutcomes } from './histories.ts';
 import { formatLoad, nameBottleneck } from './load-search.ts';
@@ -58,6 +58,7 @@ export const runOutcomes: OutcomeTable<RunOutcome> = {
   'messages-per-call': (subject, { count }) =>
     `each ${subject} call takes ${formatNumber(count)} ${agree(count, 'message', 'messages')} on average`,
   connected: (subject, { share }) => `${share === 1 ? '' : `${formatRatio(share)} of `}${subject} stays connected`,
+  'busiest-link': (_, { share, limit }) => `the busiest link is at ${formatApart(share, limit, formatShare)[0]}`,
   diameter: (_, { value, limit }) =>
     `the farthest nodes are ${limit.unit === 'duration' ? phraseMeasured(value, limit) : counted(value, 'hop')} apart`,
   figure: (subject, { value, limit }) => `${subject} is ${phraseMeasured(value, limit)}`,

@@ -140,6 +140,7 @@ export function runOutcomeSamples(count: number = 2): RunOutcome[] {
     happens: [{ count }],
     'messages-per-call': [{ count }],
     connected: [{ share: count / 200 }],
+    'busiest-link': [{ share: count / 100, limit: 0.8 }],
     diameter: [
       { value: count, limit: { ...limit, unit: 'number', value: 1 } },
       { value: measured.time, limit },

@@ -37,8 +37,9 @@ export function explainReach(run: ObservedRun, metric: Metric): Explanation | nu
 function interpret({ system }: ObservedRun, { metric, value, limit }: Figure): [Subject, Outcome] {
   const network: Subject = { kind: 'network', name: (isNetworkMetric(metric) && metric.on) || system.name };
   const event: Subject = { kind: 'event', name: 'event' in metric ? metric.event : '' };
-  if (metric.kind === 'link_utilization' && value === Infinity) return [network, { kind: 'unrouted' }];
   switch (metric.kind) {
+    case 'link_utilization':
+      return [network, value === Infinity ? { kind: 'unrouted' } : { kind: 'busiest-link', share: value, limit: limit.value }];
     case 'stays_connected':
       return [network, value === 1 ? { kind: 'connected', share: 1 } : { kind: 'split' }];
     case 'connected_share':
