@@ -29,7 +29,9 @@ report({ name: 'dsys check, 1,000 lines, cold, median', value: median('check'), 
 function compareWithRelease(release: string): void {
   const small = join(folder, 'small.dsys');
   writeFileSync(small, 'system Small { node n[3] }');
-  const measure = (build: string): number => secondsOf([join(build, 'dist/cli/dsys.cjs'), 'check', small], [0, 1]);
+  // A code cache grows with the files that were checked, so both builds begin without one.
+  const env = { ...process.env, XDG_CACHE_HOME: folder };
+  const measure = (build: string): number => secondsOf([join(build, 'dist/cli/dsys.cjs'), 'check', small], [0, 1], env);
   const pairs = Array.from({ length: runs }, () => ({ now: measure(root), before: measure(release) }));
   const { now, before } = pairs.sort((a, b) => a.now / a.before - b.now / b.before)[runs >> 1]!;
   report({
