@@ -71,6 +71,9 @@ afterAll(() => {
 const run = (args: readonly string[], settings: RunSettings = {}): Promise<Outcome> =>
   dsys.run(args, { cwd: folder, env: { DSYS_QUEUE_PASSWORD: password }, ...settings });
 
+/** A search logs its progress after ten seconds, so these lines depend on the speed of the machine. */
+const dropProgress = (outcome: Outcome): Outcome => ({ ...outcome, stderr: outcome.stderr.replace(/^.*\]: searching\b.*\n/gm, '') });
+
 it('names what to install for a queue', async () => {
   const { code, stderr } = await run(['worker', `redis://127.0.0.1:${await freePort()}`]);
   expect({ code, stderr }).toEqual({
@@ -177,7 +180,7 @@ describe.skipIf(!hasRedis)('seeds in a queue', () => {
       const campaign = existsSync(join(folder, 'a.campaign')) ? readFileSync(join(folder, 'a.campaign')) : null;
       rmSync(join(folder, 'a.campaign'), { force: true });
       const there = await run([...args, '--queue', server.url]);
-      expect(there).toEqual(here);
+      expect(dropProgress(there)).toEqual(dropProgress(here));
       if (campaign) expect(readFileSync(join(folder, 'a.campaign')).equals(campaign)).toBe(true);
       rmSync(join(folder, 'a.campaign'), { force: true });
     }
