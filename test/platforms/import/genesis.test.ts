@@ -4,10 +4,13 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { coalitionLists } from '../../../src/analysis/views/overview/coalition-words.ts';
 import { readData } from '../../../src/apps/api/files.ts';
+import { TableError } from '../../../src/base/csv.ts';
 import { ImportError } from '../../../src/platforms/import/network.ts';
 import { readValidators, wholeSet } from '../../../src/platforms/import/validators.ts';
 import { writeValidators } from '../../../src/platforms/import/write-validators.ts';
 import { analyze } from '../../analysis/engine/commands.ts';
+import { expectPlainSource } from '../../support/generated-source.ts';
+import { fuzz, mutatedFiles, resultOrError } from '../../support/mutations.ts';
 
 const read = (genesis: object) => readValidators(JSON.stringify(genesis));
 const stakesOf = (genesis: object) => wholeSet([read(genesis)]).map(({ stake }) => stake);
@@ -86,6 +89,14 @@ test('no result or error has a key or an address, wherever it stands', () => {
     }
   };
   expect([comet, cosmos, besu(4), clique].flatMap(listMutants).map(outputOf).join()).not.toContain('c0ffee');
+});
+
+test('a mutated genesis becomes a file that parses, or is refused', () => {
+  fuzz(mutatedFiles([comet, cosmos, besu(4), clique]), 2000, (text) => {
+    const page = resultOrError(ImportError, () => resultOrError(TableError, () => readValidators(text)));
+    const source = page && resultOrError(ImportError, () => writeValidators(wholeSet([page]), 'file', page.chain));
+    if (source !== null) expectPlainSource(source);
+  });
 });
 
 test('other encodings read like a clean file', () => {
