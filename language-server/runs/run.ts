@@ -120,7 +120,7 @@ export async function run(
   const view = {
     ...toViewModel(system, result, (span) => placeOf(session, span)),
     declarations: listDeclarations(system, (span) => rangeIn(session.linesOf(span.uri), span)),
-    foreseen: result.variant === null ? checked.harms.find(({ trigger }) => [null, result.faultModel].includes(trigger.model)) : undefined,
+    foreseen: result.variant === null ? findForeseen(checked.harms, result) : undefined,
     callers: findCallers(system, result),
     skipsSeeds,
     notChecked: [...skipped, ...notCheckedIn(result)],
@@ -212,6 +212,22 @@ function findCallers(system: System, { summary, shown }: ScenarioResult): Fact[]
   const { subject, asides = [] } = summary.explanation;
   const broken = shown?.violations.flatMap(({ deployment }) => system.deployments[deployment]?.called ?? []) ?? [];
   return explainCallers(system, subject, [...broken, ...(findFact(asides, 'affected')?.names ?? [])]);
+}
+
+/** A finding about the faults of the run. Of one about other faults of its model, only the protocol's own reasons apply. */
+function findForeseen(harms: readonly Explanation[], { summary, faultModel }: ScenarioResult): Explanation | undefined {
+  const listFaults = (explanation: Explanation | undefined): string[] =>
+    explanation?.trigger.faults.flatMap(({ kind, names }) => names.map((name) => `${kind} ${name}`)) ?? [];
+  const injected = new Set(listFaults(summary?.explanation));
+  const isOfModel = ({ trigger }: Explanation): boolean => trigger.model === null || trigger.model === faultModel;
+  const same = harms.find((harm) => {
+    const faults = listFaults(harm);
+    return faults.length === 0 ? isOfModel(harm) : faults.every((fault) => injected.has(fault));
+  });
+  if (same) return same;
+  const other = harms.find(isOfModel);
+  const facts = other?.facts.filter(({ kind }) => kind === 'authored') ?? [];
+  return other && facts.length > 0 ? { ...other, facts, trigger: { ...other.trigger, faults: [] } } : undefined;
 }
 
 type SystemToRun = Pick<CheckedSystem, 'code' | 'system' | 'runnable'> & { readonly harms: readonly Explanation[] };

@@ -111,6 +111,7 @@ export type RunFact = RunCause | RunCourse | RunJudgement | ViolationFact | Hist
 /** Through what the faults do their harm. */
 type RunCause =
   | { readonly kind: 'unanswered'; readonly name: string; readonly operation: string }
+  | { readonly kind: 'empty-cache'; readonly name: string }
   | { readonly kind: 'queue-wait'; readonly name: string; readonly time: number }
   | { readonly kind: 'pile-up'; readonly names: readonly string[] }
   | { readonly kind: 'held-workers'; readonly names: readonly string[]; readonly workers: number; readonly awaited: readonly string[] }

@@ -57,10 +57,10 @@ export function openingFailure(overview: Overview, map: WhatIfMap): NamedFailure
 
 /** Null if the headline names no failure. */
 export function headlineFailure({ headline, rows, columns }: Overview): ConcreteFailure | null {
+  if (headline.failure) return headline.failure;
   const { trigger } = headline.explanation ?? {};
-  if (trigger?.model === null && trigger.faults.length === 0) return headline.failure ?? null;
-  const cell = rows.find(({ id }) => id === headline.row)?.cells[columns.findIndex(({ id }) => id === headline.column)];
-  return headline.verdict === 'holds' ? (headline.failure ?? null) : (cell?.failure ?? headline.failure ?? null);
+  if (headline.verdict === 'holds' || (trigger?.model === null && trigger.faults.length === 0)) return null;
+  return rows.find(({ id }) => id === headline.row)?.cells[columns.findIndex(({ id }) => id === headline.column)]?.failure ?? null;
 }
 
 /** The failure of the headline, if clicks can't make it. */

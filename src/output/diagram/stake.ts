@@ -5,7 +5,7 @@ import type { Stake, Votes } from './diagram.ts';
 /** The votes of a deployment's widest quorum, if its members have different stakes or belong to domains such as operators. */
 export function stakeOf(graph: ServiceGraph, component: number, nodes: readonly number[]): Stake | undefined {
   const [vote] = listThresholds(allConditions(componentAt(graph, component).needs), nodes);
-  if (vote === undefined) return undefined;
+  if (vote === undefined || !isQuorum(vote)) return undefined;
   const weightOf = new Map(vote.of.map((part, at) => [part.kind === 'node' ? part.node : -1, vote.weights?.[at] ?? 1]));
   const voters = [...weightOf.keys()];
   const holders = [...graph.domains.entries()].filter(
@@ -30,13 +30,18 @@ export function stakeOf(graph: ServiceGraph, component: number, nodes: readonly 
 /** The smallest quorum that a deployment always needs, if all have the same voters. */
 export function findVotes(graph: ServiceGraph, component: number, nodes: readonly number[]): Votes | undefined {
   const needs = componentAt(graph, component).needs.flatMap(listConjuncts);
-  const thresholds = listThresholds(needs, nodes).filter(({ count, weights }) => count > 1 || weights);
+  const thresholds = listThresholds(needs, nodes).filter(isQuorum);
   const vote = thresholds.at(-1);
   if (!vote) return undefined;
   const voters = listVoters(vote);
   if (thresholds.some((other) => `${listVoters(other)}` !== `${voters}`)) return undefined;
   const { weights = [1], count } = vote;
   return new Set(weights).size > 1 ? { voters, weights, needed: count } : { voters, needed: Math.ceil(count / (weights[0] || 1)) };
+}
+
+/** Where any one member will do, nobody votes. */
+function isQuorum({ count, weights }: Threshold): boolean {
+  return count > 1 || weights !== undefined;
 }
 
 function listConjuncts(need: Condition): Condition[] {

@@ -196,9 +196,11 @@ class RunStory {
     if (wait) return { tone: wait.to >= shown.end ? 'stops' : 'pause', text: 'calls get no answer' };
     if (kind === 'deployment' && this.isToldAsDown(name, time)) return { tone: 'stops', text: down() };
     if (broken) return { tone: 'risk', text: `violates \`${broken.property}\`` };
+    if (this.isToldAs('loses-writes', name, time)) return { tone: 'unsafe', text: 'loses writes' };
     if (isOpen) return { tone: 'unknown', text: 'not measured' };
-    const impairment = degraded.get(component) ?? this.describeSlowdown(name, time) ?? this.describeLatency(name, time);
+    const impairment = degraded.get(component) ?? this.describeSlowdown(name, time);
     if (impairment) return { tone: 'degraded', text: impairment };
+    if (this.isToldAs('latency', name, time)) return { tone: 'degraded', text: 'misses its latency goal' };
     if (kind === 'group') return nodesStatus(nodes, frame.nodes);
     const left = nodes.filter((node) => frame.nodes.get(node) !== 'down').length;
     const isAffected = nodes.some((node) => frame.nodes.has(node));
@@ -212,11 +214,12 @@ class RunStory {
     return outages.some(({ from, to }) => from <= time && (time < to || to >= this.shown.end));
   }
 
-  private describeLatency(name: string, time: number): string | undefined {
+  /** Whether the headline has this harm for a component, and its faults have begun. */
+  private isToldAs(harm: 'latency' | 'loses-writes', name: string, time: number): boolean {
     const { result, explanation, seed } = this.result.summary ?? {};
-    if (result !== 'breaks' || seed !== undefined || explanation?.outcome.kind !== 'latency') return undefined;
+    if (result !== 'breaks' || seed !== undefined || explanation?.outcome.kind !== harm) return false;
     const { subject, trigger } = explanation;
-    return subject.name === name && time >= (trigger.faults[0]?.at ?? 0) ? 'misses its latency goal' : undefined;
+    return subject.name === name && time >= (trigger.faults[0]?.at ?? 0);
   }
 
   private describeSlowdown(external: string, time: number): string | undefined {

@@ -19,10 +19,10 @@ export const networkFacts: FactTable<NetworkFact> = {
   split: {
     sentence({ sizes, names }) {
       const [largest = 0] = sizes;
-      const total = sizes.reduce((sum, size) => sum + size, 0);
-      if (sizes.length > 2)
-        return `${counted(total, 'node')} fall into ${counted(sizes.length, 'part')}, and the largest has ${formatCount(largest)}`;
-      return `${listNames(names)} ${agree(names, 'is', 'are')} cut off from the other ${agree(largest, 'node', counted(largest, 'node'))}`;
+      if (sizes.length > 2 && largest === 1) return `all ${counted(sizes.length, 'node')} are cut off from each other`;
+      const others = `the other ${agree(largest, 'node', counted(largest, 'node'))}`;
+      const parts = sizes.length > 2 ? `, in ${counted(sizes.length - 1, 'part')}` : '';
+      return `${listNames(names)} ${agree(names, 'is', 'are')} cut off from ${others}${parts}`;
     },
   },
   'no-side': { sentence: ({ name }) => `no side has everything that ${quote(name)} needs` },

@@ -23,6 +23,7 @@ export const runFacts: FactTable<RunFact> = {
   ...historyFacts,
   unanswered: { sentence: ({ name, operation }) => `${quote(name)} answers no ${quote(operation)} calls` },
   'queue-wait': { sentence: ({ name, time }) => `${quote(name)} is so busy that requests wait up to ${formatTime(time)} in its queue` },
+  'empty-cache': { sentence: ({ name }) => `${quote(name)} stays empty, because the calls that would refill it time out` },
   'pile-up': { sentence: ({ names }) => `requests pile up at ${listNames(names)}` },
   'shared-workers': {
     sentence: ({ name, names, awaited }) =>

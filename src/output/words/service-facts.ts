@@ -1,6 +1,6 @@
 import type { FactOf } from '../../base/explanation/explanation.ts';
 import type { DownState, ServiceFact } from '../../base/explanation/service-facts.ts';
-import { counted, formatApart, formatCount, formatNumber, formatRate, formatShare } from '../../base/units.ts';
+import { counted, formatApart, formatCount, formatNumber, formatRate, formatShare, listed } from '../../base/units.ts';
 import { agree, type FactTable, listNames, quote } from './grammar.ts';
 
 const states: Readonly<Record<DownState, readonly [one: string, many: string]>> = {
@@ -36,7 +36,7 @@ export const serviceFacts: FactTable<ServiceFact> = {
       return `${gets} ${formatRate(offered)}, ${serves} ${formatRate(capacity)}`;
     },
   },
-  'shifted-load': { sentence: ({ names, to, rate }) => `without ${listNames(names)}, ${formatRate(rate)} more reach ${listNames(to)}` },
+  'shifted-load': { sentence: ({ names, to, rate }) => `without ${listed(names, 1)}, ${formatRate(rate)} more reach ${listNames(to)}` },
   cycle: {
     sentence({ names }) {
       if (names.length === 0) return 'a cycle of needs keeps a part of it down';

@@ -48,3 +48,41 @@ test('a slow spread names an uplink that is enough', () => {
   const [lack] = factsOf(checkOne(write('10Mbps'), { fixes: true }).problems[0], 'spread-uplink');
   expect(checkOne(write(`${Math.ceil((10 * lack!.needed) / lack!.uplink)}Mbps`)).problems).toEqual([]);
 });
+
+test('a spread that a crash has cut short names the nodes behind it', () => {
+  const write = (ttl: number, crashed: number) => `import Flooding from "dsys/broadcast/flooding"
+  system S {
+    node v[7]
+    link tree(v)
+    run Flooding(ttl: ${ttl}) on v
+    scenario X (duration: 3s) { at 1s crash(v[${crashed}])  at 2s call Flood() from v[0] to v[0]  expect reach(Heard) >= 90% }
+  }`;
+  expect(explainRun(write(9, 2)).facts).toMatchObject([{ kind: 'split', names: ['v[5]', 'v[6]'] }]);
+  expect(explainRun(write(1, 6)).facts).toMatchObject([{ kind: 'expected' }]);
+});
+
+test('an outage that outlasts the crash of a cache says that it stays empty', () => {
+  const write = (fault: string) => `system S {
+    node cache (capacity: 5000/s)
+    node sql[3] (cpu: 20ms)
+    service Browse { needs serving(sql, behind: cache, hits: 90%) }
+    workload fans { call Browse with (rate: 220/s, timeout: 1s) }
+    scenario X (duration: 30s) { at 1s ${fault}  expect downtime(Browse) <= 10s }
+  }`;
+  const listKinds = (fault: string) => explainRun(write(fault)).facts.map(({ kind }) => kind);
+  expect(listKinds('crash(cache, for: 5s)')).toEqual(['empty-cache', 'pile-up']);
+  expect(listKinds('crash(cache)')).not.toContain('empty-cache');
+});
+
+test('the replay of a missed downtime goal allows for bad luck with a backlog', () => {
+  const { problems } = checkOne(`system S {
+    node db (capacity: 100/s, mtbf: 300d, mttr: 9s)
+    workload users { call Shop with (rate: 90/s) }
+    faults F { crash 1 of db }
+    service Shop { needs serving(db)  requires downtime <= 1s }
+  }`);
+  expect(problems.find(({ code }) => code === 'DS3904')?.replay?.measure).toMatchObject({
+    needsLoad: true,
+    range: { least: expect.any(Number) },
+  });
+});

@@ -18,6 +18,7 @@ export function runFactSamples(count: number): Fact[] {
   const names = Array.from({ length: some }, (_, at) => `web[${at}]`);
   const samples: { [Kind in RunFact['kind']]: Omit<FactOf<Kind>, 'kind'>[] } = {
     unanswered: [{ name: 'db', operation: 'Put' }],
+    'empty-cache': [{ name: 'cache' }],
     'queue-wait': [{ name: 'api', time: 2.4e8 }],
     'pile-up': [{ names }],
     'held-workers': [{ names, workers: some, awaited: ['Payments'] }],

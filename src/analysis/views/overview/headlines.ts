@@ -219,6 +219,8 @@ function problemOf(finding: ToldFinding, { rows, columns, findings }: HeadlineIn
   );
   const zones = witness?.kind === 'fault-set' ? witness.outages : [];
   const column = showing.find(({ failure }) => zones.length > 0 && `${failure.zones}` === `${zones}`) ?? showing[0];
+  const told = explanation && findFailure(explanation, witness);
+  const cell = column && row?.cells[columns.indexOf(column)];
   const fix = fixes.find(({ preferred }) => preferred) ?? fixes[0] ?? null;
   return {
     verdict: severity === 'error' ? 'breaks' : 'at-risk',
@@ -236,8 +238,14 @@ function problemOf(finding: ToldFinding, { rows, columns, findings }: HeadlineIn
     span,
     row: row?.id ?? null,
     column: (column ?? columns.find((_, at) => isSlowdownOf(finding, row?.cells[at]?.failure)))?.id ?? null,
-    ...(!column && explanation && { failure: findFailure(explanation, witness) }),
+    ...(told && !includesFaults(cell?.failure, told) && { failure: told }),
   };
+}
+
+/** A cell has a search of its own, which may find other faults than the finding names. */
+function includesFaults(failure: ConcreteFailure | undefined, told: ConcreteFailure): boolean {
+  const kinds = ['zones', 'crashed'] as const;
+  return failure !== undefined && kinds.every((kind) => told[kind].every((name) => failure[kind].includes(name)));
 }
 
 function listScope(

@@ -17,6 +17,9 @@ export function findOpeningTime(film: Film): number {
   if (violationMs !== null && !isOnlyLate) return violationMs;
   const rivals = run.summary?.countsLostWrites && run.summary.result === 'breaks' ? playback?.findRivalLeaders() : undefined;
   if (playback && rivals) return playback.toMs(rivals.time) + run.durationMs / 100;
+  const { outcome, trigger } = film.account.explanation ?? {};
+  const loss = outcome?.kind === 'loses-writes' ? trigger?.faults.at(-1)?.at : undefined;
+  if (loss !== undefined) return Math.min(run.durationMs, loss / 1e6 + run.durationMs / 100);
   const worstMs = playback?.hasServices ? playback.findOpeningTime(run.durationMs) : null;
   const told = findToldHarm(film);
   if (told && !wave) return worstMs !== null && showsOnCards(film, told, worstMs) ? worstMs : findMiddle(film, told);

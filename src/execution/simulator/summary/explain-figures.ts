@@ -31,7 +31,9 @@ export function explainReach(run: ObservedRun, metric: Metric): Explanation | nu
   const subject: Subject = { kind: 'event', name: metric.event };
   const outcome: Outcome = { kind: 'reaches', count: spread.reached, total: spread.members, by: spread.reachedAt };
   if (spread.reached === spread.members) return explainHarmless(run, subject, outcome);
-  return explainHarm(run, subject, outcome, { faults: run.faults, causes: [] });
+  const causes = spread.explainUnreached();
+  const blame = causes.length > 0 ? blameAt(run, causes, run.faults, spread.reachedAt) : { faults: run.faults, causes };
+  return explainHarm(run, subject, outcome, blame);
 }
 
 function interpret({ system }: ObservedRun, { metric, value, limit }: Figure): [Subject, Outcome] {

@@ -1,11 +1,13 @@
 // The outages that follow from which nodes were up and connected during a run, whether or not a client noticed them.
 
+import { explainSplit } from '../../../analysis/harms/network.ts';
 import { callingNodes } from '../../../analysis/needs/needed-nodes.ts';
 import { componentOf, dropMargins, serviceGraphOf } from '../../../analysis/needs/service-graph.ts';
 import { explainChain, listNodeNames } from '../../../analysis/services/chain-facts.ts';
 import { componentAt, componentsIn, neededBy, type ServiceGraph } from '../../../analysis/services/graph.ts';
 import { reliedOnBy } from '../../../analysis/services/stores.ts';
 import { type Link, Outage } from '../../../analysis/services/what-if.ts';
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { Deployment } from '../../../language/model/system.ts';
@@ -86,6 +88,15 @@ export class OutageLog {
       to: states[at + 1]?.time ?? kernel.now,
       facts: [{ kind: 'wrong-side', client: nodes[0] ?? '', name: deployment.called, nodes }, ...facts],
     };
+  }
+
+  /** The split of the members at a time, if it has a side on which nobody is reached. */
+  explainUnreached(members: readonly number[], isReached: (node: number) => boolean, time: number): Fact[] {
+    const own = new Set(members);
+    const all = this.states.findLast((state) => state.time <= time)?.sides ?? [];
+    const sides = all.map((side) => side.filter((node) => own.has(node))).filter(({ length }) => length > 0);
+    if (time >= this.knownUntil || sides.every((side) => side.some(isReached))) return [];
+    return explainSplit(this.kernel.system, sides, false);
   }
 
   /** The outages of all services and deployments, the longest first. */

@@ -107,6 +107,7 @@ export interface ObservedSpread {
   /** How many of them have emitted it, and when the last of those first did. */
   readonly reached: number;
   readonly reachedAt: number;
+  explainUnreached(): readonly Fact[];
 }
 
 export function observe(
@@ -194,8 +195,10 @@ export function listLostStores(system: System, sample: RunSample): (string | und
 function observeSpreads({ kernel }: Calls): ObservedSpread[] {
   return kernel.hosts.flatMap(({ index: deployment, tallies, program, members }) =>
     tallies.map(({ nodes, reachedAt }, at) => {
-      const reached = members.filter((node) => nodes[node] === 1).length;
-      return { deployment, event: program.events[at]?.name ?? '', members: members.length, reached, reachedAt };
+      const isReached = (node: number): boolean => nodes[node] === 1;
+      const reached = members.filter(isReached).length;
+      const explainUnreached = (): Fact[] => kernel.outageLog?.explainUnreached(members, isReached, reachedAt) ?? [];
+      return { deployment, event: program.events[at]?.name ?? '', members: members.length, reached, reachedAt, explainUnreached };
     }),
   );
 }

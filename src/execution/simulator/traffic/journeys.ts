@@ -44,6 +44,8 @@ export class Journeys {
   readonly queues = new Map<number, NodeQueue>();
   /** For each node of a cache that has started again, when that was, or when it last missed an answer. */
   readonly emptied = new Map<number, number>();
+  /** For each service, the last time at which an answer came too late to refill a node of a cache. */
+  readonly lateRefills = new Map<number, { readonly node: number; readonly time: number }>();
   /** For each node of a cache, when each key was last fetched. */
   private readonly filled = new Map<number, Map<number, number>>();
   /** The nodes of caches that get no request until a fault. */
@@ -205,6 +207,7 @@ export class Journeys {
     if (node >= 0 && !isCold && isHit) return -1;
     yield* this.callOnce(hop, attempt, caller);
     const isLate = !isAwaited && (attempt.failure || attempt.now - start > (timeout ?? Infinity));
+    if (isCold && isLate && node >= 0) this.lateRefills.set(attempt.service, { node, time: Math.min(start, this.end) });
     if (isCold && (isLate || node < 0)) for (const holder of holders) this.emptied.set(holder, start);
     return -1;
   }

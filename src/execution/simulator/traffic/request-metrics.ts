@@ -145,10 +145,13 @@ export class RequestMetrics {
     return this.addCause(service, period, [explainBacklog(this.graph, nodes)]);
   }
 
-  /** Adds what keeps a jam going: its workers' waits, or else retries that add half as many requests again. */
+  /** Adds what keeps a jam going: its workers' waits, an empty cache, or else retries that add half as many requests again. */
   private addCause(service: number, { from, to }: Period, found: readonly Fact[]): readonly Fact[] {
     const facts = addHeldWorkers(this.graph, this.requests, service, found);
     if (facts.at(-1)?.kind !== 'pile-up') return facts;
+    const refill = this.requests.journeys.lateRefills.get(service);
+    const cache = refill && refill.time > (from + to) / 2 && refill.time <= to && this.graph.nodes[refill.node];
+    if (cache) return [{ kind: 'empty-cache', name: cache.group, nodes: [cache.name] }, ...facts];
     const [requests, retries] = [this.count(service), this.requests.retries.get(service) ?? 0];
     return 2 * retries > (requests * (to - from)) / this.end ? [...facts, { kind: 'retried', requests, retries }] : facts;
   }

@@ -53,6 +53,9 @@ function listAdded(before: TopologyView, now: TopologyView): LinkView[] {
   return before.complete ? [] : now.links.filter((link) => !known.has(name(now, link)));
 }
 
+/** More would hide the failure. */
+const maxBoldLinks = 10;
+
 /** A proposed link is bold if it joins two parts. */
 export function drawNewLinks({ isPredicted, topology }: Film, links: readonly LinkView[], layout: NetworkLayout, faults: Faults): VNode[] {
   const partOf = (node: number): number => faults.parts.findIndex((part) => part.includes(node));
@@ -64,7 +67,7 @@ export function drawNewLinks({ isPredicted, topology }: Film, links: readonly Li
     const isBold = isPredicted ? one >= 0 && other >= 0 && (one !== other || faults.parts.length === 1) : faults.carries(link);
     return (
       <path
-        class={classes('new-link', isPredicted && 'proposed', isBold && 'bold')}
+        class={classes('new-link', isPredicted && 'proposed', isBold && links.length <= maxBoldLinks && 'bold')}
         d={pathOf(isParallel ? { ...curve, control: along(curve, 0.5, -48) } : curve)}
       />
     );

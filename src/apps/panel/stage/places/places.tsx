@@ -47,7 +47,7 @@ export function Places(props: PictureProps): VNode {
     ],
     [layout, situation, moment.faults, choose],
   );
-  const tiles = useMemo(() => layout.rows.map((row) => drawTiles(row, props)), [layout, moment, selected, choose]);
+  const tiles = useMemo(() => layout.rows.map((row) => drawTiles(row, props, situation)), [layout, situation, moment, selected, choose]);
   const sinceMs = Math.max(timeMs - talkMs, ...moment.faults.bands.map(({ fromMs }) => fromMs));
   const isDown = (node: number): boolean => moment.faults.conditionOf(node) === 'crash';
   const talks = film.flights.listTalks(sinceMs, timeMs).map(({ ends, isLost }) => ({ ends, isLost: isLost || ends.some(isDown) }));

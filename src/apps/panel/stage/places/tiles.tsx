@@ -12,9 +12,11 @@ import type { Cell, PlacesLayout, Row, Tile } from './layout.ts';
 
 const minIconSize = 19;
 
-export function drawTiles({ box, cells }: Row, { film, moment, selected, choose }: PictureProps): VNode[] {
+export function drawTiles({ box, cells }: Row, { film, moment, selected, choose }: PictureProps, situation: Situation): VNode[] {
   const { faults, shown, camps } = moment;
   const { nodes } = film.topology;
+  const isHit = film.account.explanation?.trigger.faults.some(({ kind, names }) => kind === 'corruption' && names.includes(box.name));
+  const isCorrupted = isHit && situation.statusOf(box.id).tone === 'stops';
   const drawTile = (tile: Tile): VNode => {
     const { node, size } = tile;
     const name = nodes[node]?.name ?? '';
@@ -24,7 +26,7 @@ export function drawTiles({ box, cells }: Row, { film, moment, selected, choose 
     const label = describeNode(name, state);
     const look = classes('stage-node', condition, state.isStranded && 'stranded', camp >= 0 && lookOfCamp(camp).hue);
     return (
-      <g key={name} class={classes(look, node === selected && 'selected')} transform={translate(tile)}>
+      <g key={name} class={classes(look, isCorrupted && 'corrupted', node === selected && 'selected')} transform={translate(tile)}>
         <g {...asButton(label, { kind: 'node', node }, choose)} tabindex={nodes.length <= maxTabStops || node === box.nodes[0] ? 0 : -1}>
           <title>{label}</title>
           {drawSquare('halo', size * 1.25)}
