@@ -48,6 +48,20 @@ function expectSameAsWhole(text: string): number {
 /** Enough other services for a system to be divided, which also shift all its numbers. */
 const others = ['node bystander[3]', ...Array.from({ length: 21 }, (_, at) => `external Other${at}`)].join('\n');
 
+test('a backup in an external service fails with the zone of that service', () => {
+  const text = `system S {
+    ${others}
+    zone eu, asia
+    node db in eu
+    external Vault in eu
+    backup copy of db in Vault (every: 1s, restore: 1s)
+    faults Region { outage 1 of [eu, asia] }
+    service Shop { needs db  survives Region with (rto: 1h, rpo: 1h) }
+  }`;
+  expect(expectSameAsWhole(text)).toBe(1);
+  expect(check(text).checked.findings.map(({ code }) => code)).toContain('DS3906');
+});
+
 test('on generated systems', () => {
   let divided = 0;
   fc.assert(

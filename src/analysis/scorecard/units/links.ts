@@ -30,7 +30,15 @@ export function listLinks(system: System): number[][] {
       group: (name) => link(named.get(name)!, name),
     };
   };
+  // A place can be an external service, which has a place of its own.
+  const linkPlace = (part: number, place: number | null | undefined): void => {
+    const host = system.zones[place ?? -1]?.fault?.store;
+    if (host) links[part]!.add(locate(host));
+  };
 
+  for (const { index, external } of services) linkPlace(index, external?.place);
+  for (const { original, place } of backups) linkPlace(locate(original), place);
+  for (const { group, place } of rebuilds) linkPlace(named.get(group)!, place);
   for (const service of services) copyService(service, linkingFrom(service.index));
   for (const deployment of deployments) {
     const part = componentOf(system, deployment);
