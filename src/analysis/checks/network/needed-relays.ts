@@ -67,8 +67,9 @@ export function findNeededRelays(card: Scorecard): NeededRelays[] {
   const unstated = once(() => system.groups.filter((group) => group.attributes.forwards === undefined && canRelay(system, group)));
   const found: NeededRelays[] = [];
   for (const claimant of listClaimants(card)) {
-    // What a deployment needs is said once, and not again for each service above it.
-    const told = claimant.deployment ? [] : found.flatMap(({ likely, doubtful }) => [...likely, ...doubtful.map(({ group }) => group)]);
+    // What a deployment needs is said once, and not again for each service above it. No service rests on a network's goal.
+    const below = claimant.deployment ? [] : found.filter(({ deployment }) => !deployment?.goal);
+    const told = below.flatMap(({ likely, doubtful }) => [...likely, ...doubtful.map(({ group }) => group)]);
     const own = new Set(claimant.deployment?.carriers?.nodes);
     const candidates = unstated().filter((group) => !told.includes(group) && listNodes(group).some((node) => !own.has(node)));
     if (candidates.length > 0) found.push(narrowDown(card, claimant, candidates, scoreWithHosts));

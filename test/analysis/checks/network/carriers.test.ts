@@ -1,5 +1,6 @@
 // Hosts, NAT, parallel links and ducts, as `check` reports them.
 import { expect, test } from 'vitest';
+import { checkOne } from '../../../support/one-system.ts';
 import { checkText, systemIn } from '../../../support/pauses.ts';
 
 const imports = 'import BesuQbft, CometBFT, Etcd from "dsys/products"\nimport GossipSub from "dsys/broadcast/gossipsub"\n';
@@ -73,4 +74,10 @@ test('hosts with countless overlapping sides get an answer', () => {
     faults Two { crash 2 of nodes }  requires stays_connected
   }`;
   expect(problemsOf(text).map(({ code }) => code)).toEqual(['DS3005']);
+});
+
+test.each(['', 'requires stays_connected'])('a goal of the network hides no doubt about the relays of a service: %s', (goal) => {
+  const services = 'service Store { needs atleast(1, m), atleast(1, db) }  service Web { needs atleast(1, edge) }';
+  const text = behind('', `node db[2]  link db -- edge  ${services}  ${goal}`);
+  expect(checkOne(text).findGap('unstated-relays')).toBeDefined();
 });
