@@ -97,7 +97,7 @@ system S {
   service Site { needs log }
 }`);
       expect(services[0]?.faultModels[0]?.survives).toBe(stops(sets) ? false : 'undecided');
-      if (!stops([0])) expect(messages('DS3901').join().includes('is cut')).toBe(stops(sets));
+      if (!stops([0])) expect(/(is|are) cut/.test(messages('DS3901').join())).toBe(stops(sets));
     });
     fc.assert(agrees, casesOf(100, 10));
   });

@@ -54,7 +54,7 @@ async function compareViews(name: string, text: string, home?: string): Promise<
     return stdout;
   };
 
-  const problems = [...(await print('check')).matchAll(/^error\[(\w+)\]: (.*)/gm)];
+  const problems = [...(await print('check')).matchAll(/^error\[(\w+)\]: (?!\d+ more with the same cause)(.*)/gm)];
   // Short reports only count the later problems of a long file.
   const inFull = home ? ['--verbose'] : [];
   const analysis = (await print('analyze', ...inFull)).replace(/\s+/g, ' ').replace(/✗ In `\w+`,/g, '✗');
