@@ -60,6 +60,12 @@ const laterCommands: Readonly<Record<string, Commands>> = {
     ['replays', 'run 0.6/drill.dsys --findings --format json'],
     ['replays', 'run 0.6/leader.dsys --findings --format json'],
   ],
+  '0.7': [
+    ['check', 'check 0.7 --format json'],
+    ['analyze', 'analyze 0.7 --effort 1 --format json'],
+    ['run', 'run 0.7/choice.dsys --search 0 --no-shrink --format json'],
+    ['replays', 'run 0.7/backbone.dsys --format json'],
+  ],
 };
 
 /** The files in a text of test/released, in which each follows a line `-- PATH --`. */
