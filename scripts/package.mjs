@@ -34,9 +34,11 @@ manifest.files = [...copied, ...built.map((name) => `dist/${name}`)];
 writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest, null, 2));
 
 const base = process.env.DSYS_FILES_URL;
-const page = readFileSync('docs/background/marketplace.md', 'utf8').replace(/^(!\[.*\])\((.*)\)\n\n/gm, (_, label, path) =>
-  base ? `${label}(${new URL(path, base.replace(/\/*$/, '/docs/background/'))})\n\n` : '',
-);
+const splitPage = (path) => readFileSync(path, 'utf8').split(/^(?=## )/m);
+const [opening] = splitPage('README.md');
+const [, ...sections] = splitPage('docs/background/marketplace.md');
+const hostPicture = (_, label, path) => (base ? `${label}(${new URL(path, base.replace(/\/*$/, '/'))})\n\n` : '');
+const page = opening.replace(/^(!\[.*\])\((.*)\)\n\n/gm, hostPicture) + sections.join('');
 writeFileSync(join(folder, 'README.md'), page);
 execFileSync(process.execPath, [resolve('scripts/redirect-links.mjs')], { cwd: folder, stdio: 'inherit' });
 

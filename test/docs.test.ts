@@ -12,7 +12,7 @@ import { checked } from './analysis/checks/changes/support.ts';
 import { folderWith, Package } from './apps/cli/dsys.ts';
 import { findingsIndex } from './support/findings-index.ts';
 import { findDeadLinks, leadsSomewhere } from './support/links.ts';
-import { chain, overlay, readme, readmeBlocks, shop } from './support/readme.ts';
+import { backbone, chain, readme, readmeBlocks, shop } from './support/readme.ts';
 import { replayTutorial } from './support/tutorial.ts';
 
 /*
@@ -33,11 +33,6 @@ function problemsOf(text: string) {
   workspace.setText('file:///docs.dsys', text);
   return checkFile(workspace, 'file:///docs.dsys').findings.filter(({ severity }) => severity === 'error' || severity === 'warning');
 }
-
-test('docs/background/marketplace.md opens like the README', () => {
-  const openingOf = (page: string) => read(page).split('\n## ')[0]?.replace('](../', '](docs/');
-  expect(openingOf('docs/background/marketplace.md')).toBe(openingOf('README.md'));
-});
 
 describe('the README', () => {
   test('has fewer than 900 words', () => {
@@ -62,10 +57,10 @@ describe('the README', () => {
     expect(codesOf(shop.replace('[a, a, b]', '[a, c, b]'))).toEqual([]);
   });
 
-  test('its network fails only under the attack', () => {
-    expect(problemsOf(overlay).map(({ explanation }) => explanation)).toMatchObject([
-      { outcome: { kind: 'split' }, trigger: { model: 'Attack' } },
-    ]);
+  test('its backbone gets the quoted sentences, and a parallel link repairs it', () => {
+    const texts = problemsOf(backbone).map((problem) => `${headlineOf(problem)}\n${listReasons(problem).at(-1)}\n`);
+    expect(texts).toEqual(readmeBlocks('text').slice(-2, -1));
+    expect(codesOf(backbone.replace('40Gbps', '40Gbps, count: 2'))).toEqual([]);
   });
 
   test('its figures are those of the benchmarks, with two digits', () => {

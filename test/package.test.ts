@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { findDeadLinks } from './support/links.ts';
 import { npm, packed } from './support/packed.ts';
-import { chain, readmeBlocks, shop } from './support/readme.ts';
+import { backbone, chain, readmeBlocks, shop } from './support/readme.ts';
 import { isSample } from './support/tries.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -40,6 +40,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 function followReadme(command: string, cwd: string): void {
   writeFileSync(join(cwd, 'shop.dsys'), shop.replace('api[6]  in [a, b, c]', '$& (source: "Deployment/api")'));
   writeFileSync(join(cwd, 'chain.dsys'), chain);
+  writeFileSync(join(cwd, 'backbone.dsys'), backbone);
   const spread = { maxSkew: 1, topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'DoNotSchedule' };
   const selector = { matchLabels: { app: 'api' } };
   const pod = { containers: [{ name: 'api', image: 'shop/api' }], topologySpreadConstraints: [{ ...spread, labelSelector: selector }] };
@@ -48,12 +49,13 @@ function followReadme(command: string, cwd: string): void {
   writeFileSync(join(cwd, 'k8s/api.yaml'), JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'api' }, spec }));
   const lines = [
     ...readmeBlocks('sh').filter((text) => text.startsWith('dsys ')),
+    'dsys check backbone.dsys',
     'dsys check shop.dsys',
     'dsys check --fix shop.dsys',
     'dsys audit shop.dsys k8s',
   ];
   const results = lines.map((line) => spawnSync(command, line.trim().split(' ').slice(1), { cwd, encoding: 'utf8' }));
-  expect(results.map(({ status }) => status)).toEqual([1, 1, 0, 0, 1, 0, 1]);
+  expect(results.map(({ status }) => status)).toEqual([1, 1, 0, 0, 1, 1, 0, 1]);
   const output = results.map(({ stdout }) => stdout).join('');
   const quoted = readmeBlocks('text').flatMap((text) => text.trim().split('\n'));
   expect(quoted.filter((line) => !output.includes(line.replaceAll('…', '')))).toEqual([]);

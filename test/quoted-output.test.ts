@@ -89,7 +89,6 @@ const longQuotes: typeof quotes = ['Limit', 'SydneyDown'].map((scenario) => {
 /** The page, and a part of the quotes that the tests of its feature compare. */
 const testedElsewhere = [
   ...['tutorial', 'quorums', 'proving', 'review'].map((guide) => [`guides/${guide}`, '$ dsys']),
-  ['background/marketplace', ''],
   ['guides/first-simulation', 'at worst'],
   ['guides/migrations', '`add fresh'],
   ['guides/migrations', 'During step'],

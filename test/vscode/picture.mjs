@@ -2,7 +2,6 @@
 // With `animation`, it records docs/images/playback.png instead: an error, the failure playing, and the repair.
 // The extension ships those of the walkthrough, so shrink them afterwards: `pngquant --force --strip --nofs --ext .png walkthrough/*.png`.
 
-import { spawnSync } from 'node:child_process';
 import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -16,8 +15,9 @@ import { Workbench } from './workbench.mjs';
 const here = path.dirname(fileURLToPath(import.meta.url));
 const root = path.resolve(here, '../..');
 const images = path.join(root, 'docs/images');
-const readmeText = await readFile(path.join(root, 'README.md'), 'utf8');
-const [chain, shop, overlay] = readmeText.match(/(?<=```dsys\n).*?(?=```)/gs);
+const readExamples = async (page) => (await readFile(path.join(root, page), 'utf8')).match(/(?<=```dsys\n).*?(?=```)/gs);
+const [chain, backbone] = await readExamples('README.md');
+const [choice] = await readExamples('docs/guides/choosing.md');
 
 // The walkthrough shows a picture in half of the window, so its text is only readable if the picture is small.
 const walkthroughSize = { width: 760, height: 560 };
@@ -46,17 +46,25 @@ async function open(size, artifacts) {
   return { page, workbench };
 }
 
-/** The HTML reports of the README's shop and network. */
+/** The README's backbone, and the guide's choice of a protocol, which takes minutes. */
 async function readme() {
-  for (const [name, text] of Object.entries({ system: shop, network: overlay })) {
-    await writeFile(path.join(folder, `${name}.dsys`), text);
-    const command = [path.join(root, 'dist/cli/dsys.cjs'), 'analyze', `${name}.dsys`, '--format', 'html'];
-    const { stdout } = spawnSync(process.execPath, command, { cwd: folder, encoding: 'utf8', maxBuffer: 2 ** 26 });
-    const { page } = await openPage(browser, { width: 1000, height: 760 });
-    await page.setContent(stdout);
-    await page.locator('.stage-frame :is(.card, .survivors)').first().waitFor();
-    await page.waitForFunction("!document.querySelector('[aria-busy=true]')");
-    await page.screenshot({ path: path.join(images, `${name}.png`) });
+  await writeFile(path.join(workspace, 'network.dsys'), backbone);
+  await writeFile(path.join(workspace, 'protocols.dsys'), choice);
+  const { page, workbench } = await open({ width: 1000, height: 800 }, folder);
+  page.setDefaultTimeout(1_200_000);
+  for (const [name, hasText] of Object.entries({ network: 'System view', protocols: 'Compare' })) {
+    await workbench.openFile(`${name}.dsys`);
+    await page.keyboard.press('Control+B');
+    await page.locator('.codelens-decoration a', { hasText }).first().click();
+    const frame = page.locator('iframe.webview.ready');
+    await frame.waitFor();
+    await (await workbench.webview()).locator('h1', { hasNotText: '…' }).first().waitFor();
+    await page.locator('.notification-toast').waitFor({ state: 'detached' });
+    await showOnlyPanel(page, workbench);
+    await page.mouse.move(0, 0);
+    await frame.screenshot({ path: path.join(images, `${name}.png`) });
+    await workbench.command('View: Close All Editors');
+    await page.keyboard.press('Control+B');
   }
 }
 
@@ -164,5 +172,6 @@ async function simulation(folder) {
 async function showOnlyPanel(page, workbench) {
   await workbench.command('View: Focus First Editor Group');
   await workbench.command('View: Close All Editors in Group');
+  await page.setViewportSize({ ...page.viewportSize(), height: 800 });
   await page.waitForTimeout(1_500);
 }
