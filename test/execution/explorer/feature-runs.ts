@@ -147,7 +147,9 @@ export function featureRuns(wanted: ReadonlySet<Feature>, trap: Trap | null, see
   // Without an invariant, the search may end as soon as the expected runs are found.
   const isWatched = !wanted.has('expect reachable') || !wanted.has('statement assert');
   const { explored, broken, seen, resting } = searched(system, programs, false, isWatched);
-  if (explored.ending === 'states') return depth > 1 ? featureRuns(wanted, trap, seed, depth - 1) : outcome('too large');
+  // With a clock, a result that still limits the timeouts is undecided because the search without that limit gave up.
+  const isQuickOnly = explored.clock !== null && explored.limits.timeouts !== null && explored.undecided.some(Boolean);
+  if (explored.ending === 'states' || isQuickOnly) return depth > 1 ? featureRuns(wanted, trap, seed, depth - 1) : outcome('too large');
   const hasFailed = broken.includes('a failure');
 
   if (explored.clock === null) {
