@@ -16,15 +16,16 @@ export const maxLinks = 4_000;
 export function topologyView(system: System): TopologyView {
   const { network } = system;
   const links: LinkView[] = [];
+  const labels = new Map<number, string>();
+  const labelOf = (linkClass: number): string => getOrInsert(labels, linkClass, () => linkLabel(network.classes[linkClass]!));
   if (!network.complete) {
     for (let link = 0; link < Math.min(network.from.length, maxLinks); link += 1) {
-      const attributes = network.classes[network.linkClass[link] as number];
       links.push({
         from: network.from[link] as number,
         to: network.to[link] as number,
         directed: network.directed[link] === 1,
         ...(network.copy && { copy: network.copy[link] as number }),
-        label: attributes ? linkLabel(attributes) : '',
+        label: labelOf(network.linkClass[link] as number),
       });
     }
   }
@@ -32,7 +33,7 @@ export function topologyView(system: System): TopologyView {
     network,
     system.deployments.flatMap(({ carriers }) => carriers?.nodes ?? []),
   );
-  const bridges = findBridges(system);
+  const bridges = findBridges(system, labelOf);
   return {
     system: system.name,
     nodes: system.nodes.map((node) => ({
@@ -114,17 +115,17 @@ function labelLatency(latency: Distribution): string {
   }
 }
 
-function findBridges({ network, nodes }: System): Bridge[] {
-  const found = new Map<string, { readonly zones: Bridge['zones']; readonly classes: Set<number> }>();
-  for (const [link, from] of network.from.entries()) {
-    const a = nodes[from]?.zone ?? -1;
+function findBridges({ network, nodes, zones }: System, labelOf: (linkClass: number) => string): Bridge[] {
+  const found = new Map<number, { readonly zones: Bridge['zones']; label: string }>();
+  for (let link = 0; link < network.from.length; link++) {
+    const a = nodes[network.from[link] as number]?.zone ?? -1;
     const b = nodes[network.to[link] as number]?.zone ?? -1;
     if (a === b || a < 0 || b < 0) continue;
-    const zones: Bridge['zones'] = [Math.min(a, b), Math.max(a, b)];
-    getOrInsert(found, zones.join(), () => ({ zones, classes: new Set<number>() })).classes.add(network.linkClass[link] as number);
+    const key = Math.min(a, b) * zones.length + Math.max(a, b);
+    const label = labelOf(network.linkClass[link] as number);
+    const known = found.get(key);
+    if (!known) found.set(key, { zones: [Math.min(a, b), Math.max(a, b)], label });
+    else if (known.label !== label) known.label = '';
   }
-  return [...found.values()].map(({ zones, classes }) => {
-    const labels = new Set([...classes].map((index) => linkLabel(network.classes[index]!)));
-    return { zones, label: labels.size === 1 ? [...labels].join() : '' };
-  });
+  return [...found.values()];
 }
