@@ -7,11 +7,13 @@ import { lossType } from '../../../output/editor-api/scene.ts';
 import { bandWords } from '../shared/fault-words.ts';
 import type { Condition } from './faults.ts';
 import { type Flight, maxDrawn } from './flights.ts';
-import { icons, Key, lookOfKind } from './icons.tsx';
+import { icons, Key, lookOfCamp, lookOfKind } from './icons.tsx';
 import { conditionIcons } from './network/nodes.tsx';
 import type { PictureProps } from './picture.ts';
 
 const maxKinds = 6;
+/** Further camps repeat these signs. */
+const maxCamps = 3;
 
 interface LegendProps extends PictureProps {
   /** The messages that the picture could draw. */
@@ -50,11 +52,20 @@ export function Legend({ film, moment, timeMs, flying, usualLabel, keys }: Legen
   );
 }
 
-export function listNodeKeys({ film, moment: { faults, shown } }: Pick<PictureProps, 'film' | 'moment'>): VNode[] {
+export function listNodeKeys({ film, moment: { faults, shown, camps } }: Pick<PictureProps, 'film' | 'moment'>): VNode[] {
   const nodes = [...film.topology.nodes.keys()];
   const conditions = new Set(nodes.flatMap((node) => faults.conditionOf(node) ?? []));
   const hasLeader = nodes.some((node) => shown.leads(node) && faults.conditionOf(node) !== 'crash');
-  return [...(hasLeader ? [<Key path={icons.crown} look="fill crown" text="leader" />] : []), ...[...conditions].map(keyOfCondition)];
+  return [
+    ...(hasLeader ? [<Key path={icons.crown} look="fill crown" text="leader" />] : []),
+    ...[...conditions].map(keyOfCondition),
+    ...[...new Set(camps.values())].slice(0, maxCamps).map(keyOfCamp),
+  ];
+}
+
+function keyOfCamp(camp: number): VNode {
+  const { shape, hue, letter } = lookOfCamp(camp);
+  return <Key path={shape} look={`fill ${hue}`} text={`side ${letter} of the conflict`} />;
 }
 
 function keyOfCondition(condition: Condition): VNode {

@@ -55,8 +55,16 @@ function findToldHarm(film: Film): Period | null {
   const facts = [...explanation.facts, ...(explanation.asides ?? [])];
   const outage = findFact(facts, 'outage-period');
   if (outage) return narrowToFault(film, outage.from / 1e6, outage.to / 1e6);
+  const measuredAt = explanation.subject.kind === 'network' ? facts[0]?.at : undefined;
+  if (measuredAt !== undefined) return findSteadySpell(film, measuredAt / 1e6);
   const calls = listCalls(film).find(({ name }) => name === explanation.subject.name);
   return calls?.failed.some(Boolean) ? findWorstSpell(film, calls.failed) : null;
+}
+
+/** Until the next fault begins or ends. */
+function findSteadySpell({ run }: Film, fromMs: number): Period {
+  const changes = run.bands.flatMap((band) => [band.fromMs, band.toMs]).filter((timeMs) => timeMs > fromMs);
+  return { fromMs, toMs: changes.reduce((first, timeMs) => Math.min(first, timeMs), run.durationMs) };
 }
 
 /** The bins in a row with the largest sum. */

@@ -62,6 +62,22 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
     }
   }
 
+  test('a run opens once it has noticed the failover that its fault began', async () => {
+    await showReplay(
+      'bank',
+      `import RDS from "dsys/products"
+      system Bank {
+        zone a, b
+        node auth in a
+        node sql[2] in [a, b]
+        faults ZoneLoss { outage 1 of [a] }
+        run RDS(multi_az: true) as ledger on sql
+        service Transfer { needs auth, ledger }
+      }`,
+    );
+    expect(await box('ledger').locator('..').textContent()).toContain('pauses');
+  });
+
   test('a prediction ends with the missed goal, and opens on its store and the standby', async () => {
     await showSystem('sre', reported('sre'));
     await page.getByRole('button', { name: 'What if' }).click();

@@ -41,6 +41,24 @@ describe.runIf(hasBrowser)('the panel', () => {
     expect(await texts('.load-label.bad > text')).toEqual(['175%', '175%']);
   });
 
+  test.each([
+    ['before its fault', 'at 1s crash(r[1])', '80%'],
+    ['in its second fault', 'at 1s disconnect(r[2], r[3], for: 1s)  at 3s disconnect(r[0], r[1], for: 1s)', '160%'],
+  ])('opens a run when its links are busiest: %s', async (name, faults, share) => {
+    await panel.client.change(
+      uri,
+      `system Ring {
+        node r[4]
+        link line(r[1..3]) with (bandwidth: 5Gbps)
+        link r[0] -- r[1] + r[3] with (bandwidth: 10Gbps)
+        traffic r[0] -> r[1] with (rate: 8Gbps)
+        scenario X (duration: 9s, seeds: 1) { ${faults}  expect link_utilization <= 70% }
+      }`,
+    );
+    await panel.showScenario(name);
+    expect(await texts('.load-label[data-facts] > text')).toContain(share);
+  });
+
   test('leads with the curves for a goal on a large network', async () => {
     await showGrowing(
       'hubs',

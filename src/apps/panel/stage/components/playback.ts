@@ -10,7 +10,7 @@ import {
   type TimedCause,
 } from '../../../../output/diagram/causes.ts';
 import { type Arrow, type Box, boxIdOf, type Diagram } from '../../../../output/diagram/diagram.ts';
-import { type Frame, frameAt, momentsOf, openingTimeOf, type Reading, type Story } from '../../../../output/diagram/story.ts';
+import { type Frame, frameAt, isOut, momentsOf, openingTimeOf, type Reading, type Story } from '../../../../output/diagram/story.ts';
 import type { PlaybackView } from '../../../../output/editor-api/view-model.ts';
 import { countUpTo } from '../sorted.ts';
 
@@ -64,7 +64,15 @@ export class Playback {
   /** When the worst cause does the most harm, or null if nothing happens. */
   findOpeningTime(durationMs: number): number | null {
     if (this.story.steps.length === 0) return null;
-    return this.findTimeSoonAfter(Math.max(this.listCauses()[0]?.time ?? 0, openingTimeOf(this.story)), durationMs);
+    const worst = Math.max(this.listCauses()[0]?.time ?? 0, openingTimeOf(this.story));
+    return this.findTimeSoonAfter(this.findLastSetback(worst, worst + durationMs * 1e4), durationMs);
+  }
+
+  /** A run notices some outages only when a call gets no answer, a moment after their fault. The first recovery ends the search. */
+  private findLastSetback(from: number, to: number): number {
+    const changes = Object.values(this.story.tracks).flatMap((track) => track.filter(({ time }) => from < time && time < to));
+    const recovery = Math.min(to, ...changes.filter((change) => !isOut(change)).map(({ time }) => time));
+    return Math.max(from, ...changes.map(({ time }) => time).filter((time) => time < recovery));
   }
 
   /** The first time at which two members of a deployment take themselves for its leader, for more than a handover. */

@@ -50,22 +50,23 @@ export function paintDots(context: CanvasRenderingContext2D, { points, spacing }
   }
 }
 
-/** A wave or a fork needs the colors. */
+/** A wave or a conflict needs the colors. */
 export function showsStranded({ film, moment }: PictureProps): boolean {
-  return !film.wave && !moment.fork && moment.faults.stranded.size > 0;
+  return !film.wave && moment.camps.size === 0 && moment.faults.stranded.size > 0;
 }
 
 function chooseLooks(props: PictureProps): (node: number) => Look {
   const { wave } = props.film;
-  const { faults, shown, fork } = props.moment;
-  const camps = new Map(fork?.camps.flatMap(({ nodes }, camp) => nodes.map((node) => [node, campLooks[camp % campLooks.length]] as const)));
+  const { faults, shown, camps } = props.moment;
   return (node) => {
     const condition = faults.conditionOf(node);
     if (condition === 'crash' || condition === 'byzantine') return looks[condition];
     if (condition) return looks.impaired;
     if (shown.leads(node)) return looks.leader;
     if (showsStranded(props) && faults.stranded.has(node)) return looks.stranded;
-    return camps.get(node) ?? looks[wave ? hearingOf(wave, node, props.timeMs) : 'up'];
+    const camp = camps.get(node);
+    if (camp !== undefined) return campLooks[camp % campLooks.length] as Look;
+    return looks[wave ? hearingOf(wave, node, props.timeMs) : 'up'];
   };
 }
 
