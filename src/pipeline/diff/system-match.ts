@@ -128,10 +128,11 @@ export function verticesOf({ code, system, text }: SystemVersion): Map<Vertex, n
       link(from, `${label} ${own.length}`, 'groups', group);
   };
   const names = new Set(declarationLists.flatMap((list) => system[list].map(nameOfItem)));
+  /** The two ends of a link count as two lines, so that the groups of one end aren't mistaken for those of the other. */
   const linesOf = ({ uri, start, end }: Span): string[][] =>
     (uri === code.uri ? text.slice(start, end) : '')
       .replace(/"(?:[^"\\\n]|\\.)*"|\/\/.*|\/\*[\s\S]*?\*\/|\[\d+\]/g, '')
-      .split('\n')
+      .split(/\n|--|->/)
       .map((line) => line.match(/[\p{L}\p{N}_.]+?(?=\.\p{L}|[^\p{L}\p{N}_.]|$)/gu)?.map((word) => word.replace(/^\./, '')) ?? []);
   const withoutNames = (words: readonly string[]): string => `${words.filter((word) => !names.has(word)).sort()}`;
 

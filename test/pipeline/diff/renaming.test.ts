@@ -89,3 +89,11 @@ it('systems that move between files, or into one file, are the same', () => {
   expect(linesOf({ 'a.dsys': first, 'b.dsys': second }, { 'a.dsys': second, 'b.dsys': first })).toEqual([]);
   expect(linesOf({ 'a.dsys': first, 'b.dsys': second }, { 'c.dsys': (second + first).replace(/S\d/g, '$&x') })).toEqual([]);
 });
+
+it('groups that look alike stay on their end of a channel', () => {
+  const system = (groups: string, near: string, far: string): string => `system S {
+    ${[...groups].map((name) => `node ${name}[2]`).join('  ')}
+    channel ${near} -- ${far} with (latency: 120ms)
+  }`;
+  expect(linesOf(system('abcd', 'a', 'b + c + d'), system('zyxw', 'w', 'x + y + z'))).toEqual([]);
+});
