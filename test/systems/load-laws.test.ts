@@ -7,7 +7,7 @@ import { bottleneckOf } from '../../src/analysis/services/traffic/visits.ts';
 import { casesOf } from '../support/tries.ts';
 import { type Budget, type Design, type Need, withLines } from './design.ts';
 import { draftsWithout, isValid } from './systems.ts';
-import { answersOf } from './verdicts.ts';
+import { type Answers, answersOf } from './verdicts.ts';
 
 const utilizations = [0.85, 0.95, 0.995, 1, 1.3];
 
@@ -81,9 +81,16 @@ test('more load or less capacity never turns an error into a pass', () => {
       const plain = mapLeaves(drawn, (need) => ('of' in need ? need.of[0]! : need));
       const services = plain.services.map((each) => ({ ...each, loadGoals: ['utilization <= 80%'] }));
       const versions = fill({ ...plain, services }, scaling).map(answersOf);
+      const hasPreferences = services.some(({ lines }) => lines.some(({ edge }) => edge === 'prefers'));
       for (const { name } of services) {
+        // Requests skip a preferred service that is overloaded, in runs too. That overload is then the error.
+        const isExcused = ({ errors }: Answers) =>
+          hasPreferences && errors.some(({ code, service }) => code === 'DS3901' && service !== name);
         for (const goal of ['holds', 'meetsLoadGoals'] as const) {
-          const answers = versions.map((version) => version.service(name)[goal]);
+          const answers = versions.map((version) => {
+            const answer = version.service(name)[goal];
+            return answer === true && isExcused(version) ? 'excused' : answer;
+          });
           if (!answers.includes(false)) continue;
           missed++;
           expect(answers.slice(answers.indexOf(false)), `${goal} of ${name}: ${answers}`).not.toContain(true);
