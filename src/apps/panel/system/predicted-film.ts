@@ -39,7 +39,8 @@ export function predictFilm(system: SystemView, topology: TopologyView, { failur
   const durationMs = zeroMs + lengthMs;
   const period = { label: '', fromMs: zeroMs, toMs: durationMs };
   const before: BandView[] = map?.alreadyDown.length ? [{ ...period, kind: 'crash', fromMs: 0, nodes: map.alreadyDown }] : [];
-  const bands = [...before, ...listFaults(failure, topology, map).map((fault) => ({ ...period, ...fault }))];
+  const paused = explanation?.trigger.faults.flatMap(({ kind, names }) => (kind === 'pause' ? names : [])) ?? [];
+  const bands = [...before, ...listFaults(failure, paused, topology, map).map((fault) => ({ ...period, ...fault }))];
   return new Film({ topology, durationMs, bands, playback, messageTypes: [], verdicts: [], scene: silence }, zeroMs, {
     system,
     explanation,
@@ -83,12 +84,14 @@ function listDomains({ nodes, zones, domains }: TopologyView, names: readonly st
 
 type Fault = Omit<BandView, 'label' | 'fromMs' | 'toMs'>;
 
-function listFaults(failure: ConcreteFailure, topology: TopologyView, map: WhatIfMap | null): Fault[] {
+/** @param paused the nodes that pause, which a failure counts among the omitting ones. */
+function listFaults(failure: ConcreteFailure, paused: readonly string[], topology: TopologyView, map: WhatIfMap | null): Fault[] {
   const { nodes } = topology;
   const indices = new Map(nodes.map(({ name }, node) => [name, node]));
   const find = (names: readonly string[]): number[] => names.flatMap((name) => indices.get(name) ?? []);
   const ofNodes = (kind: BandKind, names: readonly string[]): Fault[] => (find(names).length > 0 ? [{ kind, nodes: find(names) }] : []);
   const domains = map?.graph.domains.filter(({ name }) => failure.zones.includes(name)) ?? listDomains(topology, failure.zones);
+  const omitting = failure.omitting.filter((name) => !paused.includes(name));
   const sides = failure.sides.map(find);
   const split: Fault[] = sides.length > 0 ? [{ kind: 'partition', nodes: sides.flat(), reach: { id: -1, kind: 'sides', sides } }] : [];
   const cuts = failure.cut.map(
@@ -103,7 +106,8 @@ function listFaults(failure: ConcreteFailure, topology: TopologyView, map: WhatI
     ...domains.map((domain): Fault => ({ kind: 'outage', domain: domain.name, nodes: domain.nodes })),
     ...ofNodes('crash', failure.crashed),
     ...ofNodes('byzantine', failure.byzantine),
-    ...ofNodes('omission', failure.omitting),
+    ...ofNodes('omission', omitting),
+    ...ofNodes('pause', paused),
     ...ofNodes('slow', failure.slow),
     ...split,
     ...cuts,

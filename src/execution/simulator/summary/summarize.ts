@@ -229,6 +229,6 @@ function failureTold(run: ObservedRun, failed: Judged, seed: number): Told {
   const text = expectation.text.replace(/\s+/g, ' ');
   const isOfAllRuns = asksForOneRun(expectation) || (expect.kind === 'metric' && spansRuns(expect.condition));
   const result = { details: [`Result: ${((isOfAllRuns ? verdict : outcome)?.detail ?? '').split('\n', 1)[0]}.`], repeatsFinding: true };
-  if (asksForOneRun(expectation)) return { ...result, sentence: `No run showed ${text}.` };
+  if (asksForOneRun(expectation)) return { ...result, sentence: `No run meets \`expect ${text}\`.` };
   return { ...result, sentence: verdict?.notChecked === undefined ? `${text} doesn't hold.` : `dsys couldn't decide ${text}.` };
 }

@@ -78,6 +78,12 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
     expect(await box('ledger').locator('..').textContent()).toContain('pauses');
   });
 
+  test('a prediction draws a pause as a pause', async () => {
+    await showSystem('paused', storm);
+    expect(await page.locator('h1').innerText()).toContain('pause');
+    expect(await page.locator('.stage-status').innerText()).toContain('are paused');
+  });
+
   test('a prediction ends with the missed goal, and opens on its store and the standby', async () => {
     await showSystem('sre', reported('sre'));
     await page.getByRole('button', { name: 'What if' }).click();

@@ -293,7 +293,7 @@ function drawOutages(playback: Playback, durationMs: number, { width, height }: 
   const boxes = diagram.boxes.filter(({ isService }) => isService === hasServices);
   const bins = Math.ceil(width / 6);
   const binOf = (time: number): number => Math.min(bins, Math.max(0, (playback.toMs(time) / durationMs) * bins));
-  const draw = (counts: (status: Status) => boolean): string => {
+  const sum = (counts: (status: Status) => boolean): number[] => {
     const sums = new Array<number>(bins).fill(0);
     for (const track of boxes.map(({ id }) => story.tracks[id] ?? [])) {
       const isCounted = new Array<boolean>(bins).fill(false);
@@ -301,15 +301,18 @@ function drawOutages(playback: Playback, durationMs: number, { width, height }: 
         if (counts(change)) isCounted.fill(true, Math.floor(binOf(change.time)), Math.ceil(binOf(track[at + 1]?.time ?? Infinity)));
       for (const [bin, each] of isCounted.entries()) sums[bin]! += Number(each);
     }
-    return barsOf(sums, boxes.length, width, height, 4 - height);
+    return sums;
   };
-  const out = draw(isOut);
-  const down = draw((status) => isOut(status) && status.tone === 'stops');
+  const out = sum(isOut);
+  const down = sum((status) => isOut(status) && status.tone === 'stops');
+  const hasPauses = out.some((count, bin) => count !== down[bin]);
+  const top = hasPauses ? 16 : 4;
+  const draw = (sums: readonly number[]): string => barsOf(sums, boxes.length, width, height, top - height);
   return (
     <>
-      {out !== down && <path class="bars plain" d={out} />}
-      <path class="bars bad" d={down} />
-      {out !== down && <Line text="gray: paused" x={width - 4} y={8} anchor="end" />}
+      {hasPauses && <path class="bars plain" d={draw(out)} />}
+      <path class="bars bad" d={draw(down)} />
+      {hasPauses && <Line text="gray: paused" x={width - 4} y={8} anchor="end" />}
     </>
   );
 }
