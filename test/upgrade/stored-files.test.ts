@@ -61,6 +61,7 @@ it.each([
   'const-downtime.dsys Calm --campaign 5fc7739b-const-downtime.campaign',
   'standby.dsys Outage --campaign 995135c7-standby.campaign',
   'requests.dsys Outage --campaign eee2fa1e-requests.campaign',
+  'mapped.dsys Calm --campaign eee2fa1e-map.campaign',
 ])('continues %s', async (campaign) => {
   expect(await run(`run ${campaign} --jobs 1`)).toMatchObject({ code: 0, stdout: expect.stringContaining('2 seeds') });
 });
@@ -169,6 +170,11 @@ it('reads the table of requests in a trace of eee2fa1e', () => {
 
 it('reads the mark of digests that cover requests in a campaign of eee2fa1e', () => {
   expect(readCampaignFile(join(folder, 'eee2fa1e-requests.campaign')).header.digestsRequests).toBe(true);
+});
+
+it('reads the map in a campaign of eee2fa1e', () => {
+  const { sources } = readCampaignFile(join(folder, 'eee2fa1e-map.campaign')).header;
+  expect(sources).toContainEqual({ path: 'cities.csv', text: read('cities.csv') });
 });
 
 it('reads the settings that b52c062c added', () => {
