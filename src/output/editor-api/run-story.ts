@@ -233,7 +233,7 @@ class RunStory {
     const { answered, failed } = sumCalls(own, period, this.shown.end);
     const share = failed / (answered + failed);
     const failing = `${formatShare(Number(share.toFixed(2)))} of calls fail`;
-    if (isOut(status) && answered > 0) return { ...status, text: share >= leastFailing ? failing : 'answers some calls' };
+    if (isOut(status) && answered > 0) return { ...status, text: share >= leastFailing ? failing : 'stalls, but answers some calls' };
     // A call counts where it begins, which can be just before the fault that makes it fail.
     const isEarly = period.to === this.first && period.from > 0;
     if (isOut(status) || status.tone === 'unsafe' || isEarly || failed < 2 || share < leastFailing) return status;
