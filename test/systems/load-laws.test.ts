@@ -84,12 +84,15 @@ test('more load or less capacity never turns an error into a pass', () => {
       const hasPreferences = services.some(({ lines }) => lines.some(({ edge }) => edge === 'prefers'));
       for (const { name } of services) {
         // Requests skip a preferred service that is overloaded, in runs too. That overload is then the error.
-        const isExcused = ({ errors }: Answers) =>
+        const skipsPreference = ({ errors }: Answers) =>
           hasPreferences && errors.some(({ code, service }) => code === 'DS3901' && service !== name);
+        // An overload that brings down a cycle leaves no load behind, and that stop is the error.
+        const hasCollapsed = ({ errors, service }: Answers) =>
+          service(name).holds === false && errors.some(({ code }) => code === 'DS3905');
         for (const goal of ['holds', 'meetsLoadGoals'] as const) {
           const answers = versions.map((version) => {
             const answer = version.service(name)[goal];
-            return answer === true && isExcused(version) ? 'excused' : answer;
+            return answer === true && (skipsPreference(version) || hasCollapsed(version)) ? 'excused' : answer;
           });
           if (!answers.includes(false)) continue;
           missed++;
