@@ -6,6 +6,7 @@ import { atomicWriteAssumption, usesSync } from '../../language/model/disk-write
 import type { FaultModel, System } from '../../language/model/system.ts';
 import { walkExpression } from '../../language/model/walk.ts';
 import { coversUnsynced } from '../facts/lost-disks.ts';
+import { isBareTopology } from '../goals/network/replays.ts';
 import { reaches } from '../rules/gaps/fault-coverage.ts';
 import { unplacedMembers } from '../rules/gaps/unplaced-nodes.ts';
 import { survivesDiskLoss } from '../rules/gaps/wider-faults.ts';
@@ -16,15 +17,11 @@ import type { SystemCheck } from './system-check.ts';
 
 /** Reports faults that the system describes, but that the analysis treats as less harmful than the user would expect. */
 export const unmodelledFaults: SystemCheck = ({ system, engine, notChecked, assumed }) => {
+  if (isBareTopology(system)) reportDeadLinks(system, notChecked);
   if (system.deployments.length === 0) return [];
   const budgets = system.faultModels.flatMap((model) => model.budgets);
   for (const { gap, text } of unplacedGap(system, unplacedMembers(system))) notChecked(gap, text);
-  if (system.network.classes.some(({ loss }) => loss >= 1) || budgets.some((budget) => budget.kind === 'loss' && budget.probability >= 1)) {
-    notChecked(
-      gapId('dead-links'),
-      'links that lose every message, because quorums count them as working; remove the link or use `partition` or `omission`',
-    );
-  }
+  reportDeadLinks(system, notChecked);
   if (budgets.some((budget) => budget.kind === 'byzantine' && budget.count > 0 && budget.recovers)) {
     notChecked(
       gapId('moving-attacker'),
@@ -37,6 +34,15 @@ export const unmodelledFaults: SystemCheck = ({ system, engine, notChecked, assu
   }
   return [];
 };
+
+function reportDeadLinks({ network, faultModels }: System, notChecked: CaveatReporter['notChecked']): void {
+  const losesAll = faultModels.some(({ budgets }) => budgets.some((budget) => budget.kind === 'loss' && budget.probability >= 1));
+  if (!losesAll && !network.classes.some(({ loss }) => loss >= 1)) return;
+  notChecked(
+    gapId('dead-links'),
+    'links that lose every message, because the checks count them as working; remove the link or use `partition` or `omission`',
+  );
+}
 
 /** Where protocol code behaves differently under a fault model than its author may expect. This limits runs as well as checks. */
 export function codeCaveats(system: System, model: FaultModel, { notChecked, assumed }: Omit<CaveatReporter, 'assumedHere'>): void {

@@ -2,6 +2,7 @@ import type { Explanation } from '../../../base/explanation/explanation.ts';
 import type { Finding } from '../../../base/finding.ts';
 import { spanAfter } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
+import { ifDecided } from '../../../base/work.ts';
 import type { System } from '../../../language/model/system.ts';
 import { tell } from '../../../output/words/findings.ts';
 import type { Facts } from '../../facts/facts.ts';
@@ -17,14 +18,15 @@ export function checkBareTopology(system: System, effort: number): { findings: F
   const { name, faultModels } = system;
   if (!isBareTopology(system)) return { findings: [], claims: [] };
   const [calm, ...faulty] = [null, ...faultModels].map((model) => factsOfNetwork(system, model, { effort }));
-  const splits = ({ figures }: Facts): boolean => isSplit(figures.get('stays_connected'));
+  const splits = (facts: Facts): boolean => ifDecided(() => isSplit(facts.figures.get('stays_connected'))) === true;
+  const survives = (facts: Facts): boolean => ifDecided(() => facts.figures.get('stays_connected').bound) === 0;
   if (splits(calm!)) return { findings: [reportSplit(calm!)], claims: [] };
-  for (const { figures } of faulty) figures.deepen('stays_connected');
-  const survived = faulty.filter(({ figures }) => figures.get('stays_connected').bound === 0).map(({ model }) => model!.name);
-  const claims = survived.length > 0 ? [`\`${name}\` stays connected under ${listed(survived)}`] : [];
+  if (faulty.length === 0) return { findings: [], claims: survives(calm!) ? [`\`${name}\` is connected when nothing fails`] : [] };
+  for (const { figures } of faulty) ifDecided(() => figures.deepen('stays_connected'));
+  const survived = faulty.filter(survives).map(({ model }) => model!.name);
   return {
     findings: faulty.filter(splits).map(reportSplit),
-    claims: faulty.length > 0 ? claims : [`\`${name}\` is connected when nothing fails`],
+    claims: survived.length > 0 ? [`\`${name}\` stays connected under ${listed(survived)}`] : [],
   };
 }
 

@@ -1,4 +1,5 @@
 import type { NetworkMeasure, Replay } from '../../../base/replay.ts';
+import { ifDecided } from '../../../base/work.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import { conjuncts } from '../../../language/model/conjuncts.ts';
 import { isExempt, measuredNames } from '../../../language/model/network-goal.ts';
@@ -50,7 +51,8 @@ export function listWorstNetworks(engine: Engine, model: FaultModel, findTypical
   };
   if (isBareTopology(system)) {
     const facts = factsOfNetwork(system, model);
-    const harm = facts.figures.get('stays_connected');
+    const harm = ifDecided(() => facts.figures.get('stays_connected'));
+    if (harm === null) return [replay(facts, undefined, 'undecided')];
     return [replay(facts, harm, harm.value === harm.bound ? !isSplit(harm) : 'undecided')];
   }
   const goals = system.deployments.filter((each) => each.goal && !isExempt(each, model) && listExpectations(system, each).length > 0);

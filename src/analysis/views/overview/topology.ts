@@ -34,7 +34,8 @@ export function describeTopology(system: System, effort: number | null): Topolog
     cutNodes: singlePoints && nodeNames(system, singlePoints.points),
     bridges: singlePoints?.bridges.map((link) => nodeNames(system, link)) ?? null,
     worstNode: worstNode && { name: nodes[worstNode.node]!.name, cutsOff: worstNode.cutsOff },
-    faultModels: effort === null ? [] : faultModels.map((model) => describeUnder(system, model, members, effort)),
+    faultModels:
+      effort === null ? [] : faultModels.flatMap((model) => ifDecided(() => describeUnder(system, model, members, effort)) ?? []),
     ...(busiestLinks.length > 0 && { busiestLinks }),
   };
 }
