@@ -62,6 +62,7 @@ it.each([
   'standby.dsys Outage --campaign 995135c7-standby.campaign',
   'requests.dsys Outage --campaign eee2fa1e-requests.campaign',
   'mapped.dsys Calm --campaign eee2fa1e-map.campaign',
+  'parallel.dsys Cut --campaign 21905f86-parallel.campaign',
 ])('continues %s', async (campaign) => {
   expect(await run(`run ${campaign} --jobs 1`)).toMatchObject({ code: 0, stdout: expect.stringContaining('2 seeds') });
 });
@@ -87,6 +88,7 @@ it.each([
   ['995135c7-requests.trace', 10],
   ['eee2fa1e-partition.trace', 125],
   ['eee2fa1e-requests.trace', 10],
+  ['21905f86-parallel.trace', 59],
 ])('reads all rows of %s', (name, length) => {
   expect(readTrace(name)).toMatchObject({ whole: true, trace: { length } });
 });
@@ -175,6 +177,10 @@ it('reads the mark of digests that cover requests in a campaign of eee2fa1e', ()
 it('reads the map in a campaign of eee2fa1e', () => {
   const { sources } = readCampaignFile(join(folder, 'eee2fa1e-map.campaign')).header;
   expect(sources).toContainEqual({ path: 'cities.csv', text: read('cities.csv') });
+});
+
+it('reads the mark of corrected loads in a campaign of 21905f86', () => {
+  expect(readCampaignFile(join(folder, '21905f86-parallel.campaign')).header.correctedLoad).toBe(true);
 });
 
 it('reads the settings that b52c062c added', () => {
