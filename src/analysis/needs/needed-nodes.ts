@@ -23,20 +23,26 @@ export function nodesBehind(graph: ServiceGraph, component: number): number[] {
   return [...nodes];
 }
 
+/** The nodes on which a component depends, and those that it or they wait for after a stop. */
+export function listNodesToRestart(graph: ServiceGraph, component: number): number[] {
+  const nodes = new Set<number>();
+  const reached = new Set([component]);
+  for (const each of reached) {
+    const { needs, startsAfter } = componentAt(graph, each);
+    const all = [...needs, ...startsAfter];
+    for (const node of leavesOf(all).nodes) nodes.add(node);
+    for (const next of componentsIn(graph, all)) reached.add(next);
+  }
+  return [...nodes];
+}
+
 /** Whether a component depends on nodes that the outages of a fault model may or may not take down. */
 export function needsUnplaced(system: System, graph: ServiceGraph, component: number, model: FaultModel | null): boolean {
   const unplaced = model && unplacedNodes(system, model);
   if (!unplaced?.size) return false;
   const counts = (node: number): boolean =>
     callingNodes(graph).has(node) || !system.workloads.some(({ clients }) => clients.includes(node));
-  const reached = new Set([component]);
-  for (const each of reached) {
-    const { needs, startsAfter } = componentAt(graph, each);
-    const all = [...needs, ...startsAfter];
-    if (leavesOf(all).nodes.some((node) => unplaced.has(node) && counts(node))) return true;
-    for (const next of componentsIn(graph, all)) reached.add(next);
-  }
-  return false;
+  return listNodesToRestart(graph, component).some((node) => unplaced.has(node) && counts(node));
 }
 
 /** Whether some of these nodes reach each other only through others. */

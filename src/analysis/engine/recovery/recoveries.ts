@@ -8,7 +8,7 @@ import type { FaultModel } from '../../../language/model/system.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { defaultLimit } from '../../facts/facts.ts';
 import { isClose } from '../../needs/load-figures.ts';
-import { needsRelays, nodesBehind } from '../../needs/needed-nodes.ts';
+import { listNodesToRestart, mayLoseRelays, needsRelays, nodesBehind } from '../../needs/needed-nodes.ts';
 import { withLeaderNeeds } from '../../services/graph.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import type { Course, Gap, LostData, Recovery } from '../assessment.ts';
@@ -152,7 +152,7 @@ export class Recoveries {
     doubted: Share | undefined,
   ): 'kinds' | 'combinations' | null {
     if (all.some(({ isComplete }) => !isComplete)) return 'combinations';
-    const hasOtherFaults = isRerouted || model.cuts !== undefined || this.needsRelays(service);
+    const hasOtherFaults = isRerouted || model.cuts !== undefined || this.needsRelays(service, model);
     return hasOtherFaults || untimedStops.includes(stop?.cause.kind ?? '') || doubted?.disaster.split?.sides === null ? 'kinds' : null;
   }
 
@@ -171,14 +171,16 @@ export class Recoveries {
     return getOrInsert(this.clusters, isSplit, () => new Clusters(this.around.survivals.graph, isSplit));
   }
 
-  private needsRelays(service: number): boolean {
+  /** A restart can also wait in vain for `starts_after` items that are up, but out of reach. */
+  private needsRelays(service: number, model: FaultModel): boolean {
     const { system, graph } = this.around.survivals;
-    return !system.network.complete && needsRelays(system, nodesBehind(graph, service));
+    if (system.network.complete) return false;
+    return needsRelays(system, nodesBehind(graph, service)) || mayLoseRelays(system, listNodesToRestart(graph, service), model);
   }
 
   /** Links make all nodes different, so lost relays are only played if the quorum searches have found a stop. */
   private findSearch(service: number, model: FaultModel, waitsForRepairs: boolean, { stop }: Searched): ModelSearch {
-    const followsRelays = stop !== null && !('unreachable' in model) && this.needsRelays(service);
+    const followsRelays = stop !== null && !('unreachable' in model) && this.needsRelays(service, model);
     const known = getOrInsert(this.searches, model, () => new Map());
     return getOrInsert(known, `${waitsForRepairs} ${followsRelays}`, () => this.searchOf(model, waitsForRepairs, followsRelays));
   }
