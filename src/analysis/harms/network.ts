@@ -12,6 +12,7 @@ import type { NetworkHarm } from '../facts/network-figures.ts';
 import { isSplit, listSidesAfter } from '../facts/network-figures.ts';
 import { countSinglePoints } from '../rules/cut-off.ts';
 import { traceRoute } from '../rules/slow-route.ts';
+import { explainParts } from '../rules/split-fact.ts';
 import type { JudgedHarm } from '../wording/network-words.ts';
 import { explainCarriers } from './carriers.ts';
 
@@ -54,11 +55,10 @@ function compareWithLuck({ system, carried, deployment }: Facts, harm: NetworkHa
 /** @param blamesLinks false for a partition, which no links prevent. */
 export function explainSplit(system: System, sides: Sides, blamesLinks: boolean): Fact[] {
   const parts = separateSides(sides);
-  if (parts.length < 2) return [];
-  const cutOff = parts.slice(1).flat();
-  const names = nodeNames(system, cutOff);
-  const span = blamesLinks ? findLinkLine(system, cutOff) : undefined;
-  return [{ kind: 'split', sizes: parts.map(({ length }) => length), names, nodes: names, span }];
+  return explainParts(system, parts).map((fact) => ({
+    ...fact,
+    span: blamesLinks ? findLinkLine(system, parts.slice(1).flat()) : undefined,
+  }));
 }
 
 /** The line that declares the first link of one of these nodes. */

@@ -1,8 +1,8 @@
 // The outages that follow from which nodes were up and connected during a run, whether or not a client noticed them.
 
-import { explainSplit } from '../../../analysis/harms/network.ts';
 import { callingNodes } from '../../../analysis/needs/needed-nodes.ts';
 import { componentOf, dropMargins, serviceGraphOf } from '../../../analysis/needs/service-graph.ts';
+import { explainParts } from '../../../analysis/rules/split-fact.ts';
 import { explainChain, listNodeNames } from '../../../analysis/services/chain-facts.ts';
 import { componentAt, componentsIn, neededBy, type ServiceGraph } from '../../../analysis/services/graph.ts';
 import { reliedOnBy } from '../../../analysis/services/stores.ts';
@@ -11,6 +11,7 @@ import type { Fact } from '../../../base/explanation/explanation.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { Deployment } from '../../../language/model/system.ts';
+import { separateSides } from '../../../theory/paths/sides.ts';
 import type { Kernel } from '../kernel.ts';
 import { type NodeStates, nodeStatesOf } from '../services/node-states.ts';
 import { placeOnSide } from '../services/side-facts.ts';
@@ -96,7 +97,7 @@ export class OutageLog {
     const all = this.states.findLast((state) => state.time <= time)?.sides ?? [];
     const sides = all.map((side) => side.filter((node) => own.has(node))).filter(({ length }) => length > 0);
     if (time >= this.knownUntil || sides.every((side) => side.some(isReached))) return [];
-    return explainSplit(this.kernel.system, sides, false);
+    return explainParts(this.kernel.system, separateSides(sides));
   }
 
   /** The outages of all services and deployments, the longest first. */
