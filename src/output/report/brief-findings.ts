@@ -1,5 +1,5 @@
 import type { Finding, Fix } from '../../base/finding.ts';
-import { withAsides } from '../../base/finding.ts';
+import { amendFinding, withAsides } from '../../base/finding.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { spanKey } from '../../language/model/span-key.ts';
 import { rankFixes } from '../words/findings.ts';
@@ -68,7 +68,7 @@ function merged(group: readonly Finding[]): Finding {
   );
   if (firsts.length <= 1 || !leader.fixes?.length) return kept;
   const partial = firsts.slice(0, maxFixes).map((fix): Fix => ({ ...fix, title: `For one part: ${fix.title}`, isPartial: true }));
-  return { ...kept, fixes: partial, help: undefined };
+  return amendFinding(kept, { fixes: partial, help: undefined });
 }
 
 const maxRepeats = 3;
