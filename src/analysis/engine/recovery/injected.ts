@@ -10,13 +10,14 @@ import { componentAt } from '../../services/graph.ts';
 import { copiesAlong, type Route } from '../../services/stores.ts';
 import type { PauseTimes, Plan } from '../../services/timeline/incident.ts';
 import { type Scope, wholeScopeOf } from '../../services/timeline/scope.ts';
+import type { State } from '../../services/timeline/state.ts';
 import type { LostData } from '../assessment.ts';
 import { Engine } from '../engine.ts';
 import { Clusters } from './clusters.ts';
 import { Damage } from './damage.ts';
 import type { CountedBudget, Disaster, Split } from './disasters.ts';
 import { isLossAccepted } from './goals.ts';
-import { type Ending, type Loss, lossesOfStore, storesWithData } from './losses.ts';
+import { type Loss, lossesOfStore, storesWithData } from './losses.ts';
 import { StatedPauses } from './pause-times.ts';
 import { Planner } from './planner.ts';
 import { mostPlans } from './recoveries.ts';
@@ -109,16 +110,16 @@ export class InjectedDisaster {
   }
 
   /** What a service has lost through this disaster, given how the run ended. */
-  lossesOfService(service: number, ending: Ending): LostData[] {
+  lossesOfService(service: number, ending: State): LostData[] {
     const { system, scope, model } = this.operators;
     const declared: Service | undefined = system.services[service];
     const rpo = (declared && goalUnder(declared, model?.name)?.rpo) ?? null;
-    return storesWithData(ending.state, this.planner.clusters.dataOf(service))
+    return storesWithData(ending, this.planner.clusters.dataOf(service))
       .flatMap((store) => this.lossesOfStore(store, ending))
       .map((loss) => ({ ...loss, isAccepted: isLossAccepted(system, scope.graph, loss, rpo, model?.name ?? '') }));
   }
 
-  lossesOfStore(store: number, ending: Ending): Loss[] {
+  lossesOfStore(store: number, ending: State): Loss[] {
     return lossesOfStore(this.operators.system, this.damage(), ending, store, (deployment) => this.reaches(deployment));
   }
 

@@ -4,16 +4,13 @@ import { deploymentAt } from '../../needs/service-graph.ts';
 import { componentAt } from '../../services/graph.ts';
 import { copiesAlong, needOn, primaryOf, type Route, routesOf } from '../../services/stores.ts';
 import type { Scope } from '../../services/timeline/scope.ts';
-import type { State } from '../../services/timeline/state.ts';
-import type { Timeline } from '../../services/timeline/timeline.ts';
+import { type State, View } from '../../services/timeline/state.ts';
 import type { LostData } from '../assessment.ts';
 import type { Damage } from './damage.ts';
 
 /* Which writes are gone at the end of a timeline. */
 
 export type Loss = Omit<LostData, 'isAccepted'>;
-
-export type Ending = Pick<Timeline, 'state' | 'end'>;
 
 const storeLists = new WeakMemo<Scope, readonly number[]>();
 
@@ -24,12 +21,12 @@ export function storesWithData({ scope, moved }: State, among: ReadonlySet<numbe
 }
 
 /** @param isShaken whether the disaster reaches a deployment, so that its own protocol may lose writes. */
-export function lossesOfStore(system: System, damage: Damage, ending: Ending, store: number, isShaken: (host: number) => boolean): Loss[] {
-  const { moved, incident } = ending.state;
+export function lossesOfStore(system: System, damage: Damage, state: State, store: number, isShaken: (host: number) => boolean): Loss[] {
+  const { moved, incident } = state;
   const taken = moved.get(store);
   // In a run, a later fault can destroy the standby that has taken over.
   const isGone = taken ? !taken.restore && incident.destroyed.has(taken.host) : incident.destroyed.has(store);
-  const route = isGone ? survivingStandby(ending, store) : (taken ?? null);
+  const route = isGone ? survivingStandby(state, store) : (taken ?? null);
   if (route === undefined) return [{ store, amount: Infinity }];
   const copied: Loss[] = route && route.loss > 0 ? [{ store, amount: route.loss, copies: copiesAlong(route) }] : [];
   const host = route?.host ?? store;
@@ -42,8 +39,9 @@ export function lossesOfStore(system: System, damage: Damage, ending: Ending, st
   return lag + besidesLag === 0 ? [] : [{ store, amount: lag + besidesLag, copies: route ? copiesAlong(route) : [] }];
 }
 
-/** A standby that is too small to take over still has the data. */
-function survivingStandby({ state, end }: Ending, store: number): Route | undefined {
+/** A standby that is too small to take over, or jammed, still has the data. */
+function survivingStandby(state: State, store: number): Route | undefined {
   const { graph } = state.scope;
-  return routesOf(graph, store).find(({ restore, host }) => !restore && end.holds(needOn(graph, host)));
+  const { holds } = new View(state, 'flowing');
+  return routesOf(graph, store).find(({ restore, host }) => !restore && holds(needOn(graph, host)));
 }

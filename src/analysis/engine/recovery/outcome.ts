@@ -85,7 +85,7 @@ export class Outcome {
   /** What is lost of these stores. */
   lossesOf(stores: ReadonlySet<number>): Loss[] {
     const { system, damage, home } = this;
-    const lossesOf = (store: number): Loss[] => lossesOfStore(system, damage, home, store, (deployment) => this.isShaken(deployment));
+    const lossesOf = (store: number): Loss[] => lossesOfStore(system, damage, home.state, store, (deployment) => this.isShaken(deployment));
     return storesWithData(home.state, stores).flatMap((store) => getOrInsert(this.losses, store, () => lossesOf(store)));
   }
 

@@ -12,8 +12,7 @@ import type { Situation } from './situations.ts';
 
 /** `lost_data(Service)`: the longest span of writes that one of its stores has lost, apart from accepted losses. */
 export function lostDataOf(graph: ServiceGraph, service: number, situations: readonly Situation[], { home }: Playback): Estimate {
-  const ending = { state: home.state, end: home.view('serving') };
-  const all = situations.flatMap(({ disaster }) => disaster?.lossesOfService(service, ending) ?? []);
+  const all = situations.flatMap(({ disaster }) => disaster?.lossesOfService(service, home.state) ?? []);
   const losses = all.filter(({ isAccepted }) => !isAccepted);
   const unknown = losses.find(({ amount }) => typeof amount !== 'number');
   const doubt = unknown ? `${nameOf(graph, unknown.store)} can lose writes in its own protocol, which only \`lost_writes\` measures` : null;
@@ -42,8 +41,7 @@ export function writesLostWith(
     replaced === store ? { from: since - route.loss, end } : [],
   );
   if (home.state.incident.destroyed.has(store) && !home.state.moved.has(store)) {
-    const ending = { state: home.state, end: home.view('serving') };
-    const losses = situations.findLast(({ disaster }) => disaster)?.disaster?.lossesOfStore(store, ending) ?? [];
+    const losses = situations.findLast(({ disaster }) => disaster)?.disaster?.lossesOfStore(store, home.state) ?? [];
     const amount = Math.max(0, ...losses.map(({ amount }) => (typeof amount === 'number' ? amount : 0)));
     spans.push({ from: (outSince.get(store) ?? 0) - amount, end: Infinity });
   }

@@ -268,6 +268,15 @@ test('a restore needs a zone, and a standby that is too small still has the data
   });
 });
 
+test('a standby that stays jammed still has the data', () => {
+  const text = `system S { zone a, b  node web in a (capacity: 400/s)  node db in a  node copy[2] in b (capacity: 100/s)
+    standby copy of db (lag: 1s, failover: 1s)  dependencies of copy { needs serving(web) }
+    workload users { call X with (rate: 80/s, timeout: 1s, retries: 1) }
+    faults F { outage 1 of [a] with (recovers: true, loses: all) }
+    service X { needs serving(copy, calls: 2)  survives F with (rto: 1h, rpo: 1s) } }`;
+  expect(answer(text)).toMatchObject({ F: ['unbounded', 1] });
+});
+
 test.each(['gmail-2009', 'dynamodb-2015', 'gitlab-2017', 'vsts-2018', 'atlassian-2022'])(
   '%s fails before its remedy, and holds after',
   (name) => {
