@@ -41,7 +41,7 @@ describe('a service', () => {
     [
       'cache[3] in [a, b, c]',
       'cache[3] in a',
-      '`Checkout` is overloaded if zone `a` fails. `Checkout` needs `db`. `db` gets 2000/s, but can serve only 1600/s. Its p99 latency is unbounded, but the goal is 100ms.',
+      '`Checkout` is overloaded if zone `a` fails. `Checkout` needs `db`. Without `cache`, 1800/s more reach `db`. `db` gets 2000/s, but can serve only 1600/s. Its p99 latency is unbounded, but the goal is 100ms.',
     ],
     [
       '1000/s',
