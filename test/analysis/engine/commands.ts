@@ -35,7 +35,7 @@ export function analyze(text: string) {
     /** The tone of each row of the map, after a click on a zone. */
     click: (zone: string) => {
       const answers = answersTo(JSON.parse(JSON.stringify(map)), { domains: [system.zones.findIndex(({ name }) => name === zone)] });
-      return Object.fromEntries(rows.map(({ name }, at) => [name, answers[at]?.tone]));
+      return Object.fromEntries(map!.rows.map(({ name }, at) => [name, answers[at]?.tone]));
     },
   };
 }
