@@ -110,7 +110,11 @@ export function countUnmeasuredLinks({ groups, network }: System): number {
 
 export function findLossDoubt({ system, deployment, model }: Facts): string | null {
   if (!deployment.goal) return null;
-  const losesAll = model?.budgets.some((budget) => budget.kind === 'loss' && budget.probability >= 1);
+  return doubtLinks(system, model?.budgets.some((budget) => budget.kind === 'loss' && budget.probability >= 1) ?? false);
+}
+
+/** @param losesAll whether a fault makes some links lose every message. */
+export function doubtLinks(system: System, losesAll: boolean): string | null {
   return losesAll || system.network.classes.some(({ loss }) => loss >= 1) ? 'some links can lose every message' : null;
 }
 

@@ -8,7 +8,7 @@ import { type FigureRange, measureFigure } from '../../theory/graphs/faults/figu
 import { graphOf } from '../../theory/graphs/graph.ts';
 import { keepArcs } from '../../theory/paths/arcs.ts';
 import { Facts, type FactsOptions } from '../facts/facts.ts';
-import { findLatencyDoubt } from '../facts/network-figures.ts';
+import { doubtLinks, findLatencyDoubt } from '../facts/network-figures.ts';
 import { traceRoute } from './slow-route.ts';
 
 /** The facts that a goal for all nodes would be judged by, whether or not the system has one. */
@@ -36,6 +36,8 @@ export interface WorkingFigure extends Pick<FigureRange, 'value' | 'pair'>, Pick
 export interface NetworkState {
   isUp(node: number): boolean;
   isCut(from: number, to: number, copy: number): boolean;
+  /** Whether a fault makes some links lose every message. */
+  readonly losesAll?: boolean;
 }
 
 /** A figure at one moment of a run. Throws OutOfWork. */
@@ -43,7 +45,7 @@ export function measureWorkingNetwork(
   system: System,
   figure: NetworkFigure,
   members: readonly number[],
-  { isUp, isCut }: NetworkState,
+  { isUp, isCut, losesAll = false }: NetworkState,
 ): WorkingFigure {
   const work = new Work(200_000_000);
   const { length } = system.nodes;
@@ -55,7 +57,8 @@ export function measureWorkingNetwork(
   const left = members.filter(isUp);
   const { value, bound, pair } = measureFigure(figure, working, length, left, work);
   if (value !== bound) throw new OutOfWork('the search hit its work limit');
-  const doubt = figure === 'worst_latency' && value < Infinity && findLatencyDoubt({ system, model: null });
+  const doubt =
+    value < Infinity && (doubtLinks(system, losesAll) ?? (figure === 'worst_latency' && findLatencyDoubt({ system, model: null })));
   if (doubt) throw new OutOfWork(doubt);
   const sides = sidesOf(graphOf(working, length), left, []).toSorted((a, b) => b.length - a.length);
   const links = figure === 'worst_latency' ? traceRoute({ ...system, network: working }, pair ?? [], {}) : undefined;

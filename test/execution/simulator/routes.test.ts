@@ -109,6 +109,17 @@ test.each([
   expect(run(echo(`${pair}  link a -- hub + spare`, `at 1s ${action}`, 'stays_connected')).passed).toBe(holds);
 });
 
+test.each([
+  ['', 'lose(probability: 99%)', true],
+  ['', 'lose(n[0], n[1], probability: 100%, for: 1ms)', 'open'],
+  ['with (loss: 100%)', 'crash(n[0])', 'open'],
+  ['with (loss: 100%)', 'crash(n[1])', false],
+])('as in the checks, links that lose every message give no pass: %s %s', (attributes, action, outcome) => {
+  const text = `system S { node n[3]  link line(n) ${attributes}  scenario R (seeds: 1) { at 1s ${action}  expect stays_connected } }`;
+  const { passed, notChecked } = resultsOf(fileWith(text).systems[0]!)[0]!.verdicts.find(({ kind }) => kind === 'expectation')!;
+  expect(notChecked ? 'open' : passed).toBe(outcome);
+});
+
 test('a run names only the unstated relays that it used', () => {
   const notes = (faults: string) => run(echo(backup.replace(', reroute: 2s', ''), faults)).verdicts.filter(({ isNote }) => isNote);
   expect(notes('')).toMatchObject([{ detail: expect.stringContaining('`hub`') }]);

@@ -116,6 +116,11 @@ export class LinkFaults {
     this.launch({ ...passage, slot: copy }, effect, reorder);
   }
 
+  /** Whether a rule drops every message on some links. */
+  get losesAll(): boolean {
+    return this.rules.some(({ kind, amount, messages }) => kind === 'lose' && amount >= 1 && messages === null);
+  }
+
   /** The extra delay that the rules add to a message, in ns. */
   delayOn(slot: number): number {
     return this.rules.reduce((sum, rule) => (rule.kind === 'delay' && this.affects(rule, slot) ? sum + rule.amount : sum), 0);

@@ -1,5 +1,5 @@
-import type { NetworkState } from '../../../analysis/rules/whole-network.ts';
-import { measureWorkingNetwork, type WorkingFigure } from '../../../analysis/rules/whole-network.ts';
+import { explainParts } from '../../../analysis/rules/split-fact.ts';
+import { measureWorkingNetwork, type NetworkState, type WorkingFigure } from '../../../analysis/rules/whole-network.ts';
 import type { WorkingLoad } from '../../../analysis/rules/working-load.ts';
 import { measureWorkingLoad } from '../../../analysis/rules/working-load.ts';
 import { valueIfAny } from '../../../analysis/wording/expression-text.ts';
@@ -73,8 +73,12 @@ export class NetworkMonitor {
   }
 
   private measure(): void {
-    const { status, cut, now } = this.kernel;
-    const state = { isUp: (node: number) => !status.has(node, faulty), isCut: cut.separates.bind(cut) };
+    const { status, cut, now, network } = this.kernel;
+    const state = {
+      isUp: (node: number) => !status.has(node, faulty),
+      isCut: cut.separates.bind(cut),
+      losesAll: network.linkFaults.losesAll,
+    };
     this.isDue = false;
     for (const each of this.watched) {
       const { metric, members, worst } = each;
@@ -88,8 +92,8 @@ export class NetworkMonitor {
     if (worst === null) return [];
     if ('facts' in worst) return worst.facts.map((fact) => ({ ...fact, at: worst.at }));
     const { sides, pair, links, value, at } = worst;
-    const names = nodeNames(this.kernel.system, sides.length > 1 ? sides.slice(1).flat() : (pair ?? []));
-    if (sides.length > 1) return [{ kind: 'split', sizes: sides.map(({ length }) => length), names, nodes: names, at }];
+    if (sides.length > 1) return explainParts(this.kernel.system, sides).map((fact) => ({ ...fact, at }));
+    const names = nodeNames(this.kernel.system, pair ?? []);
     const unit = metric.kind === 'worst_latency' ? 'duration' : 'hops';
     return pair ? [{ kind: 'too-far', names, nodes: names, links, distance: value, limit: null, unit, at }] : [];
   }
