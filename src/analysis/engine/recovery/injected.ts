@@ -110,17 +110,17 @@ export class InjectedDisaster {
   }
 
   /** What a service has lost through this disaster, given how the run ended. */
-  lossesOfService(service: number, ending: State): LostData[] {
+  lossesOfService(service: number, state: State): LostData[] {
     const { system, scope, model } = this.operators;
     const declared: Service | undefined = system.services[service];
     const rpo = (declared && goalUnder(declared, model?.name)?.rpo) ?? null;
-    return storesWithData(ending, this.planner.clusters.dataOf(service))
-      .flatMap((store) => this.lossesOfStore(store, ending))
+    return storesWithData(state, this.planner.clusters.dataOf(service))
+      .flatMap((store) => this.lossesOfStore(store, state))
       .map((loss) => ({ ...loss, isAccepted: isLossAccepted(system, scope.graph, loss, rpo, model?.name ?? '') }));
   }
 
-  lossesOfStore(store: number, ending: State): Loss[] {
-    return lossesOfStore(this.operators.system, this.damage(), ending, store, (deployment) => this.reaches(deployment));
+  lossesOfStore(store: number, state: State): Loss[] {
+    return lossesOfStore(this.operators.system, this.damage(), state, store, (deployment) => this.reaches(deployment));
   }
 
   private reaches(deployment: number): boolean {
