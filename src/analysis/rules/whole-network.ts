@@ -29,6 +29,8 @@ export interface WorkingFigure extends Pick<FigureRange, 'value' | 'pair'>, Pick
   /** The members that are up, and those of them outside the largest part. */
   readonly survivors: number;
   readonly cutOff: number;
+  /** Why the figure may be worse than measured. */
+  readonly lossDoubt: string | null;
   /** The largest first. */
   readonly sides: readonly (readonly number[])[];
 }
@@ -57,10 +59,10 @@ export function measureWorkingNetwork(
   const left = members.filter(isUp);
   const { value, bound, pair } = measureFigure(figure, working, length, left, work);
   if (value !== bound) throw new OutOfWork('the search hit its work limit');
-  const doubt =
-    value < Infinity && (doubtLinks(system, losesAll) ?? (figure === 'worst_latency' && findLatencyDoubt({ system, model: null })));
+  const doubt = figure === 'worst_latency' && value < Infinity && findLatencyDoubt({ system, model: null });
   if (doubt) throw new OutOfWork(doubt);
   const sides = sidesOf(graphOf(working, length), left, []).toSorted((a, b) => b.length - a.length);
   const links = figure === 'worst_latency' ? traceRoute({ ...system, network: working }, pair ?? [], {}) : undefined;
-  return { value, pair, links, survivors: left.length, cutOff: left.length - (sides[0]?.length ?? 0), sides };
+  const lossDoubt = doubtLinks(system, losesAll);
+  return { value, pair, links, lossDoubt, survivors: left.length, cutOff: left.length - (sides[0]?.length ?? 0), sides };
 }

@@ -120,6 +120,18 @@ test.each([
   expect(notChecked ? 'open' : passed).toBe(outcome);
 });
 
+test.each([
+  ['connected_share >= 100%', false],
+  ['connected_share >= 50%', 'open'],
+  ['worst_diameter({n[0], n[1]}) <= 1', 'open'],
+  ['worst_diameter({n[0], n[1]}) < 1', false],
+])('links that lose every message hide no failure: %s', (goal, outcome) => {
+  const faults = 'at 1s lose(n[0], n[1], probability: 100%)  at 2s crash(n[2])';
+  const text = `system S { node n[4]  link line(n)  scenario R (duration: 3s, seeds: 1) { ${faults}  expect ${goal} } }`;
+  const { passed, notChecked } = resultsOf(fileWith(text).systems[0]!)[0]!.verdicts.find(({ kind }) => kind === 'expectation')!;
+  expect(notChecked ? 'open' : passed).toBe(outcome);
+});
+
 test('a run names only the unstated relays that it used', () => {
   const notes = (faults: string) => run(echo(backup.replace(', reroute: 2s', ''), faults)).verdicts.filter(({ isNote }) => isNote);
   expect(notes('')).toMatchObject([{ detail: expect.stringContaining('`hub`') }]);

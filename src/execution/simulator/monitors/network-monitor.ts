@@ -26,6 +26,8 @@ interface Watched {
   readonly members: readonly number[] | null;
   worst: (Measured & { readonly at: number }) | null;
   doubt: string | null;
+  /** With it, the worst value can fail an expectation, but not pass it. */
+  lossDoubt?: string;
 }
 
 /** As in the checks, these nodes are no survivors and relay nothing. */
@@ -83,6 +85,7 @@ export class NetworkMonitor {
     for (const each of this.watched) {
       const { metric, members, worst } = each;
       const found = members && orOutOfWork(() => measureMetric(this.system, metric, members, state));
+      if (found && 'lossDoubt' in found && found.lossDoubt) each.lossDoubt = found.lossDoubt;
       if (found instanceof OutOfWork) each.doubt = found.reason;
       else if (found && (!worst || isWorse(metric, found, worst))) each.worst = { ...found, at: now };
     }
@@ -98,15 +101,17 @@ export class NetworkMonitor {
     return pair ? [{ kind: 'too-far', names, nodes: names, links, distance: value, limit: null, unit, at }] : [];
   }
 
-  private estimate({ metric, worst, doubt }: Watched): Estimate {
+  private estimate({ metric, worst, doubt, lossDoubt }: Watched): Estimate {
     if (worst === null || (doubt !== null && worst.value < Infinity)) return { value: null, doubt };
     if ('facts' in worst) return { value: worst.value, doubt: null, cause: `at ${formatDuration(worst.at)}` };
     const { cutOff, survivors, pair, at } = worst;
     const value = metric.kind === 'stays_connected' ? Number(cutOff === 0) : worst.value;
+    const loss = worst.value < Infinity ? (lossDoubt ?? null) : null;
+    if (loss && metric.kind === 'stays_connected') return { value: null, doubt: loss };
     const when = `at ${formatDuration(at)}`;
     if (cutOff > 0)
-      return { value, doubt: null, cause: `${when}, with ${formatCount(cutOff)} of ${counted(survivors, 'working node')} cut off` };
-    return { value, doubt: null, ...(pair && { cause: `${when}, between ${nodeNames(this.kernel.system, pair).join(' and ')}` }) };
+      return { value, doubt: loss, cause: `${when}, with ${formatCount(cutOff)} of ${counted(survivors, 'working node')} cut off` };
+    return { value, doubt: loss, ...(pair && { cause: `${when}, between ${nodeNames(this.kernel.system, pair).join(' and ')}` }) };
   }
 }
 

@@ -67,7 +67,9 @@ export function judgeRun(condition: Expression, run: RunSample, system: System):
     if (!judgeValues(condition, worst, system).held) return { ...judgement, measured, gap, decided: false };
   }
   if (measured.every(({ doubt }) => doubt === null)) return { ...judgement, measured, decided: true };
-  const longest = measured.map(({ value, doubt }) => Float64Array.from(value === null ? [] : [doubt === null ? value : aeon]));
+  const longest = measured.map(({ metric, value, doubt }) =>
+    Float64Array.from(value === null ? [] : [doubt === null ? value : worstOf(metric)]),
+  );
   const isUnknown = judgement.isMissing && measured.some(({ value, doubt }) => value === null && doubt !== null);
   const decided = !spansRuns(condition) && !isUnknown && judgeValues(condition, longest, system).held === judgement.held;
   return { ...judgement, measured, decided };
@@ -107,6 +109,11 @@ export const stuckAdvice: string = 'give the call a `timeout` that expires durin
 
 /** About 50 days in ns: longer than any run, and still exact in arithmetic. */
 const aeon = 2 ** 52;
+
+/** The far end of what a metric with a doubt may be. */
+function worstOf({ kind }: Metric): number {
+  return kind === 'connected_share' ? 0 : aeon;
+}
 
 /** Like `judge`, given each metric's values in all runs, in the order in which the condition names the metrics. */
 export function judgeValues(condition: Expression, valuesOf: readonly Float64Array[], system: System): Judgement {
@@ -175,10 +182,11 @@ export function describe({ measured, problem, gap, share }: Judgement): string {
 
 /** `p99(latency(Submit)) = 312 ms`. */
 function describeMetric({ metric, value, doubt, cause }: Measured): string {
+  const bound = worstOf(metric) === 0 ? 'at most' : 'at least';
   if (cause !== undefined) {
-    return `${metricText(metric)} ${doubt ? 'is at least' : '='} ${valueText(metric, value)} ${cause}${doubt ? `; ${doubt}` : ''}`;
+    return `${metricText(metric)} ${doubt ? `is ${bound}` : '='} ${valueText(metric, value)} ${cause}${doubt ? `; ${doubt}` : ''}`;
   }
-  if (doubt) return `${metricText(metric)} is ${value === null ? 'unknown' : `at least ${valueText(metric, value)}`}: ${doubt}`;
+  if (doubt) return `${metricText(metric)} is ${value === null ? 'unknown' : `${bound} ${valueText(metric, value)}`}: ${doubt}`;
   return `${metricText(metric)} = ${valueText(metric, value)}`;
 }
 

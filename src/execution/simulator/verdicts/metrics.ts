@@ -78,7 +78,7 @@ export type Distortion =
 export interface Estimate {
   /** Null if it is unknown. */
   readonly value: number | null;
-  /** Why the value is unknown or only a lower bound. Null if it is exact. */
+  /** Why the value is unknown or may be worse. Null if it is exact. */
   readonly doubt: string | null;
   /** Whether an outage goes on at the end of the run. */
   readonly isUnfinished?: boolean;
