@@ -143,8 +143,10 @@ function recover(design: Design, failed: string[], mostLoss: number) {
   return patient.hasVault && patient.time === eager.time && patient.dbTime === eager.dbTime ? patient : eager;
 }
 
-/** A recovery that meets both goals, or else the fastest. */
+/** A recovery that meets both goals, or else the fastest. Servers that are late by themselves are no reason to give up writes. */
 export function bruteForce(design: Design, failed: string[]) {
-  const careful = recover(design, failed, design.rpo ?? 0);
-  return careful.meets ? careful : recover(design, failed, Infinity);
+  const { rto, rpo, vaultIsFor } = design;
+  const careful = recover(design, failed, rpo ?? 0);
+  const isDataInTime = vaultIsFor !== 'start' && rto !== null && careful.dbTime <= rto && careful.loss <= (rpo ?? 0);
+  return careful.meets || isDataInTime ? careful : recover(design, failed, Infinity);
 }
