@@ -4,7 +4,7 @@ import { compileSpecification } from '../../src/compiler/specification.ts';
 import { checkLinearizable } from '../../src/execution/history/linearizability.ts';
 import type { HistoryOperation, SequentialModel } from '../../src/execution/history/model.ts';
 import { systemOf } from '../support/compile-text.ts';
-import { tries } from '../support/tries.ts';
+import { seedFrom, tries } from '../support/tries.ts';
 
 const log = 'var all: List<Int> = []  operation Add(x: Int): Int { all += x  reply all.size }';
 const read = 'operation Read(i: Int): Int { reply all.get(i, 0) }';
@@ -61,7 +61,7 @@ describe('arguments that are only stored and given back', () => {
       stateKey: (state) => known.stateKey(state),
       resultKey: (operation, result) => known.resultKey(operation, result),
     };
-    let seed = 1;
+    let seed = seedFrom(1);
     const below = (n: number): number => {
       seed = (seed * 48271) % 2147483647;
       return seed % n;

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Diagnostic } from 'vscode-languageserver-protocol';
 import { updatingSource } from '../../src/output/editor-api/messages.ts';
 import { LspClient } from '../support/lsp-client.ts';
-import { casesOf } from '../support/tries.ts';
+import { casesOf, seedFrom } from '../support/tries.ts';
 
 /* A server remembers what it can across edits. It must say what one says that has just started, and has seen no other text. */
 
@@ -78,7 +78,7 @@ it('says after any edits what a new server says', async () => {
     if (next !== now) said = await client.change(uri, next);
     now = next;
   };
-  for (const edits of fc.sample(fc.array(edit, { minLength: 6, maxLength: 8 }), { ...casesOf(20, 2), seed: 1 })) {
+  for (const edits of fc.sample(fc.array(edit, { minLength: 6, maxLength: 8 }), { ...casesOf(20, 2), seed: seedFrom(1) })) {
     for (const each of edits) await changeTo(edited(now, each));
     await changeTo(now.replace(/spare =\n/, 'spare = 1\n'));
     const fresh = await LspClient.start();

@@ -5,6 +5,7 @@ import { Facts } from '../../src/analysis/facts/facts.ts';
 import { pauseLength, pausesOf } from '../../src/analysis/facts/pauses.ts';
 import { boundTransfer, findLeastTransfer } from '../../src/analysis/facts/transfers.ts';
 import { checkOne, runScenarioOf } from '../support/one-system.ts';
+import { seedFrom } from '../support/tries.ts';
 
 const probe = (floods: boolean) => `protocol Probe {
   ${floods ? 'carried by members' : ''}
@@ -27,7 +28,7 @@ test('every run lies between the bounds, and after a crash below the upper one',
     downlink: line,
     sender: fc.nat(3),
   });
-  for (const { floods, size, shape, bandwidth, uplink, downlink, sender } of fc.sample(designs, { numRuns: 60, seed: 1 })) {
+  for (const { floods, size, shape, bandwidth, uplink, downlink, sender } of fc.sample(designs, { numRuns: 60, seed: seedFrom(1) })) {
     const publish = `at 1s call Publish() from v[${sender}] to v[${sender}]  expect max(time_to_reach(Heard, 100%)) > 0s`;
     const text = `${probe(floods)} system S {
       node v[${size}] (uplink: ${uplink}, downlink: ${downlink})

@@ -4,9 +4,10 @@ import { Work } from '../../src/base/work.ts';
 import { removableCut, sidesOf } from '../../src/theory/graphs/connectivity.ts';
 import { makeGraph } from '../../src/theory/graphs/graph.ts';
 import { mark } from '../../src/theory/node-marks.ts';
+import { seedFrom } from '../support/tries.ts';
 
 test('a cut among the removable nodes is found exactly if some of them separate two others', () => {
-  const random = new Random(1, 'cuts');
+  const random = new Random(seedFrom(1), 'cuts');
   const nodes = [0, 1, 2, 3, 4, 5];
   for (let round = 0; round < 300; round++) {
     const arcs = nodes.flatMap((a) => nodes.filter((b) => a !== b && random.chance(0.7)).map((b) => [a, b] as const));

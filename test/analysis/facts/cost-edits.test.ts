@@ -4,7 +4,7 @@ import { systemLoad, waits } from '../../../src/analysis/facts/load.ts';
 import { Random } from '../../../src/base/random.ts';
 import { Work } from '../../../src/base/work.ts';
 import type { Deployment, System } from '../../../src/language/model/system.ts';
-import { tries } from '../../support/tries.ts';
+import { seedFrom, tries } from '../../support/tries.ts';
 import { librarySystem } from '../checks/simulated.ts';
 
 /** What an edit can put in each place of the text. */
@@ -105,7 +105,7 @@ function expectFresh(choices: Choices, name: string): void {
 
 describe('flows after edits', () => {
   it('are those of code that is compiled for the first time', () => {
-    const random = new Random(1, 'edits');
+    const random = new Random(seedFrom(1), 'edits');
     const names = Object.keys(places) as (keyof Choices)[];
     const choices = { ...first };
     for (let edit = 0; edit < tries(500); edit++) {

@@ -13,7 +13,7 @@ import type { WhatIfMap } from '../../../src/analysis/services/what-if-map.ts';
 import type { Budget, Deployment, System } from '../../../src/language/model/system.ts';
 import { mappedOverview } from '../../../src/pipeline/mapped-overview.ts';
 import { checkedFile } from '../../support/library.ts';
-import { casesOf, isSoak, someOf } from '../../support/tries.ts';
+import { casesOf, isSoak, seedFrom, someOf } from '../../support/tries.ts';
 import { architectures, textOf } from './architectures.ts';
 
 /** Each system of a file with its map, as a page gets it. */
@@ -93,7 +93,7 @@ const examples = readdirSync(new URL('../../../examples', import.meta.url)).filt
 test.each(isSoak ? examples : someOf(examples, 4).slice(0, 4))('no click in %s contradicts the checks', (name) => {
   for (const { system, map } of mapsOf(`examples/${name}`).filter(({ system }) => system.deployments.length > 0)) {
     const all = [...system.nodes.keys()];
-    const sets = fc.sample(fc.subarray(all, { maxLength: Math.min(4, all.length) }), { numRuns: 10, seed: 1 });
+    const sets = fc.sample(fc.subarray(all, { maxLength: Math.min(4, all.length) }), { numRuns: 10, seed: seedFrom(1) });
     const selections = [{}, ...sets.map((nodes) => ({ nodes })), ...system.zones.slice(0, 4).map(({ index }) => ({ domains: [index] }))];
     const both = [...selections, ...(map.hasByzantine ? selections.map((selection) => ({ ...selection, isByzantine: true })) : [])];
     expect(both.flatMap((selection) => contradictions(system, map, selection))).toEqual([]);

@@ -2,6 +2,7 @@
 import { rmSync } from 'node:fs';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
+import { seedFrom } from '../../support/tries.ts';
 import { textOf } from '../../systems/print.ts';
 import { systems } from '../../systems/systems.ts';
 import { folderWith, Package } from './dsys.ts';
@@ -9,7 +10,7 @@ import { folderWith, Package } from './dsys.ts';
 const shop = (size: number, more = '') => `system S { node n[${size}]  faults F { crash 1 of n }  service Shop { needs n }  ${more} }`;
 
 const generated = Object.fromEntries(
-  fc.sample(systems, { seed: 1, numRuns: 3 }).map((design, at) => [`generated${at}.dsys`, textOf(design)]),
+  fc.sample(systems, { seed: seedFrom(1), numRuns: 3 }).map((design, at) => [`generated${at}.dsys`, textOf(design)]),
 );
 
 const dsys = new Package();

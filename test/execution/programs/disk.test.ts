@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Disk } from '../../../src/execution/programs/disk.ts';
 import { OpenFiles } from '../../../src/execution/programs/open-files.ts';
-import { casesOf } from '../../support/tries.ts';
+import { casesOf, seedFrom } from '../../support/tries.ts';
 
 const pickFrom = (draws: Iterator<number>) => (count: number) => draws.next().value % count;
 const contentOf = (disk: Disk, path: string) => {
@@ -52,7 +52,7 @@ test('after a power cut, a file has a state since its last sync, in which the ne
 
 /** All contents of a file that was replaced by a rename, after a power cut. */
 function afterReplacing({ syncsFile = false, syncsFolder = false }) {
-  const contents = fc.sample(fc.infiniteStream(fc.nat()), { seed: 1, numRuns: 200 }).map((draws) => {
+  const contents = fc.sample(fc.infiniteStream(fc.nat()), { seed: seedFrom(1), numRuns: 200 }).map((draws) => {
     const disk = new Disk();
     const files = new OpenFiles(disk);
     files.write(files.open('state', { creates: true, syncs: true }), Buffer.from('old'), null);

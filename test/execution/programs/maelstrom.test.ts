@@ -5,7 +5,7 @@ import { services } from '../../../src/execution/programs/services.ts';
 import { gridOf } from '../../../src/execution/programs/wire.ts';
 import { EventKind } from '../../../src/execution/simulator/trace/trace.ts';
 import { checkedFile } from '../../support/library.ts';
-import { casesOf } from '../../support/tries.ts';
+import { casesOf, seedFrom } from '../../support/tries.ts';
 import { nodeWith, simulate, systemWith } from './support.ts';
 
 describe('calls', () => {
@@ -131,7 +131,7 @@ describe('services', () => {
   });
 
   test.each(['seq-kv', 'lww-kv'])('%s can be stale, and converges', (name) => {
-    const reads = fc.sample(picks, { seed: 1, numRuns: 30 }).map((draws) => {
+    const reads = fc.sample(picks, { seed: seedFrom(1), numRuns: 30 }).map((draws) => {
       const store = serviceOf(name, draws);
       for (const value of [1, 2, 3]) store('n0', { type: 'write', key: 'k', value });
       return Array.from({ length: 200 }, () => store('n1', { type: 'read', key: 'k' }).value);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../../src/base/random.ts';
 import { EventQueue } from '../../../src/execution/simulator/events/event-queue.ts';
-import { casesOf } from '../../support/tries.ts';
+import { casesOf, seedFrom } from '../../support/tries.ts';
 
 /** The queue as one would describe it: the least time first, of equal times the one inserted first. */
 class Model {
@@ -72,7 +72,7 @@ describe('EventQueue', () => {
     ['of two far apart kinds, equal within', (random: Random) => (random.nextInt(2) === 0 ? 7 : 3e9)],
     ['none at all', (random: Random) => (random.nextInt(100) === 0 ? 1 : 0)],
   ])('keeps the order over many events: delays %s', (_, delay) => {
-    const random = new Random(1, 'queue');
+    const random = new Random(seedFrom(1), 'queue');
     const queue = new EventQueue();
     const pushed = new Float64Array(60_000);
     const order = new Float64Array(60_000);

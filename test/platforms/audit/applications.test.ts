@@ -5,6 +5,7 @@ import { Judge } from '../../../src/platforms/audit/judge.ts';
 import { manifestsOf } from '../../../src/platforms/audit/kubernetes/manifests.ts';
 import { writeSystems } from '../../../src/platforms/audit/kubernetes/write-system.ts';
 import { check } from '../../analysis/engine/commands.ts';
+import { seedFrom } from '../../support/tries.ts';
 import { audited } from './audited.ts';
 import { library, set, survivedIn } from './manifests.ts';
 
@@ -169,7 +170,7 @@ test('the audit, a walk through the graph and a check of the imported file agree
         expected.some((name) => !of(name).isAccepted) ? ['DS3901'] : [],
       );
     }),
-    { numRuns: 40, seed: 1 },
+    { numRuns: 40, seed: seedFrom(1) },
   );
 });
 
