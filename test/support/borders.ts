@@ -169,7 +169,10 @@ export function breaks(
   const found = complaints(system, programs, run, seed, areRefused ? 300_000 : 100_000);
   if (!inTime) return found.filter(({ side }) => side === 'safety');
   const isLate = !areRefused && lasts && budgets.some(({ kind }) => kind === 'omission' || kind === 'timing');
-  return [...found.filter(({ side }) => !isLate || side === 'safety'), ...unanswered(system, programs, run, seed)];
+  // A proxy promises an answer in time. While its server is gone or slow, or messages get lost, that may be an error.
+  const stays = findGoneNodes(run).size > 0 || budgets.some((each) => each.kind === 'loss' || (isOfNodes(each) && each.slowdown > 1));
+  const asked = stays && !areRefused ? programs.map(acceptErrors) : programs;
+  return [...found.filter(({ side }) => !isLate || side === 'safety'), ...unanswered(system, asked, run, seed)];
 }
 
 function withFaults(scenario: Scenario, actions: readonly FaultAction[]): Scenario {
@@ -270,10 +273,9 @@ function withMoreCalls({ system, scenario, ...target }: Target): Target {
 }
 
 /** A few calls after the faults, each repeated for a fifth of the run, at nodes that aren't gone for good if there are any. */
-function withPatientCalls(system: System, { duration, actions }: Scenario): System {
-  const gone = new Set(
-    actions.flatMap(({ action }) => ((action.kind === 'crash' || action.kind === 'omit') && !action.for ? action.nodes : [])),
-  );
+function withPatientCalls(system: System, run: Scenario): System {
+  const { duration } = run;
+  const gone = findGoneNodes(run);
   const workloads = system.workloads.map((workload) => ({
     ...workload,
     calls: workload.calls.map((call) => {
@@ -284,6 +286,15 @@ function withPatientCalls(system: System, { duration, actions }: Scenario): Syst
     }),
   }));
   return { ...system, workloads };
+}
+
+function findGoneNodes({ actions }: Scenario): Set<number> {
+  return new Set(actions.flatMap(({ action }) => ((action.kind === 'crash' || action.kind === 'omit') && !action.for ? action.nodes : [])));
+}
+
+function acceptErrors(program: Target['programs'][number]): Target['programs'][number] {
+  const operations = program.operations.map(({ failure: _, ...operation }) => operation);
+  return Object.create(program, { operations: { value: operations } });
 }
 
 function isOfNodes(budget: Budget): budget is NodeBudget {
