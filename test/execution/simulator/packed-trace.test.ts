@@ -85,7 +85,7 @@ describe('a packed trace', () => {
 
   it('ends at its limit, wherever that is', () => {
     for (let traceEvents = 0; traceEvents < 150; traceEvents += 1) {
-      const { trace, rows } = written({ steps: 40, gaps: [0, 7], traceEvents });
+      const { trace, rows } = written({ steps: 150, gaps: [0, 7], traceEvents });
       expect([trace.truncated, linesOf(trace)]).toEqual([true, rows.slice(0, traceEvents).map(String)]);
     }
   });
