@@ -114,7 +114,10 @@ export class InjectedDisaster {
     const { system, scope, model } = this.operators;
     const declared: Service | undefined = system.services[service];
     const rpo = (declared && goalUnder(declared, model?.name)?.rpo) ?? null;
-    return storesWithData(state, this.planner.clusters.dataOf(service))
+    const stores = storesWithData(state, this.planner.clusters.dataOf(service));
+    // A standby has no data of its own for those who read it, but a question about itself is about its copy.
+    const isLostCopy = state.incident.destroyed.has(service) && !stores.includes(service);
+    return [...stores, ...(isLostCopy ? [service] : [])]
       .flatMap((store) => this.lossesOfStore(store, state))
       .map((loss) => ({ ...loss, isAccepted: isLossAccepted(system, scope.graph, loss, rpo, model?.name ?? '') }));
   }

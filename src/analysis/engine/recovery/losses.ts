@@ -27,7 +27,17 @@ export function lossesOfStore(system: System, damage: Damage, state: State, stor
   // In a run, a later fault can destroy the standby that has taken over.
   const isGone = taken ? !taken.restore && incident.destroyed.has(taken.host) : incident.destroyed.has(store);
   const route = isGone ? survivingStandby(state, store) : (taken ?? null);
-  if (route === undefined) return [{ store, amount: Infinity }];
+  return route === undefined ? [{ store, amount: Infinity }] : lossesAlong(system, damage, store, route, isShaken);
+}
+
+/** What a store loses if this route replaces it, or none does: what the copies lack, and what their host's own protocol loses. */
+export function lossesAlong(
+  system: System,
+  damage: Damage,
+  store: number,
+  route: Route | null,
+  isShaken: (host: number) => boolean,
+): Loss[] {
   const copied: Loss[] = route && route.loss > 0 ? [{ store, amount: route.loss, copies: copiesAlong(route) }] : [];
   const host = route?.host ?? store;
   const harm = route?.restore || !isShaken(host) ? null : damage.lossOf(host);

@@ -3,12 +3,14 @@ import { once } from '../../../base/once.ts';
 import type { System } from '../../../language/model/system.ts';
 import { maxBriefStop } from '../../rules/disruptions.ts';
 import { type Condition, componentAt } from '../../services/graph.ts';
+import { primaryOf, type Route } from '../../services/stores.ts';
 import { type Incident, type PauseTimes, type Plan, waiting } from '../../services/timeline/incident.ts';
 import { downtimeOf, returnOf, type Subject, type Timeline, timelineOf } from '../../services/timeline/timeline.ts';
 import { isLayered } from '../../services/traffic/pools.ts';
 import type { Jam } from '../../services/traffic/queues.ts';
 import type { Damage } from './damage.ts';
-import { type Loss, lossesOfStore, storesWithData } from './losses.ts';
+import { sizeOfLoss } from './goals.ts';
+import { type Loss, lossesAlong, lossesOfStore, storesWithData } from './losses.ts';
 
 export type { Loss };
 
@@ -84,9 +86,34 @@ export class Outcome {
 
   /** What is lost of these stores. */
   lossesOf(stores: ReadonlySet<number>): Loss[] {
+    return storesWithData(this.home.state, stores).flatMap((store) => getOrInsert(this.losses, store, () => this.findLosses(store)));
+  }
+
+  /** What would be lost if this route ended first, or if the store returned by itself. */
+  lossesAlong(store: number, route: Route | null): Loss[] {
+    return lossesAlong(this.system, this.damage, store, route, (deployment) => this.isShaken(deployment));
+  }
+
+  /** A store that may return before it is replaced may also lose what its own protocol loses. */
+  private findLosses(store: number): Loss[] {
     const { system, damage, home } = this;
-    const lossesOf = (store: number): Loss[] => lossesOfStore(system, damage, home.state, store, (deployment) => this.isShaken(deployment));
-    return storesWithData(home.state, stores).flatMap((store) => getOrInsert(this.losses, store, () => lossesOf(store)));
+    const losses = lossesOfStore(system, damage, home.state, store, (deployment) => this.isShaken(deployment));
+    const route = home.state.moved.get(store);
+    if (route === undefined || damage.destroyed.has(store) || primaryOf(home.scope.graph, store) !== store) return losses;
+    const worse = this.lossesAlong(store, null).filter((loss) => sizeOfLoss(loss) > route.loss);
+    return worse.length > 0 && this.mayReturnBefore(store, route) ? [...worse, ...losses] : losses;
+  }
+
+  /** Any pause can be shorter than stated. Only that of the standby stays, because it delays the route. */
+  private mayReturnBefore(store: number, route: Route): boolean {
+    const { times, home } = this;
+    const isStandby = (component: number): boolean => component === route.host && component !== store;
+    const brief: PauseTimes = {
+      ...times,
+      failover: (component, missing) => (isStandby(component) ? times.failover(component, missing) : null),
+      election: (component) => (isStandby(component) ? times.election(component) : null),
+    };
+    return !timelineOf(home.scope, home.incident, new Map([...this.plan, [store, [route]]]), brief).state.moved.has(store);
   }
 
   private isShaken(deployment: number): boolean {

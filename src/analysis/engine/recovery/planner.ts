@@ -161,14 +161,31 @@ export class Planner implements Setting {
       if (promising.length > 0) best = bestOf(promising);
     }
     const rivals = best.misses.length === 0 ? [] : candidates;
+    const safer = this.dropRiskyRoutes(best, demands);
     return {
-      outcome: best.outcome,
+      outcome: safer ? new Outcome(this.system, damage, safer, best.outcome.side, times) : best.outcome,
       untimed,
       hasDoubt: candidates.some(({ outcome }) => hasDoubt(outcome)),
       isExhaustive: mixed !== null || !cluster.isEntangled,
       cost: candidates.length * damage.incidents.length,
       conflictOf: (service) => conflictAmong(rivals, service),
     };
+  }
+
+  /**
+   * Pauses can be shorter than stated, and another route then ends first. So a plan keeps none that might break an `rpo` that it meets.
+   * Null if it has none.
+   */
+  private dropRiskyRoutes({ outcome, misses }: Candidate, demands: readonly Demand[]): Plan | null {
+    const isMissed = ({ service }: Demand): boolean =>
+      misses.some((miss) => miss.service === service && miss.goal === 'rpo' && !miss.isAccepted);
+    const met = demands.filter((demand) => demand.rpo !== Infinity && !isMissed(demand));
+    const mayBreak = (store: number, route: Route, { service, rpo }: Demand): boolean =>
+      this.clusters.dataOf(service).has(store) && outcome.lossesAlong(store, route).some((loss) => sizeOfLoss(loss) > (rpo ?? 0));
+    const isKept = (store: number, route: Route): boolean =>
+      route === outcome.home.state.moved.get(store) || !met.some((demand) => mayBreak(store, route, demand));
+    const plan = new Map([...outcome.plan].map(([store, routes]) => [store, routes.filter((route) => isKept(store, route))]));
+    return countRoutes(plan) < countRoutes(outcome.plan) ? plan : null;
   }
 
   /** Whether only estimates of queues speak against a plan. Nobody prefers a sure miss to that. */
@@ -225,9 +242,12 @@ export class Planner implements Setting {
       (isAllowed) => new Map([...stores].map(([store, { routes }]) => [store, routes.filter((route) => isAllowed(store, route))])),
     );
     // Each plan includes the one before, so plans of equal size are equal.
-    const sizeOf = (plan: Plan): number => [...plan.values()].flat().length;
-    return uniqueBy(plans, sizeOf).filter((plan) => sizeOf(plan) > 0);
+    return uniqueBy(plans, countRoutes).filter((plan) => countRoutes(plan) > 0);
   }
+}
+
+function countRoutes(plan: Plan): number {
+  return [...plan.values()].flat().length;
 }
 
 /** The part of a disaster that can reach a cluster. */

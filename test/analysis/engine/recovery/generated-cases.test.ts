@@ -1,9 +1,10 @@
 /* Wrong answers that generated systems have shown, each in its smallest form. */
 import { describe, expect, test } from 'vitest';
+import { fileWith, replaysOf, resultsOf } from '../../../support/replays.ts';
 import { told } from '../../../support/told.ts';
 import { protocols } from '../../../systems/protocols.ts';
 import { check } from '../commands.ts';
-import { answer } from './answer.ts';
+import { answer, withLines } from './answer.ts';
 
 const systemOf = (lines: string) =>
   `${protocols.Vote.source}\n${protocols.Front.source}\n${protocols.Pair.source}\nsystem S {\n${lines}\n}`;
@@ -152,4 +153,62 @@ test.each(['web', 'grace(web, for: 1s)'])('a partition that heals is a warning f
     systemOf(`node web  node db  faults Split { partition with (heals: 70s) }  service Shop { needs db, ${need} }`),
   ).report;
   expect(findings.filter(({ service }) => service === 'Shop')).toMatchObject([{ code: 'DS3902', severity: 'warning' }]);
+});
+
+describe('a pause that is shorter than stated', () => {
+  const shopOf = (lines: string) => `import Memorystore from "dsys/products"
+    system S {
+      zone eu (mtbf: 100d, mttr: 1s) { zone eu1  zone eu2 }
+      zone us
+      node reserve in us
+      run Memorystore(tier: "STANDARD_HA", failover: 1s) as far on reserve
+      ${lines} }`;
+  const measureLoss = (text: string, outage: string) => {
+    const scenario = `scenario Drill under Bad (duration: 60s, seeds: 1) { at 10s outage(${outage})  expect lost_data(Shop) <= 0s }`;
+    const [result] = resultsOf(fileWith(withLines(text, scenario)).systems[0]!);
+    return result!.shown!.expectations[0]!.measured! / 1e9;
+  };
+
+  test('lets no standby take over whose own failover breaks the `rpo`', () => {
+    const text = shopOf(`node db in eu2
+      node replica[2] in [eu1, eu2]
+      run Memorystore(tier: "STANDARD_HA", failover: 1s) as store on db
+      run Memorystore(tier: "STANDARD_HA", failover: 2s) as near on replica
+      standby near of store (lag: 1s, failover: 1s)
+      standby far of near (lag: 1s, failover: 1s)
+      assume near (lag: 2s) because "Measured."
+      faults Bad { outage 1 of [eu2] }
+      service Shop { needs store  survives Bad with (rto: 10s, rpo: 2s) }`);
+    expect(answer(text)).toMatchObject({ Bad: [2, 2], errors: [] });
+    expect(measureLoss(text, 'eu2')).toBe(2);
+  });
+
+  const racing = (promotion: string) =>
+    shopOf(`node db[2] in [eu1, eu2]
+      run Memorystore(tier: "STANDARD_HA", failover: 20s) as store on db
+      standby far of store (lag: 1s, failover: ${promotion})
+      assume store (lag: 5s) because "Measured."
+      faults Bad { outage 1 of [eu] with (recovers: true) }
+      service Shop { needs store  survives Bad with (rto: 19s, rpo: 2s) }`);
+
+  test('lets a store return before it is replaced, and lose its own lag', () => {
+    expect(answer(racing('18s'))).toMatchObject({ Bad: [18, 5], errors: ['DS3906 Bad'] });
+    expect(measureLoss(racing('18s'), 'eu, for: 1s')).toBe(5);
+  });
+
+  test('changes nothing if the store is replaced before its repair', () => {
+    expect(answer(racing('500ms'))).toMatchObject({ Bad: [0.5, 1], errors: [] });
+    expect(measureLoss(racing('500ms'), 'eu, for: 1s')).toBe(1);
+  });
+});
+
+test('a run shows that a corrupted standby has lost its copy', () => {
+  const { findings, run } = replaysOf(
+    systemOf(`node db  node replica
+      run Vote(takes: 1s) as store on db
+      run Vote(takes: 1s) as copy on replica
+      standby copy of store (lag: 1s, failover: 1s)
+      faults Bad { corrupt copy }`),
+  );
+  expect(findings.map(({ replay }) => run(replay).outcome)).toEqual(['harm']);
 });
