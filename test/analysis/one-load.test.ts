@@ -77,6 +77,28 @@ test.each(seedsOf(100, 8))('and in runs, with seed %d', (seed) => {
   expect(Math.abs(protocol.success - service.success), nodes).toBeLessThan(0.05);
 });
 
+const asStated = (line: string, rate: number) => `node other  service Report { needs other  ${line} serving(${rate}/s, web) }`;
+
+test.each(seedsOf(100, 8))('runs send a stated rate, whether it is needed or preferred, with seed %d', (seed) => {
+  const { nodes, rate } = drawCase(seed);
+  const { busy } = runService(rate, nodes, asService(rate));
+  const [needed, preferred] = ['needs', 'prefers'].map((line) => runService(rate, nodes, asService(rate / 2), asStated(line, rate / 2)));
+  expect(preferred, nodes).toEqual(needed);
+  // A `queue` rejects only the requests of workloads.
+  expect(needed!.busy, nodes).toBeGreaterThan(busy - 0.1);
+  expect(needed!.busy, nodes).toBeLessThan(predictService(nodes, rate) + 0.1);
+});
+
+test('a stated rate leaves no core idle while requests wait for workers', () => {
+  const scenario = 'scenario Slow (duration: 60s, seeds: 1) { at 1s slow(web, factor: 3)  expect p99(latency(Site)) <= 1s }';
+  const text = fileOf('node web (capacity: 300/s, cpu: 1ms, workers: 16)', asService(60), asStated('needs', 50), scenario);
+  const [result] = resultsOf(fileWith(text).systems[0]!);
+  const seconds = result!.verdicts[0]!.measured![0]!.value! / 1e9;
+  // 110 requests arrive each second and 100 leave, so about 600 wait at the end.
+  expect(seconds).toBeGreaterThan(3);
+  expect(seconds).toBeLessThan(20);
+});
+
 test.each(['cpu: 10ms', 'capacity: 100/s', 'cpu: 40ms, workers: 4'])('a node with %s carries both loads in runs', (attributes) => {
   const lines = (rate: number) => [`node web (${attributes})`, asService(rate), asProtocol(rate)];
   expect(runService(100, ...lines(35)).busy).toBeCloseTo(0.7, 1);

@@ -174,11 +174,11 @@ export class Journeys {
     }
   }
 
-  /** One of the requests that a need states by their rate. */
+  /** One of the requests that a need states by their rate. It holds no worker, so it only waits for a core. */
   load(station: Station, now: number, timeout: number | null): void {
     const queue = this.queueOf(station.nodes[this.choice.at(station, this.random.nextFloat())] ?? -1);
     const wait = queue?.waitAt(now, timeout) ?? 0;
-    if (wait <= timeoutsInQueue * (timeout ?? Infinity)) queue?.serve(now + wait, true);
+    if (wait <= timeoutsInQueue * (timeout ?? Infinity)) queue?.serve(now + queue.waitForCore(now), true);
   }
 
   private *call({ component, hops }: Hop & { readonly kind: 'service' }, attempt: Attempt, caller: number): Journey {

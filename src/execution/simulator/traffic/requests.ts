@@ -67,6 +67,14 @@ export function needsRequests(graph: ServiceGraph, { kind, service }: Pick<Servi
   );
 }
 
+/** The stations that the lines of a component name, without those of the services that it calls. */
+function listOwnStations(hops: readonly Hop[]): Station[] {
+  return hops.flatMap((hop) => {
+    if (hop.kind === 'calls') return listOwnStations(hop.hops);
+    return hop.kind === 'station' ? hop : [];
+  });
+}
+
 export class Requests {
   readonly journeys: Journeys;
   readonly answers = new Map<number, Answers>();
@@ -162,7 +170,7 @@ export class Requests {
       const client = clients.find((node) => !served.has(node) && tracks.some(({ side }) => side.includes(node)));
       if (client !== undefined) this.cutOffClients.set(component, client);
     }
-    const stations = [...hops.values()].flatMap((each) => each ?? []).filter((hop) => hop.kind === 'station');
+    const stations = [...hops.values()].flatMap((each) => listOwnStations(each ?? []));
     this.stated = new Map(stations.map((station) => [station.pool, station]));
     this.stuck = new Map(
       this.graph.traffic?.sources.map(({ component }) => [
