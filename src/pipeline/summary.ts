@@ -331,8 +331,8 @@ function headline({ code, message }: Finding): string {
 }
 
 /** The same for a finding before and after comments and `dsys.json` have changed its severity. */
-export function keyOf({ code, span, message }: Finding): string {
-  return `${code} ${spanKey(span)} ${message}`;
+export function keyOf({ code, span, message, faultModel = '' }: Finding): string {
+  return `${code} ${spanKey(span)} ${faultModel} ${message}`;
 }
 
 function isError({ severity }: Finding): boolean {

@@ -24,6 +24,13 @@ test('each alternative has its own verdict, and its findings name it', () => {
   expect(report.findings.flatMap(({ severity, alternative }) => (severity === 'error' ? alternative : []))).toEqual(['Most', 'Some(k: 3)']);
 });
 
+test('errors with one headline keep their own fault models', () => {
+  const errors = problemsIn(
+    file('faults G { crash 2 of v }  run Some or Some(k: 2) on v  service Shop { needs majority(v)  survives F, G }'),
+  );
+  expect(errors.flatMap(({ code, faultModel }) => (code === 'DS3901' ? faultModel : []))).toEqual(['F', 'G']);
+});
+
 test.each([
   'run Some or Most on v  accept stops of Most because "Known."',
   'run Some or Most as db on v  accept stops of db because "Known."',

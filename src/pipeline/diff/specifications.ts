@@ -9,7 +9,7 @@ import { isOfSibling } from '../alternative-findings.ts';
 import type { CheckReport } from '../api.ts';
 import { reportOf } from '../check.ts';
 import { withSeverities } from '../expected-findings.ts';
-import { systemSummary } from '../summary.ts';
+import { keyOf, systemSummary } from '../summary.ts';
 import { type Change, type LocalChange, paired } from './change.ts';
 import { propertyChanges } from './declarations.ts';
 import { specificationGrowth } from './finding-growth.ts';
@@ -107,7 +107,6 @@ function contentsOf(files: readonly Specification[]): Contents {
   for (const file of files) {
     const { report } = file;
     const all = leveledFindings(report, file.settings.severity ?? {});
-    const keyOf = ({ code, span, message }: Finding): string => `${code} ${span.uri} ${span.start} ${message}`;
     const owned = new Set<LeveledFinding>();
     for (const each of report.systems) {
       const { code, system } = each;
