@@ -304,7 +304,7 @@ export class Outage {
     const working = nodes.filter((node) => holds({ kind: 'node', node }));
     const rates = ratesOf(need, holds, working.length);
     const capacities = working.map((node) => graph.nodes[node]?.capacity ?? 0);
-    const isOfBusiest = rates.pinned > 0 && nodes.length > 1;
+    const isOfBusiest = rates.pinned > 0 && nodes.length > 1 && working.length > 0;
     const capacity = isOfBusiest ? Math.min(...capacities) : capacities.reduce((sum, each) => sum + each, 0);
     const usual = utilizationOf(
       graph,

@@ -101,6 +101,16 @@ test.each([...shippedFiles, ...listFiles('test/output/words/inputs', '.dsys')])(
   expect(judge(path, readWithErrors(path))).toEqual([]);
 });
 
+test('a deployment without a working leader has no load to tell', () => {
+  const text = `import Etcd from "dsys/products"
+    system S {
+      zone us  node replica[2] in us (capacity: 132/s)  run Etcd as db on replica  faults Worse { outage 1 of [us] }
+      workload users { call Shop with (rate: 40/s) }
+      service Shop { needs db }  service Ledger { needs db }  dependencies of db { needs Ledger }
+    }`;
+  expect(judge('generated.dsys', text)).toEqual([]);
+});
+
 test('generated systems', () => {
   fc.assert(
     fc.property(drafts, (design) => {
