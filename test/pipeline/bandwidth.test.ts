@@ -247,6 +247,18 @@ test('an uplink that is more than half busy is not checked', () => {
   expect(gapsAt(12).filter((name) => !gapsAt(2).includes(name))).toEqual(['unknown-load']);
 });
 
+test('the routes between all nodes of a huge network are not checked, but its uplinks are', () => {
+  const write = (uplink: string) => `protocol Echo { operation Submit(command: String)  on op: Submit { reply } }
+    system S {
+      node v[10001] (uplink: ${uplink})  link ring(v)  run Echo on v
+      workload w on v { call Submit(payload(1KB)) to any(v) with (rate: 10/s) }
+    }`;
+  expect(check(write('1Gbps')).errors).toEqual([]);
+  const statements = summaryOf(checkFile(workspace, 'file:///bytes.dsys'), { scenarios: 'skipped' });
+  expect(statements.map(({ gap }) => gap?.name)).toContain('unknown-load');
+  expect(check(write('40kbps')).errors).toEqual([expect.stringContaining('uplink')]);
+});
+
 test('an exploration refuses new payloads, and queues that it would have to time', () => {
   const { errors } = check(`protocol P { message M(data: String)  on start { broadcast M(payload(1KB)) }  on m: M {} }
     system S { node a[2] (uplink: 1Mbps)  link mesh(a) with (slow_start: true)  run P on a  explore E (duration: 1s) {} }`);

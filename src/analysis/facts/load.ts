@@ -96,6 +96,15 @@ const maxPairs = 20_000;
 /** Beyond that, each node still has this many, which keeps the error of its load near 1%. */
 const leastPartners = 100;
 
+/** Each client and each target takes a search of the network. This is the most nodes that all of them may visit. */
+const maxSearchedNodes = 100_000_000;
+
+/** If so, the requests and answers of a call count only on uplinks and downlinks, and its load is unknown. */
+export function hasTooManyRoutes(system: System, { workload, call }: Pick<CallLoad, 'workload' | 'call'>): boolean {
+  if (system.network.complete || !limitsBandwidth(system)) return false;
+  return new Set([...workload.clients, ...call.targets]).size * system.nodes.length > maxSearchedNodes;
+}
+
 /** The reference execution knows neither bundles nor a target for each client, so these calls count as no load. */
 export function isLeftToRuns({ bundle, isNearest }: WorkloadCall): boolean {
   return bundle !== undefined || isNearest === true;
@@ -252,7 +261,8 @@ class Loads {
       if (call.limit !== null && options.lastingOnly) continue;
       const targets = this.reachable(clients, call.targets);
       const bounds = once(() => knownBounds(system, deployment, call.operation, this.work()));
-      if (isLeftToRuns(call) || usesCores(system) || isLeftOpen({ targets, profile, bounds })) this.unknown.add(deployment.index);
+      const isUncounted = isLeftToRuns(call) || usesCores(system) || hasTooManyRoutes(system, { workload, call });
+      if (isUncounted || isLeftOpen({ targets, profile, bounds })) this.unknown.add(deployment.index);
       loads.push({ workload, call, clients, targets, profile, hits: null, bounds, ...this.rates(call, clients.length, targets, profile) });
     }
     return loads;
@@ -441,11 +451,11 @@ class Loads {
       add(line, missesOf(load) * bytes);
     });
     const pairs = clients.length * targets.length;
-    if (pairs === 0) return;
+    if (pairs === 0 || rate === 0) return;
     const requests = (rate / pairs) * (callBytes(call.arguments.length) + payloadBytesOf(call));
     const answers = (rate / pairs) * (profile?.answered ?? 0) * (profile?.answerBytes ?? 0);
     // In a full mesh, this many pairs spread the traffic so thinly that only uplinks and downlinks can be busy.
-    if (pairs > maxPairs && this.system.network.complete) {
+    if ((pairs > maxPairs && this.system.network.complete) || hasTooManyRoutes(this.system, load)) {
       const addAt = (node: number, sent: number, received: number): void => {
         for (const line of this.ways.accessLine('uplink', node)) add(line, sent);
         for (const line of this.ways.accessLine('downlink', node)) add(line, received);

@@ -4,8 +4,7 @@ import { formatWholeShare } from '../../../base/units.ts';
 import { usesCores } from '../../../language/model/payloads.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
 import { takingPart } from '../../../language/model/uses.ts';
-import type { WorkloadCall } from '../../../language/model/workload.ts';
-import { isLeftOpen, isLeftToRuns, type SystemLoad } from '../../facts/load.ts';
+import { type CallLoad, hasTooManyRoutes, isLeftOpen, isLeftToRuns, type SystemLoad } from '../../facts/load.ts';
 import type { NodeDoubt } from '../../facts/load-doubts.ts';
 import { listLoadDoubts } from '../../facts/load-doubts.ts';
 import { busyAccess, closeIn } from '../../facts/overload.ts';
@@ -20,7 +19,7 @@ export function unknownLoads({ system, notChecked, leaveOpen }: SystemUnderCheck
     const { call } = load;
     const run = system.deployments[call.deployment];
     const key = `${call.deployment} ${call.operation}`;
-    const uncounted = describeUncounted(system, call);
+    const uncounted = describeUncounted(system, load);
     if (run === undefined || (!uncounted && load.profile !== null && !isLeftOpen(load)) || reported.has(key)) return [];
     reported.add(key);
     if (uncounted) {
@@ -53,8 +52,10 @@ export function unknownLoads({ system, notChecked, leaveOpen }: SystemUnderCheck
   });
 }
 
-function describeUncounted(system: System, call: WorkloadCall): string | null {
+function describeUncounted(system: System, load: CallLoad): string | null {
+  const { call } = load;
   if (isLeftToRuns(call)) return call.bundle === undefined ? 'calls to the `nearest` node' : 'bundles';
+  if (hasTooManyRoutes(system, load)) return 'the routes between so many clients and targets';
   return usesCores(system) ? coreTime : null;
 }
 
