@@ -12,7 +12,7 @@ export const releases = [
   { version: '0.4', commit: '3e75416b' },
   { version: '0.5', commit: '995135c7' },
   { version: '0.6', commit: 'eee2fa1e' },
-  { version: '0.7', commit: 'df553dab' },
+  { version: '0.7', commit: 'c85255be' },
 ] as const;
 
 export type Release = (typeof releases)[number]['commit'];

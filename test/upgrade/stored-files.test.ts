@@ -62,7 +62,7 @@ it.each([
   'standby.dsys Outage --campaign 995135c7-standby.campaign',
   'requests.dsys Outage --campaign eee2fa1e-requests.campaign',
   'mapped.dsys Calm --campaign eee2fa1e-map.campaign',
-  'parallel.dsys Cut --campaign df553dab-parallel.campaign',
+  'parallel.dsys Cut --campaign c85255be-parallel.campaign',
 ])('continues %s', async (campaign) => {
   expect(await run(`run ${campaign} --jobs 1`)).toMatchObject({ code: 0, stdout: expect.stringContaining('2 seeds') });
 });
@@ -88,7 +88,7 @@ it.each([
   ['995135c7-requests.trace', 10],
   ['eee2fa1e-partition.trace', 125],
   ['eee2fa1e-requests.trace', 10],
-  ['df553dab-parallel.trace', 59],
+  ['c85255be-parallel.trace', 59],
 ])('reads all rows of %s', (name, length) => {
   expect(readTrace(name)).toMatchObject({ whole: true, trace: { length } });
 });
@@ -179,8 +179,8 @@ it('reads the map in a campaign of eee2fa1e', () => {
   expect(sources).toContainEqual({ path: 'cities.csv', text: read('cities.csv') });
 });
 
-it('reads the mark of corrected loads in a campaign of df553dab', () => {
-  expect(readCampaignFile(join(folder, 'df553dab-parallel.campaign')).header.correctedLoad).toBe(true);
+it('reads the mark of corrected loads in a campaign of c85255be', () => {
+  expect(readCampaignFile(join(folder, 'c85255be-parallel.campaign')).header.correctedLoad).toBe(true);
 });
 
 it('reads the settings that b52c062c added', () => {
