@@ -6,9 +6,15 @@ import { componentAt, type ServiceGraph } from '../../services/graph.ts';
 import { copiesOf } from '../../services/stores.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import type { LostData } from '../assessment.ts';
-import type { Downtime, Loss } from './outcome.ts';
+import type { Loss } from './losses.ts';
 
 /* What `rto` and `rpo` allow, and how downtimes and losses are ordered. */
+
+/** How long something is down, in ns, and whether automatic failovers aren't enough for it. */
+export interface Downtime {
+  readonly time: number;
+  readonly stops: boolean;
+}
 
 export type Limits = Pick<RecoveryGoal, 'rto' | 'rpo'>;
 

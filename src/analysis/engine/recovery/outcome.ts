@@ -9,16 +9,10 @@ import { downtimeOf, returnOf, type Subject, type Timeline, timelineOf } from '.
 import { isLayered } from '../../services/traffic/pools.ts';
 import type { Jam } from '../../services/traffic/queues.ts';
 import type { Damage } from './damage.ts';
-import { sizeOfLoss } from './goals.ts';
+import { type Downtime, sizeOfLoss } from './goals.ts';
 import { type Loss, lossesAlong, lossesOfStore, storesWithData } from './losses.ts';
 
-export type { Loss };
-
-/** How long something is down, in ns, and whether automatic failovers aren't enough for it. */
-export interface Downtime {
-  readonly time: number;
-  readonly stops: boolean;
-}
+export type { Downtime, Loss };
 
 /** What comes of a disaster under one plan, on each side of a partition. Goals are queries on it. */
 export class Outcome {
