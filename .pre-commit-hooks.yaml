@@ -1,8 +1,9 @@
-# A system also depends on its imports, maps and programs, and pre-commit never names a deleted file. So these hooks check everything.
+# A system also depends on its imports, maps and programs, and pre-commit never names a deleted file. So these hooks get no files:
+# dsys applies `files` and `exclude` to all tracked files itself.
 - id: dsys-check
   name: dsys check
   description: Finds problems in .dsys files.
-  entry: dsys check .
+  entry: dsys check
   language: node
   files: \.dsys$
   always_run: true
@@ -10,7 +11,7 @@
 - id: dsys-test
   name: dsys test
   description: Finds problems in .dsys files, and runs their scenarios.
-  entry: dsys test .
+  entry: dsys test
   language: node
   files: \.dsys$
   always_run: true

@@ -53,7 +53,7 @@ runs:
     - name: Restore the build
       id: cache
       if: steps.build.outputs.key != ''
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v5
       with:
         key: ${{ steps.build.outputs.key }}
         path: |
@@ -69,7 +69,7 @@ runs:
     # Before the check, so that a job that fails also saves it.
     - name: Save the build
       if: steps.build.outputs.key != '' && steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@v5
       with:
         key: ${{ steps.build.outputs.key }}
         path: |
@@ -98,11 +98,8 @@ runs:
         annotations="$RUNNER_TEMP/dsys-annotations.txt"
         sarif="$RUNNER_TEMP/dsys.sarif"
         arguments+=(--report "github=$annotations" --report "sarif=$sarif" --report "markdown=$GITHUB_STEP_SUMMARY" --)
-        # Without arguments, `check` and `test` use the `paths` of dsys.json. Dropping zero bytes lets grep read UTF-16.
-        case "$DSYS_COMMAND" in
-          check | test) [ -f dsys.json ] && grep -qa '"paths"' <(LC_ALL=C tr -d '\000' < dsys.json) ;;
-          *) false ;;
-        esac || DSYS_PATHS="${DSYS_PATHS:-.}"
+        # `check` and `test` have their own default.
+        [[ "$DSYS_COMMAND" =~ ^(check|test)$ ]] || DSYS_PATHS="${DSYS_PATHS:-.}"
         while IFS= read -r line; do [ -z "$line" ] || arguments+=("$line"); done <<< "$DSYS_PATHS"
         # Those of an earlier use in this job.
         rm -f "$annotations" "$sarif"
@@ -168,9 +165,15 @@ runs:
 
     # Not every repository has code scanning: the job doesn't fail without it.
     - name: Upload the findings
+      id: upload
       if: always() && inputs.upload-sarif == 'true' && steps.dsys.outputs.sarif != ''
-      uses: github/codeql-action/upload-sarif@v3
+      uses: github/codeql-action/upload-sarif@v4
       continue-on-error: true
       with:
         sarif_file: ${{ steps.dsys.outputs.sarif }}
         category: dsys
+
+    - name: Report a failed upload
+      if: always() && steps.upload.outcome == 'failure'
+      shell: bash
+      run: echo '::warning::dsys could not upload its findings. Enable code scanning, or set `upload-sarif` to false.'

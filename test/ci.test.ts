@@ -82,7 +82,7 @@ describe('the GitHub action', () => {
     const input = (name: string): string => given[name] ?? action.inputs[name]?.default ?? '';
     let done = { code: 0 as number | null, stdout: '', stderr: '' };
     for (const step of action.runs.steps) {
-      if (step.run === undefined || done.code !== 0) continue;
+      if (step.run === undefined || done.code !== 0 || step.if?.includes('steps.upload.outcome')) continue;
       const [, operator, command] = /^inputs\.command (==|!=) '(\w+)'$/.exec(step.if ?? '') ?? [];
       if (operator && (input('command') === command) !== (operator === '==')) continue;
       expect(step.shell).toBe('bash');
@@ -245,43 +245,6 @@ describe('the GitLab job', () => {
 
   it('says what is missing', () => {
     expect(runJob({})).toMatchObject({ stderr: expect.stringContaining('DSYS_PACKAGE: Set it to') });
-  });
-});
-
-describe('the pre-commit hooks', () => {
-  interface Hook {
-    readonly id: string;
-    readonly entry: string;
-    readonly files: string;
-    readonly always_run?: boolean;
-    readonly pass_filenames?: boolean;
-  }
-  const hooks = parse(read('.pre-commit-hooks.yaml')) as Hook[];
-
-  it('are all documented', () => {
-    for (const { id } of hooks) expect(read('docs/guides/ci.md')).toContain(`\`${id}\``);
-  });
-
-  /** The exit code of a hook, which pre-commit skips if no staged file matches. */
-  function runHook({ entry, files, always_run, pass_filenames = true }: Hook, staged: readonly string[], PWD = repository) {
-    const matching = staged.filter((file) => new RegExp(files).test(file));
-    if (matching.length === 0 && !always_run) return 'skipped';
-    const [command = '', ...args] = entry.split(' ');
-    return shell(command, [...args, ...(pass_filenames ? matching : [])], { PWD }).code;
-  }
-
-  it.each(hooks)('$id runs on the files of a commit', (hook) => {
-    expect(runHook(hook, ['good.dsys', 'two words/bad.dsys', 'README.md'])).toBe(hook.id === 'dsys-test' ? 1 : 0);
-  });
-
-  it.each(hooks.filter(({ id }) => id !== 'dsys-fmt'))('$id fails if a commit breaks a file that it does not touch', (hook) => {
-    const folder = mkdtempSync(join(root, 'hook-'));
-    const sizes = join(folder, 'sizes.dsys');
-    writeFileSync(join(folder, 'main.dsys'), `import Size from "./sizes"\n${good.replace('[2]', '[Size]')}`);
-    writeFileSync(sizes, 'const Size = 2\n');
-    expect(runHook(hook, ['map.gml'], folder)).toBe(0);
-    writeFileSync(sizes, 'const Count = 2\n');
-    expect(runHook(hook, ['sizes.dsys'], folder)).toBe(1);
   });
 });
 

@@ -12,13 +12,14 @@ export const chosenSuite = process.env.DSYS_SUITE as Suite | undefined;
 /** Longest first. */
 const long: readonly string[] = JSON.parse(readFileSync(new URL('../slow-tests.json', import.meta.url), 'utf8'));
 
-/** These need the packed package, the network, git, ps, Redis, Chromium, Helm, Kustomize, Compose, Terraform or Go. */
+/** These need the packed package, the network, git, ps, Redis, Chromium, Helm, Kustomize, Compose, Terraform, Go or pre-commit. */
 const needingPrograms = [
   'test/package.test.ts',
   'test/execution/programs/examples.test.ts',
   'test/execution/programs/workloads.test.ts',
   'test/apps/api/installed.test.ts',
   'test/deploy.test.ts',
+  'test/pre-commit.test.ts',
   'test/platforms/audit/compose-oracle.test.ts',
   'test/platforms/audit/deliveries.test.ts',
   'test/platforms/audit/gate.test.ts',

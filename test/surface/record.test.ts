@@ -82,6 +82,12 @@ describe('a comparison with a release', () => {
     expect(brokenBy('wait:', 'pause:', exceptions)).toEqual([expect.stringContaining('parameter wait: it was in v1 and is gone')]);
   });
 
+  it('lets an exception for one release cover no other', () => {
+    const exception = { item: 'library p > protocol P > parameter wait', fact: 'default', reason: 'It was wrong.' };
+    expect(brokenBy('1000ms', '2s', [{ ...exception, release: 'v1' }])).toEqual([]);
+    expect(brokenBy('1000ms', '2s', [{ ...exception, release: 'v2' }])).toHaveLength(1);
+  });
+
   it('reads back values that contain its separators', () => {
     const recorder = new Recorder();
     recorder.add('a').add('b', { type: 'x: Int | String', default: 'one\ntwo' });

@@ -15,6 +15,8 @@ export type Surface = Map<string, Readonly<Record<string, string>>>;
 export interface Exception {
   readonly item: string;
   readonly fact?: string;
+  /** The only release that it covers. Without this, it covers all. */
+  readonly release?: string;
   readonly reason: string;
 }
 
@@ -90,8 +92,9 @@ const promises: Readonly<Record<string, string>> = {
 /** One sentence for each promise of a release that `today` breaks. */
 export function brokenPromises(release: string, released: Surface, today: Surface, exceptions: readonly Exception[] = []): string[] {
   const broken: string[] = [];
+  const applicable = exceptions.filter((each) => (each.release ?? release) === release);
   const report = (item: string, fact: string | undefined, message: string): void => {
-    if (!exceptions.some((each) => each.item === item && each.fact === fact)) broken.push(`${item}: ${message}`);
+    if (!applicable.some((each) => each.item === item && each.fact === fact)) broken.push(`${item}: ${message}`);
   };
   for (const [item, facts] of released) {
     const now = today.get(item);

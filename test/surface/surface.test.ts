@@ -22,7 +22,8 @@ const exceptions: readonly Exception[] = [
   ...['dsys-check', 'dsys-test'].map((id) => ({
     item: `pre-commit hook ${id}`,
     fact: 'entry',
-    reason: 'With only the staged files, the hook passed a commit that broke a system through an import or a map.',
+    release: 'c85255be',
+    reason: "The `.` that 0.7 added checked untracked files, and those that the hook's `files` and `exclude` leave out.",
   })),
 ];
 

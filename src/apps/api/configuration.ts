@@ -40,8 +40,14 @@ export function environmentPaths(name: string): readonly string[] {
   throw new UsageError(`dsys.json has no environment \`${name}\`${names.length > 0 ? `; choose from ${listed(names)}` : ''}`);
 }
 
-/** Applies the options and paths from `dsys.json` as defaults for a command. */
-export function configure(command: Command): void {
+/** The `paths` of `dsys.json`, relative to the working directory. */
+export function configuredPaths(): readonly string[] | undefined {
+  const config = configIn(process.cwd());
+  return config?.paths?.map((path) => relative(process.cwd(), join(config.folder, path)) || '.');
+}
+
+/** Applies the options and paths from `dsys.json` as defaults for a command. Without any paths, it gets the `fallback`. */
+export function configure(command: Command, fallback?: readonly string[]): void {
   const config = configIn(process.cwd());
   for (const [name, value] of Object.entries({ format: config?.format, strict: config?.strict, ...config?.limits })) {
     const option = command.options.find((candidate) => candidate.attributeName() === name);
@@ -50,8 +56,9 @@ export function configure(command: Command): void {
   }
   const [first] = command.registeredArguments;
   if (!first?.variadic || command.args.length > 0) return;
-  if (!config?.paths) command.error(`error: missing required argument '${first.name()}'`);
-  command.processedArgs[0] = config.paths.map((path) => relative(process.cwd(), join(config.folder, path)) || '.');
+  const paths = configuredPaths() ?? fallback;
+  if (!paths) command.error(`error: missing required argument '${first.name()}'`);
+  command.processedArgs[0] = paths;
 }
 
 function configIn(folder: string): Config | null {

@@ -61,7 +61,9 @@ const columnsHelp = 'the columns of a map with the ends of its links, by heading
 
 const exportChoice = formatAndFile(exportFormats, 'chrome=run.json');
 
-const specifications = 'files, folders, patterns, or - for standard input (default: `paths` in dsys.json)';
+const inputs = 'files, folders, patterns, or - for standard input';
+const specifications = `${inputs} (default: \`paths\` in dsys.json)`;
+const projectFiles = `${inputs} (default: \`paths\` in dsys.json, or else .)`;
 
 /** Builds the argument parser. If `named` is a known command, only that command is registered. */
 export function commandLine(terminal: Terminal, named: string | undefined): Command {
@@ -108,7 +110,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
   check(command, terminal) {
     settable(reported(watched(command)))
       .description('find problems in files')
-      .argument('[path...]', specifications)
+      .argument('[path...]', projectFiles)
       .addOption(new Option('--fix', 'make the smallest changes that meet all goals').conflicts(['watch', 'set']))
       .addOption(new Option('--dry-run', 'with --fix, print the changes as a diff and write nothing').conflicts('watch'))
       .action(async (paths: string[], options: CommonOptions & Watched & FixOptions) => {
@@ -198,7 +200,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
   },
 
   test(command, terminal) {
-    command.description('check files, run all their scenarios, and report what fails').argument('[path...]', specifications);
+    command.description('check files, run all their scenarios, and report what fails').argument('[path...]', projectFiles);
     reported(shrinking(seeded(watched(command))).optionsGroup('Report:'), [...documentFormats, 'html']).action(
       async (paths: string[], options: TestOptions & Watched) => {
         if (options.watch) await (await import('./watch.ts')).watch(terminal, paths);
