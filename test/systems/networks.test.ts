@@ -55,9 +55,11 @@ test('a goal changes no other verdict, adds only findings of its own, and shows 
     fc.property(networks, ({ text, withoutGoals }) => {
       const [before, after] = [check(withoutGoals), analyze(text)];
       const others = ({ checked }: Pick<typeof after, 'checked'>) =>
-        checked.findings.flatMap(({ code, severity, message }) =>
-          /error|warning/.test(severity) && !/DS3005|DS3090|DS3603/.test(code) ? message : [],
-        );
+        checked.findings.flatMap(({ code, severity, message, explanation }) => {
+          // A pass of the goal may need relays that the file doesn't state.
+          const isOfGoal = /DS3005|DS3090|DS3603/.test(code) || (code === 'DS3303' && explanation?.subject.kind === 'network');
+          return /error|warning/.test(severity) && !isOfGoal ? message : [];
+        });
       expect(others(after)).toEqual(others(before));
       if (after.checked.findings.some(({ severity }) => severity === 'error')) expect(after.overview.headline.verdict).toBe('breaks');
     }),

@@ -32,6 +32,9 @@ test('a worst case has faults, and leaves open what `check` leaves open', { time
       }
       const service = checked.services.find(({ name }) => name === measure.subject.name);
       if (service?.faultModels.find(({ name }) => name === faultModel)?.survives !== 'undecided') continue;
+      // This replay measures the downtime, which is decided if only the `rpo` is open.
+      const row = service.recovery?.find((each) => each.faultModel === faultModel);
+      if (row?.downtime.meetsGoal === true && row.loss.meetsGoal === 'undecided') continue;
       expect(predictionText(replay), `${faultModel}`).toMatch(/leave open|don't rule out/);
       seen.open++;
     }

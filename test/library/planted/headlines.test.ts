@@ -40,10 +40,11 @@ function checkHeadline({ summary, shown, verdicts }: ScenarioResult) {
     ({ property }) => property === (findFact(facts, 'breach')?.property ?? explanation?.subject.name),
   );
   if (!violation) {
-    // Only a number shows the failure, so the headline blames no step.
+    // The scenario describes the attack's success as a condition that holds, so the headline blames no step.
     expect(shown!.violations).toEqual([]);
     expect(verdicts.filter(({ text }) => /^(violated|not )/.test(text))).toEqual([]);
-    return expect(summary!.sentence).toMatch(/\d/);
+    expect(verdicts.filter(({ passed }) => !passed)).toEqual([]);
+    return expect(explanation?.outcome.kind).toBe('unbroken');
   }
   const trace = shown!.trace!;
   const row = trace.kind.findLastIndex((kind, at) => at <= violation.event && triggers.includes(kind));

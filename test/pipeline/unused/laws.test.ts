@@ -7,7 +7,7 @@ import { type CheckedSystem, thorough } from '../../../src/pipeline/api.ts';
 import { PreparedSystem } from '../../../src/pipeline/prepared-system.ts';
 import { findUnusedValues } from '../../../src/pipeline/unused/unused-values.ts';
 import { generatorSeed } from '../../support/tries.ts';
-import { check, files, problemsOf, slotsOf, subjectOf, summarize, valueAt, withAttribute } from './subjects.ts';
+import { check, files, problemsOf, type Slot, slotsOf, subjectOf, summarize, valueAt, withAttribute } from './subjects.ts';
 
 /** Near the worse end, but not the value that the product itself tries. */
 const absurd = 0.85 + (generatorSeed % 10) / 100;
@@ -27,6 +27,14 @@ function isSilent(observe: typeof told, before: SystemCode, after: SystemCode) {
   const known = observe(check(before));
   const isSame = (checked: CheckedSystem) => observe(checked).every((text) => known.includes(text));
   return isSame(check(after)) && isSame({ ...check(after), unused: findUnusedValues(after, { effort: thorough }) });
+}
+
+/** Latencies also choose the routes, so a quick detour can attract more than it carries. Verdicts depend on such a value. */
+function isHarmfulAtBest(code: SystemCode, slot: Slot) {
+  const harms = (version: SystemCode) =>
+    problemsOf(check(version)).flatMap(({ explanation, faultModel }) => (explanation ? `${explanation.outcome.kind} ${faultModel}` : []));
+  const known = harms(code);
+  return harms(slot.write(valueAt(slot, 0))).some((harm) => !known.includes(harm));
 }
 
 /** The share of calls that a run without faults answers. NaN if there are too few to tell, or too many to run. */
@@ -58,7 +66,7 @@ describe.each(files)('%s', (path) => {
         !listWrittenValues(changed, check(changed).system!).some(({ code, described }) => code.name === slot.name && described.isDoubtful)
       )
         return [];
-      return isSilent(told, code, changed) ? slot.title : [];
+      return isSilent(told, code, changed) && !isHarmfulAtBest(code, slot) ? slot.title : [];
     }),
   );
 
