@@ -29,7 +29,7 @@ test('the upgrade guide lists the protocols and products whose code has changed'
     return `- **Stored by ${version}:** ${[...new Set(names)].sort().join(', ')}.`.replace(/(.{1,116})(?: |$)/g, '$1\n  ').trimEnd();
   });
   const page = new URL('../../docs/guides/upgrading.md', import.meta.url);
-  const expected = readFileSync(page, 'utf8').replace(/^- \*\*Stored by .*?(?=\n(?!- |  ))/ms, items.join('\n'));
+  const expected = readFileSync(page, 'utf8').replace(/^- \*\*Stored by .*?(?=\n(?!- | {2}))/ms, items.join('\n'));
   if (process.env.UPDATE) writeFileSync(page, expected);
   expect(readFileSync(page, 'utf8')).toBe(expected);
   expect(expected).toContain(items.join('\n'));

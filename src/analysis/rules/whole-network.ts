@@ -1,5 +1,6 @@
 import type { Whereabouts } from '../../base/explanation/explanation.ts';
 import { OutOfWork, Work } from '../../base/work.ts';
+import { selectNetworkNodes } from '../../language/model/management-nodes.ts';
 import type { NetworkFigure } from '../../language/model/network-goal.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { sidesOf } from '../../theory/graphs/connectivity.ts';
@@ -16,7 +17,7 @@ export function factsOfNetwork(
   system: System,
   model: FaultModel | null,
   options: FactsOptions = {},
-  members: readonly number[] = [...system.nodes.keys()],
+  members: readonly number[] = selectNetworkNodes(system),
 ): Facts {
   const { name: called, span, nameSpan } = system;
   const goal = { text: '', nodesText: null, faultModel: null };

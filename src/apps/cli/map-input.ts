@@ -1,6 +1,7 @@
 import { basename, dirname, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { standInEnding } from '../../base/map-stand-in.ts';
+import type { UnreadNote } from '../../base/unread.ts';
 import { areColumns } from '../../language/frontend/elaborate/maps.ts';
 import { isDataFile, mapExtensions } from '../../language/frontend/maps/formats.ts';
 import { isSpecialFile } from '../../language/project/read-file.ts';
@@ -18,12 +19,16 @@ export function checkerWithMaps(paths: readonly string[], { stdinFilename, colum
   return checkerOf(uris, maps, columns);
 }
 
-export function importedMap([path = '', ...more]: readonly string[], { columns, out }: ImportOptions): string {
+export function importMap(
+  [path = '', ...more]: readonly string[],
+  { columns, out }: ImportOptions,
+): { readonly text: string; readonly notes: readonly UnreadNote[] } {
   if (more.length > 0 || !isDataFile(path))
     throw new UsageError(`\`import graph\` takes one file that ends in ${mapExtensions.map((each) => `.${each}`).join(', ')}`);
   const uris = [singleFile(path)];
-  checkerOf(uris, uris, columns);
-  return writeMapSystem(relative(dirname(out ?? ''), path).replaceAll(sep, '/'), columnsOf(columns));
+  const findings = checkerOf(uris, uris, columns).languageFindingsOf(uris[0] + encodeURI(standInEnding));
+  const text = writeMapSystem(relative(dirname(out ?? ''), path).replaceAll(sep, '/'), columnsOf(columns));
+  return { text, notes: findings.filter(({ code }) => code === 'DS1284') };
 }
 
 /** A specification may have any extension, such as `.txt`. */

@@ -35,6 +35,3 @@ export interface DemandFile {
   readonly path: string;
   readonly table: DemandTable;
 }
-
-/** Whether a name is that of a spreadsheet's row or column of sums. */
-export const isTotal = (name: string): boolean => /^((grand |sub)?totals?|sum):?$/i.test(name);

@@ -30,7 +30,6 @@ const ignoredKeys: ReadonlySet<string> = new Set([
   'settingRanges',
   'inlinedAs',
   'hasPercentSign',
-  'ignoredParts',
   'nameLines',
 ]);
 

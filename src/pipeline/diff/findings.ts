@@ -103,6 +103,8 @@ function acceptance(now: KnownFinding): FindingChange {
 }
 
 function addition(now: KnownFinding): FindingChange {
+  // What a reader leaves out is no part of the system, so it makes nothing worse.
+  if (now.finding.code === 'DS1284' && levels.indexOf(now.level) <= 2) return changeOf('neutral', 'finding', 'New note', now);
   if (now.finding.expected) return acceptance(now);
   if (levels.indexOf(now.level) < 2) return changeOf('worse', 'accepted', 'New, but hidden by dsys.json', now);
   return changeOf('worse', 'finding', `New ${now.level === 'information' ? 'note' : now.level}`, now);

@@ -1,3 +1,4 @@
+import type { Unread } from '../../base/unread.ts';
 import type { Json } from './json.ts';
 import type { ValidatorPage } from './validator.ts';
 
@@ -31,6 +32,7 @@ const kinds: Readonly<Record<string, Consensus>> = { qbft: bft, ibft2: bft, cliq
 
 export function readBesuGenesis(genesis: Json): ValidatorPage {
   const config = genesis.field('config');
+  refuseIbft1(findField(genesis, 'extraData'));
   const [kind, consensus] =
     Object.entries(kinds).find(([name]) => !findField(config, name).isMissing) ??
     config.fail('has none of `qbft`, `ibft2` and `clique`, so the file lists no validators');
@@ -46,13 +48,32 @@ export function readBesuGenesis(genesis: Json): ValidatorPage {
   return {
     validators: Array.from({ length }, () => ({ name: '', stake: 1, domains: new Map() })),
     chain: { product: consensus.product, settings: Array.from(seconds, ([name, value]) => `${name}: ${value}s`), hasStakes: false },
-    omitted: [
-      ...(kind === 'ibft2' ? ['how IBFT 2.0 differs from QBFT, which the system runs instead'] : []),
-      ...(findField(config, 'transitions').isMissing
-        ? []
-        : ['`transitions`, which can change the validators and settings of later blocks']),
-    ],
+    unread: listUnread(genesis, kind),
   };
+}
+
+const otherPeriods: readonly string[] = ['xblockperiodmilliseconds', 'emptyblockperiodseconds', 'xemptyblockperiodseconds'];
+
+function listUnread(genesis: Json, kind: string): Unread[] {
+  const config = genesis.field('config');
+  const has = (json: Json, key: string): boolean => !findField(json, key).isMissing;
+  const unread: Unread[] = has(genesis, 'gasLimit') ? [{ kind: 'block-limit', key: 'gasLimit' }] : [];
+  for (const key of otherPeriods) if (has(findField(config, kind), key)) unread.push({ kind: 'block-period', key });
+  if (kind === 'ibft2') unread.push({ kind: 'ibft2' });
+  if (has(config, 'transitions')) unread.push({ kind: 'transitions' });
+  return unread;
+}
+
+/** After `IbftExtraData` of Besu's `ibftlegacy`: the free text stands before a list of the validators, a seal, and more seals. */
+function refuseIbft1(extraData: Json): void {
+  if (typeof extraData.value !== 'string') return;
+  const [whole, rest] = splitRlp(extraData.value.replace(/^0x/i, '').slice(vanityDigits)) ?? [];
+  const parts = rest === undefined ? splitRlp(whole ?? '') : null;
+  const addresses = parts?.length === 3 ? splitRlp(parts[0] as string) : null;
+  if (!addresses?.length || addresses.some(({ length }) => length !== addressDigits)) return;
+  extraData.fail(
+    `is that of IBFT 1.0, which dsys has no model of; if the chain runs QBFT now, write \`node validator[${addresses.length}]\``,
+  );
 }
 
 /** The case of a key doesn't matter. */

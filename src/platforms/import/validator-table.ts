@@ -1,4 +1,7 @@
 import { type DecimalMark, failAtRow, isBlank, numberWith, type Row, readCsv } from '../../base/csv.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { type Layout, Table } from '../../base/table.ts';
+import type { FieldOwner, Unread } from '../../base/unread.ts';
 import { ImportError } from './network.ts';
 import { isUrl, quoted, type Validator, type ValidatorPage } from './validator.ts';
 
@@ -23,31 +26,36 @@ interface Entry extends Row {
   readonly stake: number;
 }
 
+interface ValidatorLayout extends Layout {
+  readonly heading: Row;
+  readonly columns: readonly string[];
+  readonly nameAt: number;
+}
+
 /** Throws ImportError or TableError. */
 export function readValidatorTable(text: string): ValidatorPage {
-  const { rows } = readCsv(text);
-  const head = rows.find((row) => headingsOf(row).some((column) => stakeColumns.includes(column)));
-  if (!head) throw new ImportError('a row must name the columns, including `stake`, as in `name,stake,operator,provider`');
-  const columns = headingsOf(head);
+  const { rows, delimiter } = readCsv(text);
+  const isComment = ({ cells }: Row): boolean => cells[0]?.startsWith('#') === true && cells.slice(1).every((cell) => cell === '');
+  const data = rows.filter((row) => !isComment(row));
+  const table = new Table({ rows: () => data, delimiter }, { recognize, guess: refuseHeadings, maxTitles: Infinity });
+  const { columns, nameAt } = table.layout;
   const named = columns.filter((column) => column !== '');
   if (new Set(named).size < named.length) throw new ImportError('two columns have the same heading');
-  const [stakeColumn = '', ...rivals] = stakeColumns.filter((column) => columns.includes(column));
-  const [stakeAt, nameAt] = [columns.indexOf(stakeColumn), columns.findIndex((column) => nameColumns.includes(column))];
-  const isComment = ({ cells }: Row): boolean => cells[0]?.startsWith('#') === true && cells.slice(1).every((cell) => cell === '');
-  const body = rows.filter((row) => row.number > head.number && !isComment(row) && row.cells.join() !== head.cells.join());
+  const stakeAt = columns.indexOf(stakeColumns.find((column) => columns.includes(column)) as string);
+  const body = [...table.rowsWithTotals()];
   for (const { number, cells } of body) {
     if (cells.length !== columns.length) failAtRow(number, `has ${cells.length} fields instead of ${columns.length}`);
   }
-  const all = withStakes(body, stakeAt);
-  const entries = withoutTotals(all, nameAt);
-  const others = [...columns.entries()].filter(([, column]) => !['', ...stakeColumns, ...nameColumns].includes(column));
-  const reasons = others.map(([at, column]) =>
+  const all = withStakes(body, stakeAt, table.listMarks(stakeAt));
+  const [entries, totals] = [all.filter((row) => !table.isTotal(row)), all.filter((row) => table.isTotal(row))];
+  checkTotals(entries, totals);
+  const reasons = columns.map((column, at) =>
     findReasonToOmit(
       column,
       entries.map(({ cells }) => cells[at] as string),
     ),
   );
-  const kinds = others.filter((_, index) => reasons[index] === null);
+  const kinds = [...columns.entries()].filter(([at]) => reasons[at] === null);
   const validators = entries.map(
     ({ cells, stake }): Validator => ({
       name: cells[nameAt] ?? '',
@@ -55,24 +63,34 @@ export function readValidatorTable(text: string): ValidatorPage {
       domains: new Map(kinds.map(([at, kind]) => [kind, isBlank(cells[at] as string) ? '' : (cells[at] as string)])),
     }),
   );
-  const omitted = [
-    ...rivals.map((column) => `the column \`${column}\`, because the stakes are read from \`${stakeColumn}\``),
-    ...others.flatMap(([, column], index) => (reasons[index] ? [`the column ${quoted(column)}, because ${reasons[index]}`] : [])),
-    ...(entries.length < all.length ? all.filter((row) => isTotal(row, nameAt)) : []).map(
-      ({ number }) => `row ${number}, which is the total`,
-    ),
+  const others = groupBy(table.listOtherColumns([stakeAt, ...kinds.map(([at]) => at)]), (at) => reasons[at] as FieldOwner);
+  const unread = [
+    ...Array.from(others, ([of, own]): Unread => ({ kind: 'fields', of, noun: 'column', names: own.map((at) => table.nameColumn(at)) })),
+    ...totals.map(({ number }): Unread => ({ kind: 'total', line: number })),
+    ...table.listRowsAbove(),
   ];
-  return { validators, omitted };
+  return { validators, unread };
+}
+
+function recognize(heading: Row): ValidatorLayout | undefined {
+  const columns = headingsOf(heading);
+  const nameAt = columns.findIndex((column) => nameColumns.includes(column));
+  return columns.some((column) => stakeColumns.includes(column)) ? { heading, columns, nameAt, names: [nameAt] } : undefined;
+}
+
+function refuseHeadings(): never {
+  throw new ImportError('a row must name the columns, including `stake`, as in `name,stake,operator,provider`');
 }
 
 /** Null if the column is a kind of failure domain. */
-function findReasonToOmit(column: string, cells: readonly string[]): string | null {
+function findReasonToOmit(column: string, cells: readonly string[]): FieldOwner | null {
+  if (stakeColumns.includes(column)) return 'stakes';
   const words = column.replace(/[([].*/s, '').match(/[\p{L}\p{N}]+/gu) ?? [];
   const noun = words.findLast((word) => !['name', 'id', 'code'].includes(word)) ?? '';
   const isDomain = domainWords.includes(noun) || chineseDomains.some((word) => noun.endsWith(word));
-  if (!isDomain) return "it isn't a known kind of failure domain; to make it one, end its heading with ` domain`";
-  if (cells.some(isUrl)) return 'it holds URLs, which can contain secrets; to make them domains, replace them by names';
-  return areFigures(cells) ? 'it holds figures; to make them domains, begin each with a letter' : null;
+  if (!isDomain) return 'validators';
+  if (cells.some(isUrl)) return 'urls';
+  return areFigures(cells) ? 'figures' : null;
 }
 
 /** The stake may have its unit in brackets. */
@@ -85,11 +103,11 @@ function headingsOf({ cells }: Row): string[] {
 }
 
 /** One decimal mark must fit the whole column. If both fit, they must give the same shares. */
-function withStakes(rows: readonly Row[], stakeAt: number): Entry[] {
+function withStakes(rows: readonly Row[], stakeAt: number, [shown]: readonly DecimalMark[]): Entry[] {
   const textOf = (row: Row | undefined): string => row?.cells[stakeAt] ?? '';
   const inPercent = textOf(rows[0]).endsWith('%');
   const stakeOf = (row: Row, mark: DecimalMark): number => numberWith(mark, textOf(row).replace(/ ?%$/, '')) ?? Number.NaN;
-  let marks: DecimalMark[] = ['.', ','];
+  let marks: DecimalMark[] = shown ? [shown] : ['.', ','];
   for (const row of rows) {
     marks = marks.filter((mark) => stakeOf(row, mark) < (inPercent ? 101 : 1e140));
     if (marks.length === 0)
@@ -109,25 +127,15 @@ function withStakes(rows: readonly Row[], stakeAt: number): Entry[] {
   );
 }
 
-const totalLabels = ['total', 'totals', 'grand total', 'grand totals', 'sum', 'summe', 'gesamt', '合计', '总计', '合計', 'итого'];
-
-/** The label is the row's name or, without one, its first text. */
-function isTotal({ cells }: Row, nameAt: number): boolean {
-  const label = cells[nameAt] || (cells.find((cell) => /\p{L}/u.test(cell)) ?? '');
-  return totalLabels.includes(label.toLowerCase().replace(/:$/, ''));
-}
-
-function withoutTotals(all: readonly Entry[], nameAt: number): Entry[] {
-  const entries = all.filter((row) => !isTotal(row, nameAt));
+function checkTotals(entries: readonly Entry[], totals: readonly Entry[]): void {
   const sum = entries.reduce((total, { stake }) => total + stake, 0);
   const isNear = (stake: number, total: number): boolean => Math.abs(stake - total) <= total * roundingShare;
-  const wrong = all.find((row) => isTotal(row, nameAt) && !isNear(row.stake, sum));
+  const wrong = totals.find(({ stake }) => !isNear(stake, sum));
   if (wrong)
     failAtRow(wrong.number, `has a total of ${wrong.stake}, but the validators add up to ${sum}. Add the missing ones, or remove it`);
-  const last = all.at(-1);
-  if (last && entries.length === all.length && all.length > 2 && isNear(last.stake, sum - last.stake))
+  const last = entries.at(-1);
+  if (last && totals.length === 0 && entries.length > 2 && isNear(last.stake, sum - last.stake))
     failAtRow(last.number, 'has the sum of the stakes above it. Call it `Total`, or move it up if it is a validator');
-  return entries;
 }
 
 /** Whole numbers can name domains, such as racks or autonomous systems. */

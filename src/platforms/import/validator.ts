@@ -1,3 +1,5 @@
+import type { Unread } from '../../base/unread.ts';
+
 export interface Validator {
   readonly name: string;
   readonly stake: number;
@@ -22,8 +24,7 @@ export interface ValidatorPage {
   /** The size of the whole set and its block height, if the file states them. */
   readonly total?: number;
   readonly height?: number;
-  /** The parts that weren't imported, each with its reason. */
-  readonly omitted?: readonly string[];
+  readonly unread?: readonly Unread[];
 }
 
 export const quoted = (text: string): string => JSON.stringify(text.slice(0, 60));

@@ -2,10 +2,8 @@ import type { Finding } from '../../../base/finding.ts';
 import { counted } from '../../../base/units.ts';
 import { isDomain, isEmptyZone } from '../../../language/model/domains.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
-import { nodesOfQuorum } from '../../../language/model/quorum-values.ts';
-import { allNeeds } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
-import { isQuorum } from '../../../language/model/value-operations.ts';
+import { markUsedNodes } from '../../../language/model/used-nodes.ts';
 import { graphOf } from '../../../theory/graphs/graph.ts';
 import { listedNodes } from './names.ts';
 
@@ -36,25 +34,7 @@ export function idleNodes(system: System): Finding[] {
   );
   // Also skip systems with a run on an empty set, which is the reason why the nodes meant for it are idle.
   if (working.length === 0 || working.length < listRunning(system).length) return [];
-  const busy = new Uint8Array(system.nodes.length);
-  for (const { members, arguments: given } of listRunning(system)) {
-    for (const node of members) busy[node] = 1;
-    // Nodes in the quorums that are passed to a run are future members.
-    for (const { value } of given) if (isQuorum(value)) for (const node of nodesOfQuorum(value)) busy[node] = 1;
-  }
-  for (const quorum of system.quorums) for (const node of nodesOfQuorum(quorum.system)) busy[node] = 1;
-  for (const { needs, startsAfter, ...rest } of [...system.services, ...system.dependencies]) {
-    for (const need of allNeeds([...needs, ...startsAfter, ...('prefers' in rest ? rest.prefers : (rest.leaderNeeds ?? []))])) {
-      if (need.kind === 'nodes') for (const node of nodesOfQuorum(need.quorum)) busy[node] = 1;
-    }
-  }
-  for (const need of allNeeds((system.backups ?? []).flatMap(({ needs }) => needs))) {
-    if (need.kind === 'nodes') for (const node of nodesOfQuorum(need.quorum)) busy[node] = 1;
-  }
-  for (const ends of [system.demands?.from, system.demands?.to]) for (const node of ends ?? []) busy[node] = 1;
-  for (const { clients } of [...system.workloads, ...(system.traffic ?? [])]) for (const node of clients) busy[node] = 1;
-  for (const { calls } of [...system.scenarios, ...system.explorations])
-    for (const { clients } of calls) for (const node of clients) busy[node] = 1;
+  const busy = markUsedNodes(system);
   const findings: Finding[] = [];
   for (const group of system.groups) {
     if (system.standbys?.some(({ copy }) => copy.kind === 'group' && copy.group === group.name)) continue;

@@ -1,5 +1,7 @@
 import { Memo } from '../../../base/memo.ts';
 import { ifDecided } from '../../../base/work.ts';
+import { selectNetworkNodes } from '../../../language/model/management-nodes.ts';
+import { keepNodes } from '../../../language/model/network/link-id.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { Sample } from '../../../theory/graphs/faults/figures.ts';
@@ -23,17 +25,25 @@ export function describeTopology(system: System, effort: number | null): Topolog
   const { network, nodes, faultModels } = system;
   if (network.complete || network.from.length === 0) return null;
   const isQuick = (effort ?? 1) <= 1;
-  const key = `${isQuick} ${nodes.length} ${classesFingerprint(network).text} ${listMeanLatencies(network)}`;
-  const { singlePoints, worstNode, ...profile } = profiles.get(key, () => profileNetwork(network, nodes.length, isQuick));
+  const kept = selectNetworkNodes(system);
+  if (kept.length === 0) return null;
+  const key = `${isQuick} ${nodes.length} ${classesFingerprint(network).text} ${listMeanLatencies(network)} ${system.managementNodes}`;
+  const own = kept.length < nodes.length ? keepNodes(network, kept) : network;
+  const { singlePoints, worstNode, ...profile } = profiles.get(key, () => profileNetwork(own, kept.length, isQuick));
+  const nameAll = (positions: readonly number[]): string[] =>
+    nodeNames(
+      system,
+      positions.map((position) => kept[position]!),
+    );
   const hasLatencies = network.classes.some(({ span }) => span !== null);
-  const members = [...nodes.keys()].filter((node) => !profile.planes || network.hosts?.[node]);
+  const members = kept.filter((node) => !profile.planes || network.hosts?.[node]);
   const busiestLinks = effort === null ? [] : listBusiestLinks(system, effort);
   return {
     ...profile,
     unmeasuredLinks: hasLatencies ? countUnmeasuredLinks(system) : profile.links,
-    cutNodes: singlePoints && nodeNames(system, singlePoints.points),
-    bridges: singlePoints?.bridges.map((link) => nodeNames(system, link)) ?? null,
-    worstNode: worstNode && { name: nodes[worstNode.node]!.name, cutsOff: worstNode.cutsOff },
+    cutNodes: singlePoints && nameAll(singlePoints.points),
+    bridges: singlePoints?.bridges.map(nameAll) ?? null,
+    worstNode: worstNode && { name: nodes[kept[worstNode.node]!]!.name, cutsOff: worstNode.cutsOff },
     faultModels:
       effort === null ? [] : faultModels.flatMap((model) => ifDecided(() => describeUnder(system, model, members, effort)) ?? []),
     ...(busiestLinks.length > 0 && { busiestLinks }),

@@ -2,6 +2,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { TableError } from '../../../base/csv.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { printableLine } from '../../../base/printable.ts';
+import { describeUnread, type UnreadNote } from '../../../base/unread.ts';
 import { formatText } from '../../../language/frontend/format/format.ts';
 import { maxFileLength } from '../../../language/frontend/limits.ts';
 import { nodeLibrary } from '../../../language/frontend/node-library.ts';
@@ -28,7 +29,7 @@ import { UsageError } from '../../api/exit-code.ts';
 import { displayPath, readData } from '../../api/files.ts';
 import { installed } from '../../api/installation.ts';
 import { AuditInput } from '../audit-input.ts';
-import { importedMap } from '../map-input.ts';
+import { importMap } from '../map-input.ts';
 import type { ImportOptions } from '../options.ts';
 import { outFailure } from '../out-file.ts';
 import type { Terminal } from '../terminal.ts';
@@ -65,17 +66,30 @@ export async function importNetwork(
 }
 
 async function textOf(terminal: Terminal, format: ImportFormat, files: readonly string[], options: ImportOptions): Promise<string> {
-  if (format === 'graph') return importedMap(files, options);
+  if (format === 'graph') return graphText(terminal, files, options);
   if (options.columns !== undefined) throw new UsageError('--columns works only with graph');
   if (format === 'kubernetes' || format === 'compose') return manifestsText(terminal, format, files, options);
   if (format === 'terraform') return terraformText(terminal, files);
   return format === 'validators' ? validatorsText(terminal, files) : networkText(format, files, options.trusted);
 }
 
+function printNotes(terminal: Terminal, notes: readonly UnreadNote[]): void {
+  for (const { message, help } of notes) terminal.complain(`dsys: ${printableLine(help ? `${message}. ${help}` : message)}\n`);
+}
+
+function graphText(terminal: Terminal, files: readonly string[], options: ImportOptions): string {
+  const { text, notes } = importMap(files, options);
+  printNotes(terminal, notes);
+  return text;
+}
+
 function validatorsText(terminal: Terminal, files: readonly string[]): string {
   const inputs = files.map((file) => readData(file));
   const pages = inputs.map(({ text, shown }) => importing(shown, () => readValidators(text)));
-  for (const part of pages.flatMap(({ omitted = [] }) => omitted)) terminal.complain(`dsys: left out ${printableLine(part)}\n`);
+  printNotes(
+    terminal,
+    inputs.flatMap(({ shown }, at) => pages[at]?.unread?.map((part) => describeUnread(shown, part)) ?? []),
+  );
   const from = inputs.map(({ shown }) => shown).join(', ');
   return importing(from, () => {
     const text = formatted(writeValidators(wholeSet(pages), from, pages[0]?.chain));

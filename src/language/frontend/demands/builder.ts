@@ -1,13 +1,18 @@
-import type { DecimalMark } from '../../../base/csv.ts';
+import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import { isTotal, readNumber, splitUnit } from '../../../base/table.ts';
 import { counted } from '../../../base/units.ts';
+import type { Unread } from '../../../base/unread.ts';
 import { type DemandTable, maxDemands } from '../../model/demands.ts';
+import { PairTable } from '../../model/network/edges.ts';
 import { maxNameLength, plainName } from '../maps/builder.ts';
-import { isAmbiguous, readNumber, readRateUnit, refuseMark, splitUnit } from '../maps/figures.ts';
+import { readRateUnit } from '../maps/figures.ts';
 import { failAtLine, limitCount, MapError } from '../maps/map-error.ts';
 
 export interface DemandReading {
   readonly table: DemandTable;
   readonly lineWithoutUnit: number | undefined;
+  readonly unread: readonly Unread[];
 }
 
 export function limitDemands(count: number): void {
@@ -29,10 +34,9 @@ export class DemandBuilder {
   };
   private readonly positions = new Map<string, number>();
   private lineWithoutUnit: number | undefined;
-  /** The marks that some number shows to be decimal. */
-  private readonly marks = new Set<DecimalMark>();
-  /** For each mark, the first number in which it could separate thousands. */
-  private readonly doubts = new Map<DecimalMark, readonly [digits: string, line: number]>();
+  /** For each demand, its line and the number of its time. */
+  private readonly lines: number[] = [];
+  private readonly times: number[] = [];
 
   mention(name: string | undefined, line: number): number {
     if (!name) failAtLine(line, 'lacks the name of a sender or receiver');
@@ -44,13 +48,16 @@ export class DemandBuilder {
     return this.positions.set(name, this.positions.size).size - 1;
   }
 
-  /** @param usual the unit of the cell's heading, in bits per second. */
-  add(from: number, to: number, cell: string, line: number, usual?: number): void {
+  /**
+   * @param usual the unit of a bare number, in bits per second.
+   * @param time equal for the rows of one hour or other period.
+   */
+  add(from: number, to: number, cell: string, line: number, usual?: number, time: number = 0): void {
     if (from === to || isNothing(cell)) return;
     const { table } = this;
     const [digits, suffix] = splitUnit(cell);
     const unit = suffix ? readRateUnit(suffix) : usual;
-    const amount = this.readAmount(digits, line) * (unit ?? 1);
+    const amount = readNumber(digits) * (unit ?? 1);
     if (!Number.isFinite(amount)) {
       const problem = `has \`${plainName(cell.slice(0, 40))}\` from \`${table.names[from]}\` to \`${table.names[to]}\`, which isn't a rate`;
       failAtLine(line, problem, 'Write a number of 0 or more, such as `250` or `2.5Gbps`, or leave it out.');
@@ -61,26 +68,48 @@ export class DemandBuilder {
     table.from.push(from);
     table.to.push(to);
     table.hasUnit.push(unit !== undefined);
+    this.lines.push(line);
+    this.times.push(time);
   }
 
-  /** @param usual the decimal mark if no number shows it. */
-  finish(usual: DecimalMark): DemandReading {
-    const { table, marks, lineWithoutUnit } = this;
+  /** @param unread what the reader of the format itself has left out. */
+  finish(unread: readonly Unread[] = []): DemandReading {
+    const { table, lineWithoutUnit, times } = this;
     if (table.amounts.length === 0)
       throw new MapError('it has no traffic', 'Write rows such as `a,b,5Gbps`, or a matrix with names in its first row and column.');
-    if (marks.size === 0) marks.add(usual);
-    for (const [mark, [digits, line]] of this.doubts) {
-      if (marks.size > 1 || !marks.has(mark)) refuseMark(line, digits);
+    const firstRows = new PairTable(table.names.length, times.length);
+    const groups = new Map<number, number[]>();
+    for (const [row, from] of table.from.entries()) {
+      const first = firstRows.get(from, table.to[row] as number);
+      if (first < 0) firstRows.set(from, table.to[row] as number, row);
+      else getOrInsert(groups, first, () => [first]).push(row);
     }
-    return { table, lineWithoutUnit };
+    const byTime = Array.from(groups.values(), (rows) => [...groupBy(rows, (row) => times[row]).values()]);
+    const dropped = new Set(byTime.flatMap((parts) => this.listOffPeak(parts)));
+    const keep = <Item>(column: readonly Item[]): Item[] => column.filter((_, row) => !dropped.has(row));
+    const kept = { ...table, from: keep(table.from), to: keep(table.to), amounts: keep(table.amounts), hasUnit: keep(table.hasUnit) };
+    return { table: kept, lineWithoutUnit, unread: [...unread, ...this.listRepeated(byTime.flat())] };
   }
 
-  private readAmount(digits: string, line: number): number {
-    if (/^\d+$/.test(digits)) return Number(digits);
-    const [last, other]: [DecimalMark, DecimalMark] = digits.lastIndexOf(',') > digits.lastIndexOf('.') ? [',', '.'] : ['.', ','];
-    if (isAmbiguous(digits)) {
-      if (!this.doubts.has(last)) this.doubts.set(last, [digits, line]);
-    } else if (digits.includes(last)) this.marks.add(digits.indexOf(last) === digits.lastIndexOf(last) ? last : other);
-    return /^\d+\.\d+$/.test(digits) ? Number(digits) : readNumber(digits, last);
+  /** @param parts the rows of one pair for each time. Only those with the highest sum count. */
+  private listOffPeak(parts: readonly (readonly number[])[]): readonly number[] {
+    const { amounts, hasUnit } = this.table;
+    const rows = parts.flat();
+    const bare = rows.find((row) => !hasUnit[row]);
+    if (parts.length > 1 && bare !== undefined && rows.some((row) => hasUnit[row]))
+      failAtLine(this.lines[bare] as number, 'has a number without a unit, unlike another time of its pair', 'Add the unit.');
+    const sums = parts.map((part) => part.reduce((sum, row) => sum + (amounts[row] as number), 0));
+    const peak = sums.indexOf(sums.reduce((most, sum) => Math.max(most, sum)));
+    return parts.toSpliced(peak, 1).flat();
+  }
+
+  /** @param parts the rows of each pair and time. */
+  private listRepeated(parts: readonly (readonly number[])[]): Unread[] {
+    const { names, from, to } = this.table;
+    const endsOf = (row: number): [string, string] => [names[from[row] as number] as string, names[to[row] as number] as string];
+    const rows = parts.flatMap((part) => part.slice(1)).filter((row) => !endsOf(row).some(isTotal));
+    if (rows.length === 0) return [];
+    const first = rows.reduce((least, row) => Math.min(least, row));
+    return [{ kind: 'repeated-pairs', ends: endsOf(first), line: this.lines[first] as number, count: rows.length }];
   }
 }

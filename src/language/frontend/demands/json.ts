@@ -32,7 +32,7 @@ export function readJsonDemands(text: string): DemandReading {
       builder.add(to, from, cell, line);
     }),
   );
-  return builder.finish('.');
+  return builder.finish();
 }
 
 const unquote = (token: string): string => (token[0] === '"' ? JSON.parse(token) : token);

@@ -12,7 +12,9 @@ import { declareValue } from './system-nodes.ts';
 /** A domain shares the namespace of zones, because it can be named wherever a zone can, except in a placement. */
 export function elaborateDomain(node: Domain, system: SystemContext): DomainCode | null {
   const { name, noun = 'domain' } = node;
-  const contents = elaborateNodesAndLinks(node.nodes, system);
+  const own = elaborateNodesAndLinks(node.nodes, system);
+  const mapped = { kind: 'duct', name, span: nameSpanOf(node) } as const;
+  const contents = system.mapDucts.has(name) ? { ...own, links: [...(own.links ?? []), mapped] } : own;
   const attributes = elaborateAttributes(node.attributes, domainAttributes, 'a domain', nameSpanOf(node), system.scope, system.context);
   const detail = `domain ${node.noun ? `${node.noun} ` : ''}${name} = ${textOf(node.nodes)}`;
   const declaration = system.declare('domain', 'zone or domain', node, system.zones, detail, NODES);

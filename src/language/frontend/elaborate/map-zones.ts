@@ -30,12 +30,16 @@ function zoneNames(values: readonly string[], { scope, zones }: SystemContext): 
   let suffix = 2;
   for (const value of new Set(values)) {
     if (value === '') continue;
-    const words = value.slice(0, 60).match(/[\p{L}\p{M}\d_]+/gu) ?? ['zone'];
-    const base = words.join('_').replace(/^\d/, 'zone_$&');
+    const base = toIdentifier(value, 'zone');
     let name = base;
     while (taken.has(name) || (!zones.has(name) && scope.find(name))) name = `${base}_${suffix++}`;
     taken.add(name);
     names.set(value, name);
   }
   return names;
+}
+
+export function toIdentifier(value: string, noun: string): string {
+  const words = value.slice(0, 60).match(/[\p{L}\p{M}\d_]+/gu) ?? [noun];
+  return words.join('_').replace(/^\d/, `${noun}_$&`);
 }

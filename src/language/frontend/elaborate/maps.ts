@@ -1,9 +1,9 @@
 import { Memo, WeakMemo } from '../../../base/memo.ts';
 import { listed } from '../../../base/units.ts';
 import { mapAttributes } from '../../model/builtins/attributes.ts';
-import type { MapCode, NetworkMap } from '../../model/network/map.ts';
-import type { Attribute, Expression, NodeGroup } from '../generated/ast.ts';
-import type { MapOptions } from '../maps/builder.ts';
+import type { MapCode } from '../../model/network/map.ts';
+import type { Attribute, Expression, NodeGroup, SystemMember } from '../generated/ast.ts';
+import type { MapOptions, MapReading } from '../maps/builder.ts';
 import { mapExtensions, mapFormatOf } from '../maps/formats.ts';
 import { MapError } from '../maps/map-error.ts';
 import { readMap } from '../maps/read-map.ts';
@@ -11,11 +11,12 @@ import { nameSpanOf, spanOf, spanOfProperty, textOf } from '../syntax.ts';
 import { valueDeclaration } from './attributes.ts';
 import type { Elaboration } from './context.ts';
 import type { SystemContext } from './system-context.ts';
+import { noteUnread } from './unread.ts';
 
 type GroupOptions = MapOptions & { readonly hosts?: readonly string[] };
 
 /** By the version of a file, and then by the options. */
-const readings = new WeakMemo<object, Memo<NetworkMap | MapError>>();
+const readings = new WeakMemo<object, Memo<MapReading | MapError>>();
 
 export const isMapOption = ({ name }: Attribute): boolean => Object.hasOwn(mapAttributes, name);
 
@@ -43,7 +44,17 @@ export function elaborateMap(node: NodeGroup, path: string, { context, file: { t
   const idle = patterns?.find((pattern) => !map.names.some((name) => matches(pattern, name)));
   if (idle !== undefined) return refuse(`no node of \`${path}\` matches \`${idle}\` in \`hosts\``, `Its nodes are ${listed(map.names)}.`);
   const hosts = patterns && map.names.flatMap((name, position) => (patterns.some((pattern) => matches(pattern, name)) ? position : []));
-  return { ...map, path, span, ...(hosts && { hosts }) };
+  const isTraffic = (member: SystemMember): boolean =>
+    member.$type === 'Traffic' && member.from?.$type === 'StringLiteral' && tables.get(member.from.value)?.text === text;
+  const hasTraffic = node.$container.members.some(isTraffic);
+  const { unread, ...contents } = map;
+  noteUnread(
+    path,
+    unread.filter(({ kind }) => kind !== 'demands' || !hasTraffic),
+    span,
+    context,
+  );
+  return { ...contents, path, span, ...(hosts && { hosts }) };
 }
 
 /** `*` stands for any text, and letter case doesn't count. Names may have the other special characters of globs. */
@@ -78,7 +89,7 @@ function optionOf({ name, value }: Attribute): GroupOptions | null {
     const hosts = value.items.flatMap((item) => (item.$type === 'StringLiteral' ? item.value : []));
     return hosts.length === value.items.length ? { hosts } : null;
   }
-  if (name === 'zones') return value.$type === 'StringLiteral' ? { zones: value.value } : null;
+  if (name === 'zones' || name === 'ducts') return value.$type === 'StringLiteral' ? { [name]: value.value } : null;
   if (name === 'one_way') return value.$type === 'BooleanLiteral' ? { isOneWay: value.value === 'true' } : null;
   const columns = value.$type === 'ListLiteral' ? value.items.map(columnOf) : [];
   return areColumns(columns) ? { columns } : null;

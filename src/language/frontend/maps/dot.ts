@@ -1,5 +1,5 @@
-import type { NetworkMap } from '../../model/network/map.ts';
-import { MapBuilder, type MapOptions } from './builder.ts';
+import { MapBuilder, type MapOptions, type MapReading } from './builder.ts';
+import type { FieldLog } from './field-log.ts';
 import { type Fields, fieldKey } from './fields.ts';
 import { limitCount, limitMatches, lineAt } from './map-error.ts';
 import { Scanner } from './scanner.ts';
@@ -12,7 +12,7 @@ interface Scope {
 }
 
 /** Follows the grammar at graphviz.org/doc/info/lang.html. */
-export function readDot(text: string, options: MapOptions): NetworkMap {
+export function readDot(text: string, options: MapOptions): MapReading {
   limitMatches('link', text, /[^-]-[->](?!-)/g);
   return new DotReader(text, options).graph();
 }
@@ -22,6 +22,8 @@ class DotReader {
   private readonly map: MapBuilder;
   /** The nodes that the current outermost statement has named. Those of a subgraph are a slice of it. */
   private mentions: string[] = [];
+  /** The ports that the current statement has named. */
+  private ports = '';
 
   constructor(text: string, options: MapOptions) {
     this.map = new MapBuilder(options, (at) => lineAt(text, at));
@@ -32,7 +34,7 @@ class DotReader {
     });
   }
 
-  graph(): NetworkMap {
+  graph(): MapReading {
     const { scanner } = this;
     this.map.links.isStrict = /^strict$/i.test(scanner.token);
     if (this.map.links.isStrict) scanner.next();
@@ -58,14 +60,15 @@ class DotReader {
     if (/^(graph|node|edge)$/i.test(scanner.token)) {
       const kind = scanner.next().toLowerCase();
       if (scanner.token !== '[') scanner.fail(`lacks a \`[\` after \`${kind}\``, start);
-      if (kind === 'node' || kind === 'edge') scope[kind] = this.attributes(scope[kind]);
+      if (kind === 'node' || kind === 'edge') scope[kind] = this.attributes(scope[kind], kind === 'node' ? map.nodeLog : map.linkLog);
       else this.attributes(new Map());
       return;
     }
     if (scope.depth === 0) this.mentions = [];
+    this.ports = '';
     const ends = [this.end(scope)];
     while (scanner.skip('--') || scanner.skip('->')) ends.push(this.end(scope));
-    const fields = this.attributes(ends.length > 1 ? scope.edge : new Map());
+    const fields = ends.length > 1 ? this.attributes(scope.edge, map.linkLog) : this.attributes(new Map(), map.nodeLog);
     if (ends.length === 1 && fields.size > 0) for (const id of ends.flat()) map.describe(id, fields, start);
     // Drawings use invisible edges to arrange their nodes.
     if (fields.get('style')?.includes('invis')) return;
@@ -74,7 +77,7 @@ class DotReader {
 
   private link(sources: readonly string[], targets: readonly string[], fields: Fields, at: number): void {
     limitCount('link', sources.length * targets.length);
-    for (const from of sources) for (const to of targets) this.map.link(from, to, fields, at);
+    for (const from of sources) for (const to of targets) this.map.link(from, to, fields, at, this.ports);
   }
 
   /** The nodes of a subgraph or of `a:port, b`. It also skips `name = value`, which begins like a node. */
@@ -92,21 +95,21 @@ class DotReader {
         this.id();
         return [];
       }
-      while (scanner.skip(':')) this.id();
+      while (scanner.skip(':')) this.ports += `:${this.id()}`;
       if (!map.has(id)) map.describe(id, scope.node, start);
       mentions.push(id);
     } while (scanner.skip(','));
     return mentions.slice(first);
   }
 
-  private attributes(defaults: Fields): Fields {
+  private attributes(defaults: Fields, log?: FieldLog): Fields {
     const { scanner } = this;
     if (scanner.token !== '[') return defaults;
     const fields = new Map(defaults);
     while (scanner.token === '[') {
       scanner.list(']', 0, () => {
         if (scanner.skip(',') || scanner.skip(';')) return;
-        const key = fieldKey(this.id());
+        const key = (log?.keyOf ?? fieldKey)(this.id());
         if (!scanner.skip('=')) scanner.fail('has an attribute without `=`');
         // A label with HTML, the fields of a record, or escapes such as `\N` is a drawing rather than a name.
         const isDrawing = key === 'label' && /^<|\||\\[NGnlr]/.test(scanner.token);

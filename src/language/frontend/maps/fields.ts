@@ -15,9 +15,22 @@ export function fieldKey(name: string): string {
         .join('_');
 }
 
-export function fieldOf(fields: Fields, meaning: Exclude<keyof typeof words, 'ends'>): string | undefined {
-  for (const key of words[meaning]) if (fields.has(key)) return fields.get(key);
-  return undefined;
+export type Meaning = Exclude<keyof typeof words, 'ends'>;
+
+export function findKey(fields: Fields, meaning: Meaning): string | undefined {
+  return words[meaning].find((key) => fields.has(key));
 }
+
+export function fieldOf(fields: Fields, meaning: Meaning): string | undefined {
+  const key = findKey(fields, meaning);
+  return key === undefined ? undefined : fields.get(key);
+}
+
+/** Stands for a list or an object in a field that isn't known, so that the field is reported. */
+export const nested = '{…}';
+
+export const isKnown = (key: string): boolean => knownKeys.has(key);
+
+const knownKeys: ReadonlySet<string> = new Set(Object.values(words).flat(2));
 
 export { words as fieldNames };

@@ -1,4 +1,4 @@
-import { type DecimalMark, numberWith } from '../../../base/csv.ts';
+import { readNumber, splitUnit } from '../../../base/table.ts';
 import { fieldKey, fieldNames } from './fields.ts';
 import { failAtLine } from './map-error.ts';
 
@@ -13,32 +13,28 @@ export function readRateUnit(text: string): number {
   return 1000 ** prefixes.indexOf(prefix) * (rest.startsWith('byte') ? 8 : 1);
 }
 
-/** `10 Gbps` is `10` and `Gbps`. */
-export function splitUnit(text: string): [digits: string, unit: string] {
-  const at = text.search(/(?!e[-+\d])\p{L}/iu);
-  return at < 0 ? [text, ''] : [text.slice(0, at).trimEnd(), text.slice(at)];
+/** The same, but also as in the names of Ethernet: `GE`, `Gig` and `GigE`. */
+export const readBandwidthUnit = (text: string): number => readRateUnit(text.replace(/^g(e|ige?)$/i, 'G'));
+
+/** The bits per second of `100G`, `10GE`, or a bundle such as `2x10G`, `10G*2` or `4xGE`. `usual` is the unit of a bare number. */
+export function readBandwidth(text: string, usual: number): number {
+  const [, before, own = '', after] = /^(?:([1-9]\d{0,3}) ?[x\u00d7*] ?)?(.*?)(?: ?[x\u00d7*] ?([1-9]\d{0,3}))?$/is.exec(text) ?? [];
+  if (before && after) return Number.NaN;
+  const [digits, unit] = splitUnit(own.replace(/^(?=g(e|be|ige)$)/i, '1'));
+  return Math.round(Number(before ?? after ?? 1) * readNumber(digits) * (unit ? readBandwidthUnit(unit) : usual));
 }
 
-/** The mark in `1,234` may also separate thousands. */
-export const isAmbiguous = (digits: string): boolean => /^\+?[1-9]\d{0,2}[.,]\d{3}$/.test(digits);
-
-export function refuseMark(line: number, digits: string): never {
+export function refuseMark(line: number, cell: string): never {
   return failAtLine(
     line,
-    `has \`${digits}\`, whose mark may separate thousands`,
+    `has \`${splitUnit(cell)[0]}\`, whose mark may separate thousands`,
     'Write it without one, or with another number of decimals.',
   );
 }
 
-/** NaN if it isn't a number, or if it is ambiguous and lacks the file's usual mark. */
-export function readNumber(digits: string, usual: DecimalMark): number {
-  if (digits.length > 100 || (isAmbiguous(digits) && !digits.includes(usual))) return Number.NaN;
-  return numberWith(usual, digits) ?? numberWith(usual === '.' ? ',' : '.', digits) ?? Number.NaN;
-}
-
 /** The unit that a field's name gives its bandwidths, NaN if it gives none, and undefined if the field isn't a bandwidth. */
 export function findBandwidthUnit(key: string): number | undefined {
-  const word = [...fieldNames.bandwidth, ...fieldNames.bandwidthWithUnit].find((each) => key.startsWith(each));
+  const word = fieldNames.bandwidth.find((each) => key.startsWith(each));
   if (word === undefined) return undefined;
   const unit = readRateUnit(key.slice(word.length).replace(/^_(in_)?/, ''));
   return unit > 0 || fieldNames.bandwidth.includes(key) ? unit : undefined;

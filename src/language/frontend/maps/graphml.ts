@@ -1,13 +1,13 @@
 import type { XmlElement } from '@rgrove/parse-xml';
 import { asClause } from '../../../base/json-mistake.ts';
-import type { NetworkMap } from '../../model/network/map.ts';
 import { maxNesting } from '../limits.ts';
-import { MapBuilder, type MapOptions } from './builder.ts';
-import { type Fields, fieldKey } from './fields.ts';
+import { MapBuilder, type MapOptions, type MapReading } from './builder.ts';
+import type { FieldLog } from './field-log.ts';
+import type { Fields } from './fields.ts';
 import { failAtLine, limitMatches, lineAt, MapError } from './map-error.ts';
 import { xmlParser } from './parsers.cjs';
 
-export function readGraphml(text: string, options: MapOptions): NetworkMap {
+export function readGraphml(text: string, options: MapOptions): MapReading {
   limitMatches('node', text, /<(\w+:)?node\s/g);
   limitMatches('link', text, /<(\w+:)?edge\s/g);
   limitMatches('element', text, /<[^/]/g);
@@ -16,7 +16,7 @@ export function readGraphml(text: string, options: MapOptions): NetworkMap {
   const [graph, second] = childrenOf(root, 'graph');
   if (nameOf(root) !== 'graphml' || !graph) map.fail(root.start, "isn't a `<graphml>` with a `<graph>`");
   if (second) map.fail(second.start, 'begins a second graph, but a map has one');
-  const [ofNode, ofEdge] = [fieldReader(root, 'node'), fieldReader(root, 'edge')];
+  const [ofNode, ofEdge] = [fieldReader(root, 'node', map.nodeLog), fieldReader(root, 'edge', map.linkLog)];
   // A node can hold a graph of its own.
   const graphs = [graph];
   for (const each of graphs) for (const node of childrenOf(each, 'node')) for (const inner of childrenOf(node, 'graph')) graphs.push(inner);
@@ -28,7 +28,10 @@ export function readGraphml(text: string, options: MapOptions): NetworkMap {
     const isFrame = childrenOf(node, 'graph').length > 0 && !linked.has(node.attributes.id);
     if (!isFrame) map.declare(node.attributes.id, ofNode(node), node.start);
   }
-  for (const edge of edges) map.link(edge.attributes.source, edge.attributes.target, ofEdge(edge), edge.start);
+  for (const edge of edges) {
+    const { source, target, id = '', sourceport = '', targetport = '' } = edge.attributes;
+    map.link(source, target, ofEdge(edge), edge.start, `${id} ${sourceport} ${targetport}`);
+  }
   return map.finish();
 }
 
@@ -63,14 +66,16 @@ function childrenOf({ children }: XmlElement, name?: string): XmlElement[] {
 }
 
 /** Reads the `data` of nodes or of edges, under the names that their keys declare. */
-function fieldReader(root: XmlElement, kind: 'node' | 'edge'): (element: XmlElement) => Fields {
+function fieldReader(root: XmlElement, kind: 'node' | 'edge', { keyOf }: FieldLog): (element: XmlElement) => Fields {
   const names = new Map<string | undefined, string>();
   const defaults = new Map<string, string>();
+  const drawings = new Set<string>();
   for (const key of childrenOf(root, 'key')) {
     const { id = '', for: owner = 'all', 'attr.name': name = id } = key.attributes;
     if (owner !== kind && owner !== 'all') continue;
-    names.set(id, fieldKey(name));
-    for (const { text } of childrenOf(key, 'default')) defaults.set(fieldKey(name), text);
+    names.set(id, keyOf(name));
+    if (key.attributes['yfiles.type']) drawings.add(id);
+    for (const { text } of childrenOf(key, 'default')) defaults.set(keyOf(name), text);
   }
   return (element) => {
     if (element.children.length === 0) return defaults;
@@ -80,7 +85,7 @@ function fieldReader(root: XmlElement, kind: 'node' | 'edge'): (element: XmlElem
       // yEd keeps the label in the node's shape.
       const [label] = childrenOf(data).flatMap((shape) => childrenOf(shape, 'NodeLabel'));
       if (label) fields.set('label', label.text);
-      else fields.set(names.get(key) ?? fieldKey(key), data.text);
+      else if (!drawings.has(key)) fields.set(names.get(key) ?? keyOf(key), data.text);
     }
     return fields;
   };

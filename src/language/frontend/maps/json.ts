@@ -1,8 +1,7 @@
 import { unquotedJsonMistake } from '../../../base/json-mistake.ts';
-import type { NetworkMap } from '../../model/network/map.ts';
 import { maxNesting } from '../limits.ts';
-import { MapBuilder, type MapOptions, readLabels } from './builder.ts';
-import { fieldKey, fieldNames, fieldOf } from './fields.ts';
+import { MapBuilder, type MapOptions, type MapReading, readLabels } from './builder.ts';
+import { fieldKey, fieldNames, fieldOf, isKnown, nested } from './fields.ts';
 import { failAtLine, limitCount, limitMatches, lineAt } from './map-error.ts';
 import { Scanner } from './scanner.ts';
 
@@ -12,7 +11,7 @@ interface List {
 }
 
 /** Reads node-link data, as NetworkX, D3, Gephi and `lncli describegraph` write it. */
-export function readJsonMap(text: string, options: MapOptions): NetworkMap {
+export function readJsonMap(text: string, options: MapOptions): MapReading {
   limitMatches('link', text, new RegExp(`"(${fieldNames.ends.map(([, to]) => to).join('|')})"\\s*:`, 'g'));
   const root = parse(text);
   const nodes = listIn(root, fieldNames.nodes) ?? { key: '', items: [] };
@@ -31,21 +30,22 @@ export function readJsonMap(text: string, options: MapOptions): NetworkMap {
   const isKeyed = first.has('key') && !isByPosition && (fieldOf(first, 'id') ?? fieldOf(first, 'label')) === undefined;
   const read = isKeyed ? readKeyed : fieldsOf;
   nodes.items.forEach((node, at) => {
-    const fields = read(typeof node === 'object' ? node : { id: node });
+    const fields = read(typeof node === 'object' ? node : { id: node }, map.nodeLog.keyOf);
     const pair = isOnEarth && fieldOf(fields, 'latitude') === undefined && positions[at];
     if (pair) fields.set('longitude', String(pair[0])).set('latitude', String(pair[1]));
     map.declare(fieldOf(fields, 'id') ?? (isByPosition ? String(at) : fieldOf(fields, 'label')), fields, at);
   });
   links.items.forEach((link, at) => {
-    const fields = read(link);
+    const fields = read(link, map.linkLog.keyOf, map.links.ductKey);
     map.link(fields.get(from), fields.get(to), fields, count + at);
   });
-  return map.finish();
+  const demands = memberOf(memberOf(root, 'graph'), 'demands');
+  return map.finish(entriesOf(demands).length > 0 ? [{ kind: 'demands' }] : []);
 }
 
 /** The names that a map gives the ids of its nodes. */
 export function readNodeNames(text: string): ReadonlyMap<string | undefined, string | undefined> {
-  const nodes = listIn(parse(text), fieldNames.nodes)?.items.map(fieldsOf) ?? [];
+  const nodes = listIn(parse(text), fieldNames.nodes)?.items.map((node) => fieldsOf(node)) ?? [];
   const names = readLabels(nodes.map((fields) => fieldOf(fields, 'label')?.trim() ?? ''));
   return new Map(nodes.map((fields, at) => [fieldOf(fields, 'id'), names?.[at]]));
 }
@@ -65,25 +65,34 @@ const isWithin = (value: unknown, most: number): boolean => typeof value === 'nu
 
 const entriesOf = (value: unknown): [string, unknown][] => (typeof value === 'object' && value !== null ? Object.entries(value) : []);
 
+const memberOf = (value: unknown, name: string): unknown => entriesOf(value).find(([key]) => key === name)?.[1];
+
 function listIn(value: unknown, keys: readonly string[]): List | undefined {
   for (const [key, items] of entriesOf(value)) if (Array.isArray(items) && keys.includes(fieldKey(key))) return { key, items };
   return undefined;
 }
 
 /** Gephi calls the id `key`, and keeps everything else in `attributes`. */
-function readKeyed(item: unknown): Map<string, string> {
-  const own = fieldsOf(item);
-  return new Map([...fieldsOf(new Map(entriesOf(item)).get('attributes')), ...own, ['id', own.get('key') ?? '']]);
+function readKeyed(item: unknown, keyOf: typeof fieldKey, listKey?: string): Map<string, string> {
+  const own = fieldsOf(item, keyOf, listKey);
+  own.delete('attributes');
+  return new Map([...fieldsOf(memberOf(item, 'attributes'), keyOf, listKey), ...own, ['id', own.get('key') ?? '']]);
 }
 
 const idKeys: readonly string[] = ['id', 'source', 'target'];
 
-/** Lists and objects, such as the addresses of a node, are left out. But NetworkX writes the id `(0, 1)` as a list. */
-function fieldsOf(item: unknown): Map<string, string> {
+/**
+ * The contents of lists and objects, such as the addresses of a node, are left out. But NetworkX writes the id `(0, 1)` as a list.
+ * @param listKey a field whose items are joined.
+ */
+function fieldsOf(item: unknown, keyOf: typeof fieldKey = fieldKey, listKey?: string): Map<string, string> {
   const fields = new Map<string, string>();
-  for (const [key, value] of entriesOf(item)) {
-    if (typeof value !== 'object') fields.set(fieldKey(key), String(value));
-    else if (Array.isArray(value) && idKeys.includes(key)) fields.set(key, writeTuple(value, 0));
+  for (const [name, value] of entriesOf(item)) {
+    const key = keyOf(name);
+    if (typeof value !== 'object') fields.set(key, String(value));
+    else if (Array.isArray(value) && idKeys.includes(name)) fields.set(key, writeTuple(value, 0));
+    else if (key === listKey) fields.set(key, (Array.isArray(value) ? value : []).filter((part) => typeof part !== 'object').join(';'));
+    else if (!isKnown(key) && entriesOf(value).length > 0) fields.set(key, nested);
   }
   return fields;
 }

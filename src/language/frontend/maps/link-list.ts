@@ -1,10 +1,12 @@
-import { type DecimalMark, isBlank } from '../../../base/csv.ts';
+import { isBlank } from '../../../base/csv.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { readNumber, splitUnit } from '../../../base/table.ts';
 import { PairTable } from '../../model/network/edges.ts';
 import type { NetworkMap } from '../../model/network/map.ts';
 import { maxMapSize } from '../limits.ts';
-import { type Fields, fieldOf } from './fields.ts';
-import { findBandwidthUnit, readNumber, readRateUnit, splitUnit } from './figures.ts';
+import type { FieldLog } from './field-log.ts';
+import { type Fields, fieldKey, findKey } from './fields.ts';
+import { findBandwidthUnit, readBandwidth, readBandwidthUnit } from './figures.ts';
 import { limitCount } from './map-error.ts';
 
 /** A figure that the file lacks is NaN. */
@@ -15,60 +17,123 @@ interface Link {
   latency: number;
   metric: number;
   bandwidth: number;
+  /** Its ports, circuit or other names. */
+  readonly identity: string;
+  ducts: readonly string[];
   isMerged: boolean;
 }
 
-/** The links of a map. Other tools mean other things by `metric` and `bandwidth`, so an odd value is ignored, not refused. */
+type LinkColumns = Pick<NetworkMap, 'from' | 'to' | 'latencies' | 'metrics' | 'bandwidths' | 'ducts' | 'merged' | 'selfLoops'>;
+
+const noDucts: readonly string[] = [];
+
+/** The links of a map. Other tools mean other things by `metric` and `bandwidth`, so an odd value is reported, not refused. */
 export class LinkList {
-  decimalMark: DecimalMark = '.';
   /** Whether the file says that it has no parallel links. */
   isStrict = false;
+  /** After `finish`, the parallel links that nothing tells from an earlier one. */
+  readonly repeated: Pick<Link, 'from' | 'to' | 'at'>[] = [];
+  /** The field that has the ducts. */
+  readonly ductKey: string | undefined;
   private readonly rows: Link[] = [];
   private readonly units = new Map<string, number | null>();
-  private hasMetrics = false;
+  /** The first field that had each figure. */
+  private readonly keys: { metric?: string | undefined; bandwidth?: string } = {};
 
-  constructor(private readonly ignore: (what: string, at: number) => void) {}
-
-  add(from: number, to: number, latency: number, fields: Fields, at: number): void {
-    const [metric, bandwidth] = [this.readMetric(fields), this.readBandwidth(fields, at)];
-    limitCount('link', this.rows.push({ from, to, at, latency, metric, bandwidth, isMerged: false }));
+  constructor(
+    private readonly log: FieldLog,
+    ducts: string | undefined,
+  ) {
+    this.ductKey = ducts === undefined ? undefined : fieldKey(ducts);
   }
 
-  finish(isOneWay: boolean): Pick<NetworkMap, 'from' | 'to' | 'latencies' | 'metrics' | 'bandwidths' | 'merged' | 'selfLoops'> {
+  add(from: number, to: number, latency: number, fields: Fields, at: number, ports: string): void {
+    const [metric, bandwidth] = [this.readMetric(fields), this.readBandwidth(fields, at)];
+    const [identity, ducts] = [ports + this.log.identify(fields), this.readDucts(fields)];
+    limitCount('link', this.rows.push({ from, to, at, latency, metric, bandwidth, identity, ducts, isMerged: false }));
+  }
+
+  finish(isOneWay: boolean): LinkColumns {
     const rows = this.rows.filter(({ from, to }) => from !== to);
-    for (const group of groupRepeated(rows, isOneWay)) this.mergeTwins(group);
+    for (const group of groupRepeated(rows, isOneWay)) {
+      this.mergeTwins(group);
+      this.findRepeated(group);
+    }
+    this.repeated.sort((a, b) => a.at - b.at);
     const links = rows.filter(({ isMerged }) => !isMerged);
-    const odd = this.hasMetrics && links.find(({ metric }) => Number.isNaN(metric));
-    if (odd) this.ignore('all metrics, because a link lacks a positive integer', odd.at);
+    const { metric: metricKey } = this.keys;
+    const odd = links.find(({ metric }) => Number.isNaN(metric));
+    if (metricKey && odd) this.log.reject('metric', metricKey, odd.at);
     return {
       from: links.map(({ from }) => from),
       to: links.map(({ to }) => to),
       latencies: links.map(({ latency }) => latency),
-      ...(this.hasMetrics && !odd && { metrics: links.map(({ metric }) => metric) }),
+      ...(metricKey && !odd && { metrics: links.map(({ metric }) => metric) }),
       ...(links.some(({ bandwidth }) => bandwidth > 0) && { bandwidths: links.map(({ bandwidth }) => bandwidth) }),
+      ...(links.some(({ ducts }) => ducts.length > 0) && { ducts: links.map(({ ducts }) => ducts) }),
       merged: rows.length - links.length,
       selfLoops: this.rows.length - rows.length,
     };
   }
 
   private readMetric(fields: Fields): number {
-    const text = fieldOf(fields, 'metric')?.trim();
-    if (!text || isBlank(text)) return Number.NaN;
-    this.hasMetrics = true;
-    const metric = readNumber(text, this.decimalMark);
+    const text = this.log.take(fields, 'metric');
+    if (text === undefined) return Number.NaN;
+    this.keys.metric ??= findKey(fields, 'metric');
+    const metric = readNumber(text);
     return Number.isInteger(metric) && metric >= 1 && metric < 2 ** 32 ? metric : Number.NaN;
   }
 
+  /** A field whose name has a unit, or is `bandwidth`, comes before `capacity` or `speed`, which can mean other things. */
   private readBandwidth(fields: Fields, at: number): number {
+    let vague: string | undefined;
     for (const [key, text] of fields) {
       const usual = getOrInsert(this.units, key, () => findBandwidthUnit(key) ?? null);
       if (usual === null || isBlank(text.trim())) continue;
-      const [digits, unit] = splitUnit(text.trim());
-      const bandwidth = Math.round(readNumber(digits, this.decimalMark) * (unit ? readRateUnit(unit) : usual));
-      if (bandwidth > 0 && Number.isFinite(bandwidth)) return bandwidth;
-      this.ignore(unit || usual ? "bandwidths that aren't written like `2.5Gbps`" : 'bandwidths without a unit such as `Mbps`', at);
+      if (key !== 'bandwidth' && Number.isNaN(usual)) {
+        vague ??= key;
+        continue;
+      }
+      const bandwidth = this.readBandwidthOf(fields, key, at);
+      if (bandwidth > 0) return bandwidth;
     }
+    return vague === undefined ? Number.NaN : this.readBandwidthOf(fields, vague, at);
+  }
+
+  /** The unit is in the cell, or else in the name of the field, or else in a field of its own. */
+  private readBandwidthOf(fields: Fields, key: string, at: number): number {
+    const { log } = this;
+    const text = fields.get(key)?.trim() ?? '';
+    const unitKey = findKey(fields, 'unit') ?? '';
+    const beside = unitKey === '' ? Number.NaN : readBandwidthUnit(fields.get(unitKey)?.trim() ?? '');
+    const usual = this.units.get(key) || beside;
+    if (usual === beside) log.markRead(unitKey);
+    log.markRead(key);
+    const bandwidth = text.length > 200 ? Number.NaN : readBandwidth(text, usual);
+    if (bandwidth > 0 && Number.isFinite(bandwidth)) {
+      this.keys.bandwidth ??= key;
+      return bandwidth;
+    }
+    log.reject(splitUnit(text)[1] || usual ? 'bandwidth' : 'unit', key, at);
     return Number.NaN;
+  }
+
+  /** A link can pass through several ducts. Routers list the numbers of their shared risk link groups with spaces. */
+  private readDucts(fields: Fields): readonly string[] {
+    if (this.ductKey === undefined) return noDucts;
+    this.log.markRead(this.ductKey);
+    const text = fields.get(this.ductKey) ?? '';
+    const names = text.split(/^[\d\s]*$/.test(text) ? /\s/ : /[,;|+\n]/).map((name) => name.trim());
+    return names.filter((name) => !isBlank(name)).sort();
+  }
+
+  private findRepeated(group: readonly Link[]): void {
+    const seen = new Set<string>();
+    for (const link of group.filter(({ isMerged }) => !isMerged)) {
+      const key = `${link.latency} ${link.metric} ${link.bandwidth} ${link.ducts} ${link.identity}`;
+      if (seen.has(key)) this.repeated.push(link);
+      seen.add(key);
+    }
   }
 
   /** Both ends may list their parallel links in different orders, so twins are matched by their figures. */
@@ -85,15 +150,19 @@ export class LinkList {
 
   private merge(link: Link, twin: Link): void {
     twin.isMerged = true;
+    if (twin.ducts.length > 0) link.ducts = [...new Set([...link.ducts, ...twin.ducts])];
     for (const figure of ['latency', 'metric', 'bandwidth'] as const) {
       if (figure !== 'latency' && Math.abs(link[figure] - twin[figure]) > 0)
-        this.ignore(`the higher ${figure} of a link's two directions, which \`one_way: true\` keeps`, twin.at);
+        this.log.reject('direction', this.keys[figure] ?? figure, twin.at);
       if (Number.isNaN(link[figure]) || twin[figure] < link[figure]) link[figure] = twin[figure];
     }
   }
 }
 
-const compareFigures = (a: Link, b: Link): number => a.bandwidth - b.bandwidth || a.metric - b.metric || a.latency - b.latency || 0;
+function compareFigures(a: Link, b: Link): number {
+  const byDucts = Number(`${a.ducts}` > `${b.ducts}`) - Number(`${a.ducts}` < `${b.ducts}`);
+  return a.bandwidth - b.bandwidth || a.metric - b.metric || a.latency - b.latency || byDucts;
+}
 
 /** The rows of each pair of nodes that has several. */
 function groupRepeated(rows: readonly Link[], isOneWay: boolean): Iterable<Link[]> {

@@ -1,6 +1,5 @@
-import type { NetworkMap } from '../../model/network/map.ts';
 import { mapTooLarge, maxMapBytes } from '../limits.ts';
-import type { MapOptions } from './builder.ts';
+import type { MapOptions, MapReading } from './builder.ts';
 import { readContainerlab } from './containerlab.ts';
 import { readDot } from './dot.ts';
 import type { MapFormat } from './formats.ts';
@@ -10,7 +9,7 @@ import { readJsonMap } from './json.ts';
 import { MapError } from './map-error.ts';
 import { readEdgeList, readLinkTable } from './table.ts';
 
-const readers: Readonly<Record<MapFormat, (text: string, options: MapOptions) => NetworkMap>> = {
+const readers: Readonly<Record<MapFormat, (text: string, options: MapOptions) => MapReading>> = {
   edges: readEdgeList,
   csv: readLinkTable,
   graphml: readGraphml,
@@ -21,7 +20,7 @@ const readers: Readonly<Record<MapFormat, (text: string, options: MapOptions) =>
 };
 
 /** The map, or its first mistake. */
-export function readMap(format: MapFormat, text: string, options: MapOptions = {}): NetworkMap | MapError {
+export function readMap(format: MapFormat, text: string, options: MapOptions = {}): MapReading | MapError {
   if (options.columns && format !== 'edges' && format !== 'csv') return new MapError('only edge lists and CSV have `columns`');
   return readDataFile(text, (plain) => readers[format](plain, options));
 }

@@ -1,18 +1,13 @@
 import { cleaned, delimiterOf, type Row } from '../../../base/csv.ts';
+import type { RowSource } from '../../../base/table.ts';
 import { failAtLine } from './map-error.ts';
 
-/* Splits edge lists and CSV into rows. Unlike `readCsv`, it yields one row at a time, so that a map with too many nodes is refused early. */
+/*
+ * Splits edge lists and CSV into rows, which are numbered by their lines. Unlike `readCsv`, it yields one row at a time, so that a map
+ * with too many nodes is refused early.
+ */
 
-export interface Table {
-  /** Numbered by their lines. */
-  readonly rows: () => Iterable<Row>;
-  readonly delimiter: string;
-}
-
-/** Titles and notes may come before the headings. */
-export const maxRowsAbove = 20;
-
-export const wordTable = (text: string): Table => ({ rows: () => wordRows(text), delimiter: ' ' });
+export const wordTable = (text: string): RowSource => ({ rows: () => wordRows(text), delimiter: ' ' });
 
 function* wordRows(text: string): Iterable<Row> {
   for (let start = 0, number = 1; start < text.length; number++) {
@@ -31,7 +26,7 @@ function wordsOf(whole: string): string[] {
   return line.includes('"') ? [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word) : line.split(/\s+/);
 }
 
-export function csvTable(text: string): Table {
+export function csvTable(text: string): RowSource {
   const { delimiter, start } = delimiterOf(text.slice(0, 100_000));
   return { rows: () => csvRows(text, delimiter, start), delimiter };
 }

@@ -1,17 +1,17 @@
 import type { Row } from '../../../base/csv.ts';
+import { type Layout, maxRowsAbove, type RowSource, Table } from '../../../base/table.ts';
 import { listed } from '../../../base/units.ts';
-import type { NetworkMap } from '../../model/network/map.ts';
-import { MapBuilder, type MapOptions } from './builder.ts';
+import type { Unread } from '../../../base/unread.ts';
+import { MapBuilder, type MapOptions, type MapReading } from './builder.ts';
 import { fieldKey, fieldNames } from './fields.ts';
 import { findBandwidthUnit, refuseMark } from './figures.ts';
 import { checkEnds, checkFirstRow, type Survey } from './link-rows.ts';
 import { failAtLine, limitMatches, MapError } from './map-error.ts';
-import { csvTable, maxRowsAbove, type Table, wordTable } from './rows.ts';
+import { csvTable, wordTable } from './rows.ts';
 
 /* Edge lists and CSV, which have one link on each row. */
 
-interface Layout {
-  readonly heading?: Row;
+interface LinkLayout extends Layout {
   /** Whether the headings say which columns are the ends. */
   readonly isNamed?: true;
   /** From 0: the two ends, and maybe the latency. */
@@ -29,19 +29,17 @@ const figureKeys: readonly string[] = [
   ...fieldNames.kilometers,
 ];
 
-const isRoutingKey = (key: string): boolean => fieldNames.metric.includes(key) || findBandwidthUnit(key) !== undefined;
-
 interface Reading {
-  readonly map: NetworkMap;
+  readonly map: MapReading;
   readonly hasChains: Survey['hasChains'];
 }
 
-export function readLinkTable(text: string, options: MapOptions): NetworkMap {
+export function readLinkTable(text: string, options: MapOptions): MapReading {
   limitMatches('link', text, /^./gm, maxRowsAbove);
   return readLinks(csvTable(text), options, false).map;
 }
 
-export function readEdgeList(text: string, options: MapOptions): NetworkMap {
+export function readEdgeList(text: string, options: MapOptions): MapReading {
   limitMatches('link', text, /^[^#%\r\n]/gm, maxRowsAbove);
   const words = wordTable(text);
   const [first = ''] = /^[ \t]*(?!\/\/)[^\s#%].*/m.exec(text) ?? [];
@@ -56,7 +54,7 @@ export function readEdgeList(text: string, options: MapOptions): NetworkMap {
 }
 
 /** `Paris,FR Lyon,FR` has commas in its names, and `New York,Boston` has spaces. */
-function chooseReading(words: Table, csv: Table, first: Row, options: MapOptions): NetworkMap {
+function chooseReading(words: RowSource, csv: RowSource, first: Row, options: MapOptions): MapReading {
   const [byWords, byCsv] = [tryReading(words, options), tryReading(csv, options)];
   if (byCsv instanceof MapError) {
     const areAlike = first.cells.slice(0, 2).every((end) => end.includes(csv.delimiter));
@@ -73,7 +71,7 @@ function chooseReading(words: Table, csv: Table, first: Row, options: MapOptions
   );
 }
 
-function tryReading(table: Table, options: MapOptions): Reading | MapError {
+function tryReading(table: RowSource, options: MapOptions): Reading | MapError {
   try {
     return readLinks(table, options, true);
   } catch (error) {
@@ -82,90 +80,118 @@ function tryReading(table: Table, options: MapOptions): Reading | MapError {
   }
 }
 
-function readLinks(table: Table, options: MapOptions, isEdgeList: boolean): Reading {
-  const builder = new MapBuilder(options, (line) => line);
-  const layout = layoutOf(table, options.columns, isEdgeList);
-  const { heading, columns } = layout;
-  const [from = 0, to = 1, latency] = columns;
-  const keys = heading?.cells.map(fieldKey) ?? [];
-  const figures = figureKeys
-    .map((key) => ({ key, column: latency ?? keys.indexOf(key) }))
-    .filter(({ column }, at) => column >= 0 && (latency === undefined || at === 0));
-  const routing = [...keys.entries()].filter(([column, key]) => isRoutingKey(key) && !columns.includes(column));
-  if (table.delimiter === ';') builder.links.decimalMark = ',';
-  const thousands = table.delimiter === ';' ? /^[1-9]\d{0,2}\.\d{3}$/ : /^[1-9]\d{0,2},\d{3}$/;
-  const rows = (): Iterable<LinkRow> => listLinkRows(table, layout, isEdgeList);
+function readLinks(source: RowSource, options: MapOptions, isEdgeList: boolean): Reading {
+  const table = findTable(source, options.columns, isEdgeList);
+  const { heading, columns, isNamed } = table.layout;
+  const builder = new MapBuilder(options, (line) => line, heading ? 'column' : 'attribute');
+  const [from = 0, to = 1] = columns;
+  const width = heading?.cells.length ?? Infinity;
+  const keys = listKeys(table, builder);
+  const rows = (): Iterable<LinkRow> => listLinkRows(table, isEdgeList);
   const [sources, targets] = [new Set<string>(), new Set<string>()];
   const fields = new Map<string, string>();
   let links = 0;
   let wide: Row | undefined;
   for (const { number, cells, attributes } of rows()) {
-    if (heading && cells.length > keys.length && cells.slice(keys.length).some((cell) => cell !== ''))
+    if (cells.length > width)
       builder.fail(number, 'has more cells than there are headings', 'Quote names and numbers that contain the separator.');
-    for (const { key, column } of figures) fields.set(key, checkMark(cells[column] ?? '', thousands, number));
-    for (const [column, key] of routing) fields.set(key, cells[column] ?? '');
-    builder.link(cells[from], cells[to], attributes ? new Map([...readFigures(attributes), ...fields]) : fields, number);
+    for (const { key, column, read } of keys) fields.set(key, read(cells[column] ?? '', number));
+    builder.link(cells[from], cells[to], attributes ? new Map([...readAttributes(attributes, builder), ...fields]) : fields, number);
     sources.add(cells[from] ?? '');
     targets.add(cells[to] ?? '');
     links++;
     if (cells.length > 2) wide ??= { number, cells };
   }
   const hasChains = [...sources].some((name) => targets.has(name));
-  const isGuessed = isEdgeList && !layout.isNamed && !options.columns;
+  const isGuessed = isEdgeList && !isNamed && !options.columns;
   const survey: Survey = { links, sources, targets, hasChains, wide };
   if (isGuessed) checkEnds(rows, survey);
   if (isEdgeList && !heading) checkFirstRow(rows, columns, survey);
-  if (isGuessed && wide && !heading) builder.ignore('everything from column 3 on', wide.number);
-  return { map: builder.finish(), hasChains };
+  return { map: builder.finish([...table.listRowsAbove(), ...(heading ? [] : findFurtherWords(rows(), columns))]), hasChains };
 }
 
-function checkMark(cell: string, thousands: RegExp, line: number): string {
-  return thousands.test(cell) ? refuseMark(line, cell) : cell;
+/** Without headings, nothing says what the other columns mean. */
+function findFurtherWords(rows: Iterable<LinkRow>, columns: readonly number[]): Unread[] {
+  for (const { number, cells } of rows) {
+    const column = cells.findIndex((cell, at) => /[\p{L}\p{N}]/u.test(cell) && !columns.includes(at));
+    if (column >= 0) return [{ kind: 'further-words', column: column + 1, line: number }];
+  }
+  return [];
 }
 
-function* listLinkRows(table: Table, { heading, columns: [from = 0, to = 1] }: Layout, isEdgeList: boolean): Iterable<LinkRow> {
+interface FieldColumn {
+  readonly key: string;
+  readonly column: number;
+  readonly read: (cell: string, line: number) => string;
+}
+
+/** The columns besides the ends. One that loses to another of its meaning gets a key that no code asks for. */
+function listKeys(table: Table<LinkLayout>, { linkLog, links }: MapBuilder): FieldColumn[] {
+  const { heading, columns } = table.layout;
+  const [, , latency] = columns;
+  const keys = new Map<string, number>(latency === undefined ? [] : [[figureKeys[0] as string, latency]]);
+  for (const column of heading?.cells.keys() ?? []) {
+    // Pandas writes its index without a heading.
+    if (columns.includes(column) || (column === 0 && heading?.cells[0] === '')) continue;
+    const name = table.nameColumn(column);
+    const isTaken = keys.has(fieldKey(name)) || heading?.cells[column] === '';
+    keys.set(isTaken ? linkLog.keyOf(`${heading?.cells[column] || 'unnamed'} (column ${column + 1})`) : linkLog.keyOf(name), column);
+  }
+  return Array.from(keys, ([key, column]): FieldColumn => {
+    const isRouting = key !== links.ductKey && (fieldNames.metric.includes(key) || findBandwidthUnit(key) !== undefined);
+    if (isRouting) return { key, column, read: (cell) => table.settleMark(cell, column) ?? 'ambiguous' };
+    if (!figureKeys.includes(key)) return { key, column, read: (cell) => cell };
+    // No link takes `1,234 ms`, unless that is a fraction.
+    return { key, column, read: (cell, line) => table.settleMark(cell, column) ?? (cell.endsWith('ms') ? cell : refuseMark(line, cell)) };
+  });
+}
+
+function* listLinkRows(table: Table, isEdgeList: boolean): Iterable<LinkRow> {
   for (const row of table.rows()) {
     const { number, cells } = row;
-    if (heading && (number <= heading.number || (cells[from] === heading.cells[from] && cells[to] === heading.cells[to]))) continue;
     const brace = isEdgeList ? cells.findIndex((cell, at) => at > 1 && /^\{(\}|.*:|['"])/.test(cell)) : -1;
     const end = brace >= 0 ? brace : cells.findLastIndex((cell) => cell !== '') + 1;
     yield end === cells.length ? row : { number, cells: cells.slice(0, end), attributes: cells.slice(end).join(', ') };
   }
 }
 
-/** The figures in `{'latency_ms': 40}`. NumPy's numbers look like `np.float64(40.0)`, and `'1 Gbps'` was two cells. */
-function readFigures(attributes: string): [string, string][] {
-  return [
-    ...attributes
-      .replace(/(?<=\d), (?=[\p{L}/]{1,8}['"](?!:))/gu, '')
-      .matchAll(/\b(\w{1,20})['"]:[, ]{0,4}(?:np\.\w{1,10}\(|['"])?([^,'")}]*)/g),
-  ]
-    .map(([, key = '', value = '']): [string, string] => [fieldKey(key), value])
-    .filter(([key]) => figureKeys.includes(key) || isRoutingKey(key));
+/** The fields in `{'latency_ms': 40}`. NumPy's numbers look like `np.float64(40.0)`, and `'1 Gbps'` was two cells. */
+function readAttributes(attributes: string, { linkLog, links }: MapBuilder): [string, string][] {
+  const joined = attributes.replace(/(?<=\d), (?=[\p{L}/]{1,8}['"](?!:))/gu, '');
+  const found = joined.matchAll(/\b(\w{1,20})['"]:[, ]{0,4}(?=(\[[^\]]{0,999}|'[^']{0,999})?)(?:np\.\w{1,10}\(|['"])?([^,'")}]*)/g);
+  return Array.from(found, ([, name = '', whole, value = '']): [string, string] => {
+    const key = linkLog.keyOf(name);
+    return [key, key === links.ductKey && whole ? whole.replace(/(?<![,'"]), /g, ' ').replace(/['"[]/g, '') : value];
+  });
 }
 
-function layoutOf(table: Table, given: MapOptions['columns'], isEdgeList: boolean): Layout {
-  const top: Row[] = [];
-  for (const row of table.rows()) if (top.push(row) > maxRowsAbove) break;
+function findTable(source: RowSource, given: MapOptions['columns'], isEdgeList: boolean): Table<LinkLayout> {
   const isNumbered = given?.every((column) => typeof column === 'number');
-  for (const heading of isNumbered ? [] : top) {
+  const toLayout = (columns: readonly number[]): LinkLayout => ({ columns, names: columns.slice(0, 2), keys: columns.slice(0, 2) });
+  function recognize(heading: Row): LinkLayout | undefined {
+    if (isNumbered) return undefined;
     const keys = heading.cells.map(fieldKey);
     const columns = (given ? [given] : fieldNames.ends)
       .map((wanted) => wanted.map((column) => (typeof column === 'number' ? column - 1 : keys.indexOf(fieldKey(column)))))
       .find((found) => !found.includes(-1));
-    if (columns && (given || !isEdgeList || isHeading(heading, columns, table))) return { heading, columns, isNamed: true };
+    return columns && (given || !isEdgeList || isHeading(heading, columns, source))
+      ? { ...toLayout(columns), heading, isNamed: true }
+      : undefined;
   }
-  const first = top.find(({ cells }) => cells.filter((cell) => cell !== '').length > 1) ?? top[0];
-  const columns = given?.map((column) => Number(column) - 1) ?? [0, 1];
-  if (!first) return { columns };
-  if (!(isNumbered ?? isEdgeList)) return refuseHeadings(first, given);
-  const last = Math.max(...columns);
-  if (given && top.every(({ cells }) => cells.length <= last)) failAtLine(first.number, `has no column ${last + 1}`);
-  return isHeading(first, columns, table) ? { heading: first, columns } : { columns };
+  function guess(top: readonly Row[]): LinkLayout {
+    const first = top.find(({ cells }) => cells.filter((cell) => cell !== '').length > 1) ?? top[0];
+    const columns = given?.map((column) => Number(column) - 1) ?? [0, 1];
+    if (!first) return toLayout(columns);
+    if (!(isNumbered ?? isEdgeList)) return refuseHeadings(first, given);
+    const last = Math.max(...columns);
+    if (given && top.every(({ cells }) => cells.length <= last)) failAtLine(first.number, `has no column ${last + 1}`);
+    return isHeading(first, columns, source) ? { ...toLayout(columns), heading: first } : toLayout(columns);
+  }
+  return new Table(source, { recognize, guess });
 }
 
 /** Whether the ends of a row sound like headings, and no other link has them. */
-function isHeading({ cells }: Row, [from = 0, to = 1]: readonly number[], table: Table): boolean {
+function isHeading({ cells }: Row, [from = 0, to = 1]: readonly number[], table: RowSource): boolean {
   const ends = [cells[from], cells[to]];
   const words = [...fieldNames.headingWords, ...fieldNames.ends.flat()];
   // `StartDevice` consists of two such words. `node1` is more likely a name.

@@ -194,6 +194,11 @@ export const mapAttributes = {
     summary: "The names of the nodes that don't forward, with `*` for any text. The other nodes of the map do.",
     example: '["srv*"]',
   },
+  ducts: {
+    takes: 'String',
+    summary: 'A column or attribute of the links in the map. Each of its values becomes a `domain duct`, whose links fail together.',
+    example: '"duct"',
+  },
 } as const satisfies AttributeWords;
 
 export const groupAttributes = (hasMap: boolean): AttributeWords => (hasMap ? { ...mapAttributes, ...nodeAttributes } : nodeAttributes);

@@ -26,7 +26,7 @@ export function withMapFigures(
   map: MapCode,
   mapRow: readonly number[],
 ): Network {
-  const { path, span, latitudes, longitudes, merged, selfLoops, ignoredParts } = map;
+  const { path, span, latitudes, longitudes, merged, selfLoops } = map;
   const classes: LinkAttributes[] = [...network.classes];
   const linkClass = network.linkClass.slice();
   const unmeasuredClasses: number[] = [];
@@ -50,7 +50,7 @@ export function withMapFigures(
   }
   context.groups[group.index] = {
     ...group,
-    map: { path, span, latitudes, longitudes, merged, selfLoops, isEstimated, unmeasuredClasses, ignoredParts },
+    map: { path, span, latitudes, longitudes, merged, selfLoops, isEstimated, unmeasuredClasses },
   };
   return { ...network, classes, linkClass };
 }

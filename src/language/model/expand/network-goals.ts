@@ -1,4 +1,5 @@
 import type { ProtocolCode } from '../code.ts';
+import { selectNetworkNodes } from '../management-nodes.ts';
 import type { NetworkGoalCode } from '../network-goal.ts';
 import type { System } from '../system.ts';
 import type { ExpandContext } from './context.ts';
@@ -11,10 +12,13 @@ export function addNetworkGoals(context: ExpandContext, system: System): System 
   const deployments = [...system.deployments];
   for (const code of networkGoals) {
     const { called, requirement, nodes, ...goal } = code;
-    const members = nodes ? context.nodeSet(nodes) : [...system.nodes.keys()];
+    const named = nodes ? context.nodeSet(nodes) : [...system.nodes.keys()];
+    const members = named && selectNetworkNodes(system, named);
     if (!members || (goal.load === 'implied' && !system.demands?.rate.length)) continue;
     if (members.length < 2) {
-      context.report('DS2001', 'error', (nodes ?? requirement).span, 'This goal checks nothing, because a network needs two nodes.');
+      const help = "A lab's nodes without links are only on its management network, and don't count.";
+      const message = 'This goal checks nothing, because a network needs two nodes.';
+      context.report('DS2001', 'error', (nodes ?? requirement).span, message, system.managementNodes ? { help } : {});
       continue;
     }
     const place = { span: requirement.span, nameSpan: requirement.condition.span };

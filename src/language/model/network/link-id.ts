@@ -45,6 +45,20 @@ export function keepRows(network: Network, isKept: (row: number) => boolean): Ne
   };
 }
 
+/** A listed network among only these nodes, which are numbered anew. */
+export function keepNodes(network: Network, nodes: readonly number[]): Network {
+  const positions = new Map(nodes.map((node, position) => [node, position]));
+  const kept = keepRows(network, (row) => positions.has(network.from[row]!) && positions.has(network.to[row]!));
+  const { from, to, kind, hosts } = kept;
+  return {
+    ...kept,
+    from: from.map((node) => positions.get(node)!),
+    to: to.map((node) => positions.get(node)!),
+    kind: Int32Array.from(nodes, (node) => kind[node]!),
+    ...(hosts && { hosts: Uint8Array.from(nodes, (node) => hosts[node]!) }),
+  };
+}
+
 export function withoutLinks(network: Network, cut: readonly LinkId[]): Network {
   if (cut.length === 0) return network;
   const keys = new Set(cut.map(String));

@@ -3,7 +3,7 @@ import type { Span } from '../../../base/source.ts';
 import type { Coordinates } from './distance.ts';
 
 /** The contents of a map's file. Nodes are positions in `names`. */
-export interface NetworkMap extends Pick<GroupMap, 'latitudes' | 'longitudes' | 'merged' | 'selfLoops' | 'ignoredParts'> {
+export interface NetworkMap extends Pick<GroupMap, 'latitudes' | 'longitudes' | 'merged' | 'selfLoops'> {
   /** Distinct, and without control characters. */
   readonly names: readonly string[];
   /** The zone of each node, or '' for none. Empty without the option `zones`. */
@@ -17,6 +17,10 @@ export interface NetworkMap extends Pick<GroupMap, 'latitudes' | 'longitudes' | 
   readonly metrics?: readonly number[];
   /** In bits per second, or NaN for a link without one. Absent if no link has one. */
   readonly bandwidths?: readonly number[];
+  /** The ducts through which each link passes. Absent without the option `ducts`. */
+  readonly ducts?: readonly (readonly string[])[];
+  /** The nodes of a lab that are only on its management network. Absent if there are none. */
+  readonly unlinked?: readonly number[];
   /** Whether every link states a latency, rather than a length or nothing. */
   readonly hasAllLatencies: boolean;
   readonly isOneWay: boolean;
@@ -46,8 +50,6 @@ export interface GroupMap {
   /** How many links of the file were left out, because they are the way back of another one or lead from a node to itself. */
   readonly merged: number;
   readonly selfLoops: number;
-  /** What the file has and dsys can't use, as phrases. */
-  readonly ignoredParts: readonly string[];
 }
 
 export function coordinatesAt({ latitudes, longitudes }: Pick<GroupMap, 'latitudes' | 'longitudes'>, position: number): Coordinates {
