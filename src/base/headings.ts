@@ -6,29 +6,32 @@ export function splitHeading(heading: string): string[] {
   return spaced.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
 }
 
-/** Whether a heading has only these words, apart from numbers and a unit in brackets. */
-export function consistsOf(heading: string, words: ReadonlySet<string>): boolean {
-  return splitHeading(heading.replace(/(?<=.)[([].*/s, '')).every((word) => words.has(word.replace(/\d+$/, '')) || /^\d+$/.test(word));
+const listWords = (...lines: readonly string[]): string[] => lines.join(' ').split(' ');
+
+/** They say whose name or coordinate it is. Alone, as in `B to A`, they can mean anything. */
+const qualifiers = listWords('source target src dst dest destination from to start end local remote peer a b z link edge pub deg degrees');
+const names = listWords(
+  'name label alias title id uuid key no nr index row address moniker 名称 编号',
+  'node device hostname circuit channel flow validator port interface tailport headport',
+);
+const remarks = listWords(
+  'comment comments note notes remark remarks description desc details website url 备注 说明',
+  'latitude longitude lat lon lng long x y pos position coordinates geometry',
+  // Graphviz, yEd, Gephi and D3 draw with these.
+  'graphics color fillcolor fontcolor fontname fontsize shape style width height penwidth fixedsize margin image tooltip',
+  'xlabel headlabel taillabel arrowhead arrowtail arrowsize constraint minlen lp',
+);
+const harmless: readonly string[] = [...names, ...remarks];
+
+/** All words count, so that `duct id` isn't taken for a name. A heading such as `#` has none. */
+function consistsOf(heading: string, nouns: readonly string[]): boolean {
+  const words = splitHeading(heading).map((word) => word.replace(/\d+$/, ''));
+  const own = words.filter((word) => word !== '' && word !== 'number' && !qualifiers.includes(word));
+  return words.length === 0 || (own.length > 0 && own.every((word) => nouns.includes(word)));
 }
 
-const names: readonly string[] = [
-  'name label alias title id uuid key no nr number index row address pub moniker 名称 编号',
-  'link edge node device hostname circuit cable channel flow validator port interface tailport headport',
-  'source target src dst dest destination from to start end local remote peer a b z',
-];
-const remarks: readonly string[] = [
-  'comment comments note notes remark remarks description desc details website url 备注 说明',
-  'latitude longitude lat lon lng long x y pos position coordinates geometry geocode',
-  // Graphviz, yEd, Gephi and D3 draw with these.
-  'graphics color fillcolor fontcolor fontname fontsize shape style width height penwidth fixedsize margin image tooltip r g',
-  'xlabel headlabel taillabel arrowhead arrowtail arrowsize dir constraint minlen lp',
-];
-
-const nameWords: ReadonlySet<string> = new Set(names.join(' ').split(' '));
-const harmlessWords: ReadonlySet<string> = new Set([...names, ...remarks].join(' ').split(' '));
-
 /** Whether its values tell rows apart, as those of `circuit` or `StartPort` do. */
-export const holdsNames = (heading: string): boolean => consistsOf(heading, nameWords);
+export const holdsNames = (heading: string): boolean => consistsOf(heading, names);
 
-/** Names, comments and coordinates change no verdict. All words count, so that `duct id` isn't taken for a name. */
-export const isHarmless = (heading: string): boolean => consistsOf(heading, harmlessWords);
+/** Names, comments and coordinates change no verdict. */
+export const isHarmless = (heading: string): boolean => consistsOf(heading, harmless);

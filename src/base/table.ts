@@ -66,9 +66,9 @@ export class Table<Own extends Layout = Layout> {
   }
 
   isTotal({ cells }: Row): boolean {
-    const names = this.layout.names.map((column) => cells[column] ?? '');
-    if (!names.includes('')) return names.length === 1 && isTotal(names[0] as string);
-    return [...names, cells.find((cell) => /\p{L}/u.test(cell)) ?? ''].some(isTotal);
+    const { names } = this.layout;
+    if (names.every((column) => cells[column])) return names.length === 1 && isTotal(cells[names[0] as number] as string);
+    return [...names.map((column) => cells[column] ?? ''), cells.find((cell) => /\p{L}/u.test(cell)) ?? ''].some(isTotal);
   }
 
   /** The marks that numbers such as `2.5` show to be decimal, in one column or else in all that have no names. */
@@ -78,7 +78,7 @@ export class Table<Own extends Layout = Layout> {
       const marks = new Set<DecimalMark | undefined>();
       for (const { cells } of this.rowsWithTotals()) {
         const figures = column === undefined ? cells.filter((_, at) => !names.includes(at)) : [cells[column] ?? ''];
-        for (const cell of figures) marks.add(findMark(splitUnit(cell)[0]));
+        for (const cell of figures) if (/[.,]/.test(cell) && !isAmbiguous(cell)) marks.add(findMark(splitUnit(cell)[0]));
       }
       return [...marks].filter((mark) => mark !== undefined);
     });
@@ -89,12 +89,13 @@ export class Table<Own extends Layout = Layout> {
    * mark for the delimiter is decimal. Null if that leaves it open.
    */
   settleMark(cell: string, column?: number): string | null {
+    if (!/[.,]\d{3}(?!\d)/.test(cell)) return cell;
     const [digits, unit] = splitUnit(cell);
     if (!isAmbiguous(digits)) return cell;
     const [shown, rival] = this.listMarks(column);
     const usual = this.source.delimiter === ';' ? ',' : '.';
     if (rival || !(shown || digits.includes(usual))) return null;
-    return `${numberWith(shown ?? usual, digits)}${unit}`;
+    return digits.replace(/[.,]/, (mark) => (mark === (shown ?? usual) ? '.' : '')) + unit;
   }
 
   /** The columns besides these that have a value, except for names, comments and coordinates. */
@@ -138,7 +139,8 @@ export function splitUnit(text: string): [digits: string, unit: string] {
 const isAmbiguous = (digits: string): boolean => /^\+?[1-9]\d{0,2}[.,]\d{3}$/.test(digits);
 
 function findMark(digits: string): DecimalMark | undefined {
-  if (digits.length > 100 || !/[.,]/.test(digits)) return undefined;
+  if (digits.length > 100) return undefined;
+  if (/^\d+\.\d+$/.test(digits) && !isAmbiguous(digits)) return '.';
   const [mark, rival] = (['.', ','] as const).filter((each) => numberWith(each, digits) !== undefined);
   return rival ? undefined : mark;
 }

@@ -42,6 +42,7 @@ const fieldAdvice = {
 
 const valueProblems = {
   bandwidth: ['an unknown value', 'the link has no bandwidth', 'Write it like `2.5Gbps`, `100G`, `10GE` or `2x10G`.'],
+  mark: ['a mark that may separate thousands', 'the link has no bandwidth', 'Write it without one, or with another number of decimals.'],
   unit: ['no unit', 'the link has no bandwidth', 'Add a unit such as `Mbps` to the cell, the heading or a column `unit`.'],
   metric: ['no positive integer', 'dsys reads no metrics at all', 'Give every link a metric.'],
   direction: ['another value than the opposite direction', 'dsys reads only the lower one', 'To keep both, add `one_way: true`.'],

@@ -36,17 +36,20 @@ export function systemOverview(report: CheckReport, checked: CheckedSystem, opti
   const reported = report.findings.filter(
     (finding) => own.has(keyOf(finding)) || (concerns(finding) && !isOfSibling(report, checked, finding)),
   );
-  const statements = distinct([...systemSummary(report, checked, { scenarios: 'apart' }), ...behindTable(checked)]);
+  const statements = distinct([...systemSummary(report, checked, { scenarios: 'apart' }), ...behindTable(checked, reported)]);
   const { effort = 1, mostDowntimes = 3, skipsTopology } = options;
   return buildOverview({ code, system, findings, services, reported, statements, effort, mostDowntimes, skipsTopology });
 }
 
 /** What the table rests on even beside an error, and the failures that nobody has asked about. */
-function behindTable({ code, system }: CheckedSystem): Statement[] {
+function behindTable({ code, system }: CheckedSystem, reported: readonly Finding[]): Statement[] {
   if (system === null) return [];
   const unplanned = unplannedFaults(system);
+  // An overview lists no notes, but its table lacks these parts of the data files.
+  const unread = reported.filter((finding) => finding.code === 'DS1284');
   const texts = [
     ...assumptionsOf(system).map(({ text, isSpecific }) => ({ text, isDetail: !isSpecific })),
+    ...unread.map(({ message, expected }) => ({ text: message, isDetail: expected !== undefined })),
     ...(unplanned ? [{ text: unplanned }] : []),
   ];
   return [...texts, ...productAssumptions(system)].map((each) => ({ ...each, kind: 'assumed', subject: code.name, span: code.nameSpan }));

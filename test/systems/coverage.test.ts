@@ -18,7 +18,7 @@ const leftOut: Readonly<Record<string, readonly string[]>> = {
   'it names a scenario': ['AcceptUnchecked.scenario', "AcceptUnchecked 'in'"],
   'it hides findings, which the tests compare': ['ExpectFinding'],
   'it reads a file, and then acts like `channel` lines': ['Latencies'],
-  'they only say how to read a file, as the tests of maps do': ['NodeGroup(columns)', 'NodeGroup(zones)'],
+  'they only say how to read a file, as the tests of maps do': ['NodeGroup(columns)', 'NodeGroup(zones)', 'NodeGroup(ducts)'],
   'they are parsed only to get an error with a quick fix': [
     ...['RegionPart', 'RegionUse.parts', "RegionUse '-'"],
     ...['Goal.operator=>', 'Goal.operator=<', 'Goal.isLimited', 'Goal.faults'],

@@ -1,7 +1,7 @@
 import { basename, dirname, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { standInEnding } from '../../base/map-stand-in.ts';
-import type { UnreadNote } from '../../base/unread.ts';
+import { describeUnread, type UnreadNote } from '../../base/unread.ts';
 import { areColumns } from '../../language/frontend/elaborate/maps.ts';
 import { isDataFile, mapExtensions } from '../../language/frontend/maps/formats.ts';
 import { isSpecialFile } from '../../language/project/read-file.ts';
@@ -26,9 +26,9 @@ export function importMap(
   if (more.length > 0 || !isDataFile(path))
     throw new UsageError(`\`import graph\` takes one file that ends in ${mapExtensions.map((each) => `.${each}`).join(', ')}`);
   const uris = [singleFile(path)];
-  const findings = checkerOf(uris, uris, columns).languageFindingsOf(uris[0] + encodeURI(standInEnding));
+  const [system] = checkerOf(uris, uris, columns).systemsOf(uris[0] + encodeURI(standInEnding));
   const text = writeMapSystem(relative(dirname(out ?? ''), path).replaceAll(sep, '/'), columnsOf(columns));
-  return { text, notes: findings.filter(({ code }) => code === 'DS1284') };
+  return { text, notes: system?.groups[0]?.map?.unread.map((part) => describeUnread(path, part)) ?? [] };
 }
 
 /** A specification may have any extension, such as `.txt`. */

@@ -1,4 +1,5 @@
 import type { Span } from '../../base/source.ts';
+import type { Unread } from '../../base/unread.ts';
 import type { Expression } from './code.ts';
 
 /** What the `traffic` lines send. Each demand is one-way, between different nodes, and above 0. Pairs may repeat. */
@@ -23,6 +24,8 @@ export interface DemandTable {
   /** In bits per second where `hasUnit` is set, and otherwise in the `unit` of the `traffic` line. */
   readonly amounts: readonly number[];
   readonly hasUnit: readonly boolean[];
+  /** Equal for the rows of one hour or other period. Absent if there is only one. */
+  readonly times?: readonly number[];
 }
 
 export interface DemandPairs {
@@ -34,4 +37,5 @@ export interface DemandPairs {
 export interface DemandFile {
   readonly path: string;
   readonly table: DemandTable;
+  readonly unread: readonly Unread[];
 }

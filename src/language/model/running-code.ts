@@ -30,6 +30,7 @@ const ignoredKeys: ReadonlySet<string> = new Set([
   'settingRanges',
   'inlinedAs',
   'hasPercentSign',
+  'unread',
   'nameLines',
 ]);
 

@@ -8,7 +8,8 @@ import { load, uri } from './maps/samples.ts';
 /** The demands in Mbps, or else the only finding. */
 function read(lines: string, file?: string): string {
   const loaded = load(`node a  node b  node s[3]\n${lines}`, file);
-  const { system, findings } = loaded.findings.length > 0 ? { ...loaded, system: null } : expand(loaded.code);
+  const { system, findings: all } = loaded.findings.length > 0 ? { ...loaded, system: null } : expand(loaded.code);
+  const findings = all.filter(({ code }) => code !== 'DS1284');
   expect(findings.length).toBeLessThan(2);
   if (findings[0]) return `${findings[0].message} ${findings[0].help}`;
   const { from, to, rate } = system!.demands!;
@@ -32,6 +33,12 @@ test.each([
   'Mbps,a,b\na,x,1.5\nb,2e3,-',
   'Traffic (Mbps)\n\t\tb\ta\tTotal\n\ta\t1,5\t0\t1,5\n\tb\t0\t2 000\t2000\n\tTotal\t1,5\t2000\t2001,5',
   'from \\ to (Gbps),a,b\na,,0.0015\nb,2,',
+  'from,to,value,unit\na,b,1500,kbps\nb,a,2,Gbps',
+  'from,to,Mbps\na,b,1.5\nb,a,"2,000"\nGesamt,,2001.5',
+  'time,from,to,Mbps\n08:00,a,b,1\n09:00,A,B,1.5\n08:00,b,a,2G\n09:00,b,a,7',
+  'Date,Hour,from,to,Mbps\nMon,8,a,b,1\nMon,8,a,b,0.5\nTue,8,a,b,1.25\nMon,9,b,a,2000\nMon,10,b,a,2000',
+  'from;to;Uhrzeit;Mbps\na;b;8:00;1,5\na;b;9:00;1\nb;a;9:00;2000',
+  'from,to,updated,Mbps\na,b,2026-01-01,1.5\nb,a,2026-01-02,2000',
 ])('reads %j', (file) => expect(read('traffic "t.csv"', file)).toBe('a>b 1.5, b>a 2000'));
 
 test('a pair is not taken for headings', () => {

@@ -8,7 +8,7 @@ import { TableError } from '../../../src/base/csv.ts';
 import { ImportError } from '../../../src/platforms/import/network.ts';
 import { readValidators, wholeSet } from '../../../src/platforms/import/validators.ts';
 import { writeValidators } from '../../../src/platforms/import/write-validators.ts';
-import { analyze } from '../../analysis/engine/commands.ts';
+import { analyze, check } from '../../analysis/engine/commands.ts';
 import { expectPlainSource } from '../../support/generated-source.ts';
 import { fuzz, mutatedFiles, resultOrError } from '../../support/mutations.ts';
 
@@ -40,12 +40,54 @@ const clique = {
   extraData: `0x${'00'.repeat(32)}${address(1)}${address(2)}${'00'.repeat(65)}`,
 };
 
+const ibft1 = `0x${'00'.repeat(32)}${rlpList(`${rlpList(`94${address(1)}94${address(2)}`)}80c0`)}`;
+
+const initial = [5, 2].map((power) => ({ pub_key: { ed25519: address(power) }, power: `${power}` }));
+const consumer = (ccvconsumer: object) => ({ ...cosmos, app_state: { ...cosmos.app_state, ccvconsumer } });
+const enabled = { params: { enabled: true }, provider: { initial_val_set: initial } };
+const wrapped = (value: object) => ({ value: { msg: [{ type: 'cosmos-sdk/MsgCreateValidator', value }] } });
+const gentxs = [
+  wrapped({ description: { moniker: 'a' }, value: { amount: '3' } }),
+  wrapped({ Description: {}, delegation: { amount: '8' } }),
+];
+const limited = (block: object) => ({ ...comet, consensus_params: { block } });
+const samples = [limited({ max_bytes: '9', max_gas: '9' }), cosmos, besu(4), clique, consumer(enabled), { app_state: { gentxs } }];
+
+test('older chains spell their transactions differently', () => {
+  expect(stakesOf({ app_state: { genutil: { gentxs } } })).toEqual([8, 3]);
+  expect(stakesOf({ app_state: { gentxs, stake: { params: { max_validators: 1 } } } })).toEqual([8]);
+});
+
+test('a consumer chain has the validators of its provider, once it has changed over', () => {
+  expect(stakesOf(consumer(enabled))).toEqual([5, 2]);
+  expect(read(consumer(enabled)).unread).toEqual([{ kind: 'validators', reason: 'consumer', count: 3 }]);
+  expect(stakesOf(consumer({ params: { enabled: true }, initial_val_set: initial, provider: { initial_val_set: [] } }))).toEqual([5, 2]);
+  expect(stakesOf(consumer({ ...enabled, params: { enabled: false } }))).toEqual([9, 7, 4]);
+  expect(stakesOf(consumer({ ...enabled, preCCV: true }))).toEqual([9, 7, 4]);
+  expect(read(consumer({ ...enabled, preCCV: true })).unread).toContainEqual({ kind: 'changeover' });
+});
+
+test('the size of blocks limits the calls, and their other limits are named', () => {
+  const codesOf = (max_bytes: string) => {
+    const load = 'node user  workload Load on user { call Submit(payload(1KB)) with (rate: 300/s) }\n}';
+    return check(imported(limited({ max_bytes })).replace(/}\n$/, load)).errors.map(({ code }) => code);
+  };
+  expect([codesOf('200000').includes('DS3601'), codesOf('22020096').includes('DS3601')]).toEqual([true, false]);
+  expect(imported(limited({ max_bytes: '22020096', max_gas: '-1' }))).toBe(imported(comet));
+  expect(imported({ app_state: {}, consensus: { validators, params: { block: { max_bytes: '-1' } } } })).toContain('bytes: 104857600B');
+  expect(read(limited({ max_gas: '-1' })).unread).toEqual([]);
+  const old = read({ ...comet, consensus_params: { block_size_params: { max_bytes: 5000, max_txs: 10, max_gas: '7' } } });
+  expect(old).toMatchObject({ chain: { settings: ['max_block_bytes: 5000B'] }, unread: [{ key: 'max_gas' }, { key: 'max_txs' }] });
+  const { unread } = read({ ...besu(4, { qbft: { xBlockPeriodMilliSeconds: 500 } }), gasLimit: '0x47b760' });
+  expect(unread).toMatchObject([{ key: 'gasLimit' }, { key: 'xblockperiodmilliseconds' }]);
+});
+
 test('the validators of the first block are read', () => {
   expect(stakesOf(comet)).toEqual([5, 3]);
   expect(stakesOf({ result: { genesis: comet } })).toEqual([5, 3]);
   expect(stakesOf({ consensus: { validators }, app_state: { staking: { ...staking, exported: true } } })).toEqual([5, 3]);
   expect(stakesOf(cosmos)).toEqual([9, 7, 4]);
-  expect(read(cosmos).omitted).toEqual(['1 validator in jail', '1 validator beyond `max_validators`']);
+  expect(read(cosmos).unread).toEqual(['jailed', 'beyond-limit'].map((reason) => ({ kind: 'validators', reason, count: 1 })));
   for (const count of [1, 2, 3, 12, 13, 200]) expect(stakesOf(besu(count))).toHaveLength(count);
   // As the example with four validators in Besu's manual begins.
   expect(besu(4).extraData).toMatch(/^0xf87aa0/);
@@ -63,6 +105,10 @@ test.each([
 test.each([
   [{ chain_id: 'a' }, 'neither'],
   [{ ...comet, validators: [...validators, ...validators] }, '`validators[2].pub_key` is also'],
+  [consumer({ params: { enabled: true } }), 'no validators from the provider chain'],
+  [{ app_state: { ccvconsumer: {} } }, 'no validators from the provider chain'],
+  [{ config: { ibft: {} }, extraData: ibft1 }, 'IBFT 1.0'],
+  [{ config: { ibft: {}, qbft: {} }, extraData: ibft1 }, 'IBFT 1.0'],
   [besu(0), 'lists no validators'],
   [besu(4, { ethash: {} }), 'has none of'],
   [besu(4, { qbft: { validatorcontractaddress: address(0) } }), 'from a contract'],
@@ -82,17 +128,17 @@ function listMutants(value: unknown): unknown[] {
 test('no result or error has a key or an address, wherever it stands', () => {
   const outputOf = (genesis: unknown) => {
     try {
-      return imported(genesis as object) + read(genesis as object).omitted;
+      return imported(genesis as object) + JSON.stringify(read(genesis as object).unread);
     } catch (error) {
       if (error instanceof ImportError) return error.message;
       throw error;
     }
   };
-  expect([comet, cosmos, besu(4), clique].flatMap(listMutants).map(outputOf).join()).not.toContain('c0ffee');
+  expect(samples.flatMap(listMutants).map(outputOf).join()).not.toContain('c0ffee');
 });
 
 test('a mutated genesis becomes a file that parses, or is refused', () => {
-  fuzz(mutatedFiles([comet, cosmos, besu(4), clique]), 2000, (text) => {
+  fuzz(mutatedFiles(samples), 2000, (text) => {
     const page = resultOrError(ImportError, () => resultOrError(TableError, () => readValidators(text)));
     const source = page && resultOrError(ImportError, () => writeValidators(wholeSet([page]), 'file', page.chain));
     if (source !== null) expectPlainSource(source);

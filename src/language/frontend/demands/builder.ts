@@ -1,5 +1,3 @@
-import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { isTotal, readNumber, splitUnit } from '../../../base/table.ts';
 import { counted } from '../../../base/units.ts';
 import type { Unread } from '../../../base/unread.ts';
@@ -24,7 +22,7 @@ export const isNothing = (cell: string): boolean => /^[-\u2013\u2014]*$/.test(ce
 
 /** Collects the demands that a reader finds. Throws MapError. */
 export class DemandBuilder {
-  private readonly table: { [Key in keyof DemandTable]: DemandTable[Key][number][] } = {
+  private readonly table: { [Key in Exclude<keyof DemandTable, 'times'>]: DemandTable[Key][number][] } = {
     names: [],
     nameLines: [],
     from: [],
@@ -77,39 +75,23 @@ export class DemandBuilder {
     const { table, lineWithoutUnit, times } = this;
     if (table.amounts.length === 0)
       throw new MapError('it has no traffic', 'Write rows such as `a,b,5Gbps`, or a matrix with names in its first row and column.');
-    const firstRows = new PairTable(table.names.length, times.length);
-    const groups = new Map<number, number[]>();
-    for (const [row, from] of table.from.entries()) {
-      const first = firstRows.get(from, table.to[row] as number);
-      if (first < 0) firstRows.set(from, table.to[row] as number, row);
-      else getOrInsert(groups, first, () => [first]).push(row);
-    }
-    const byTime = Array.from(groups.values(), (rows) => [...groupBy(rows, (row) => times[row]).values()]);
-    const dropped = new Set(byTime.flatMap((parts) => this.listOffPeak(parts)));
-    const keep = <Item>(column: readonly Item[]): Item[] => column.filter((_, row) => !dropped.has(row));
-    const kept = { ...table, from: keep(table.from), to: keep(table.to), amounts: keep(table.amounts), hasUnit: keep(table.hasUnit) };
-    return { table: kept, lineWithoutUnit, unread: [...unread, ...this.listRepeated(byTime.flat())] };
+    const hasTimes = times.some((time) => time !== times[0]);
+    return { table: hasTimes ? { ...table, times } : table, lineWithoutUnit, unread: [...unread, ...this.listRepeated()] };
   }
 
-  /** @param parts the rows of one pair for each time. Only those with the highest sum count. */
-  private listOffPeak(parts: readonly (readonly number[])[]): readonly number[] {
-    const { amounts, hasUnit } = this.table;
-    const rows = parts.flat();
-    const bare = rows.find((row) => !hasUnit[row]);
-    if (parts.length > 1 && bare !== undefined && rows.some((row) => hasUnit[row]))
-      failAtLine(this.lines[bare] as number, 'has a number without a unit, unlike another time of its pair', 'Add the unit.');
-    const sums = parts.map((part) => part.reduce((sum, row) => sum + (amounts[row] as number), 0));
-    const peak = sums.indexOf(sums.reduce((most, sum) => Math.max(most, sum)));
-    return parts.toSpliced(peak, 1).flat();
-  }
-
-  /** @param parts the rows of each pair and time. */
-  private listRepeated(parts: readonly (readonly number[])[]): Unread[] {
+  private listRepeated(): Unread[] {
     const { names, from, to } = this.table;
     const endsOf = (row: number): [string, string] => [names[from[row] as number] as string, names[to[row] as number] as string];
-    const rows = parts.flatMap((part) => part.slice(1)).filter((row) => !endsOf(row).some(isTotal));
-    if (rows.length === 0) return [];
-    const first = rows.reduce((least, row) => Math.min(least, row));
-    return [{ kind: 'repeated-pairs', ends: endsOf(first), line: this.lines[first] as number, count: rows.length }];
+    const lastTimes = new PairTable(names.length, from.length);
+    const rows = [...from.keys()].sort((a, b) => (this.times[a] as number) - (this.times[b] as number));
+    const repeated = rows.filter((row) => {
+      const pair = [from[row] as number, to[row] as number] as const;
+      const isRepeated = lastTimes.get(...pair) === this.times[row];
+      lastTimes.set(...pair, this.times[row] as number);
+      return isRepeated && !endsOf(row).some(isTotal);
+    });
+    const [first] = repeated;
+    if (first === undefined) return [];
+    return [{ kind: 'repeated-pairs', ends: endsOf(first), line: this.lines[first] as number, count: repeated.length }];
   }
 }

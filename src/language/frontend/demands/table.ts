@@ -1,6 +1,6 @@
 import type { Row } from '../../../base/csv.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { consistsOf, isHarmless, splitHeading } from '../../../base/headings.ts';
+import { isHarmless, splitHeading } from '../../../base/headings.ts';
 import { type Layout, maxRowsAbove, Table } from '../../../base/table.ts';
 import type { Unread } from '../../../base/unread.ts';
 import { fieldKey, fieldNames } from '../maps/fields.ts';
@@ -59,7 +59,8 @@ function readPairs(table: Table<DemandLayout>, { to, rate, unit, times }: PairCo
     const beside = unitCell === '' ? undefined : readRateUnit(unitCell);
     const usual = ofHeading ?? (beside || ofTitle);
     isUnitRead &&= beside === undefined || beside === usual;
-    const time = getOrInsert(periods, times.map((column) => cells[column]).join('\n'), () => periods.size);
+    const period = times.length > 0 ? times.map((column) => cells[column]).join('\n') : '';
+    const time = getOrInsert(periods, period, () => periods.size);
     const cell = table.settleMark(cells[rate] as string, rate) ?? refuseMark(number, cells[rate] as string);
     builder.add(builder.mention(cells[from], number), builder.mention(cells[to], number), cell, number, usual, time);
   }
@@ -114,13 +115,13 @@ function recognizeHeadings(heading: Row, top: readonly Row[]): DemandLayout | un
   return { heading, first: heading, names: [from, to], from, pair: { to, rate, times, ...(unit !== undefined && { unit }) } };
 }
 
-const timeWords: ReadonlySet<string> = new Set([...fieldNames.time, ...fieldNames.timeQualifiers]);
+const timeWords: readonly string[] = [...fieldNames.time, ...fieldNames.timeQualifiers];
 
 /** A clock time or a date counts under any heading, unless it only dates an event, as `updated` does. */
 function holdsTimes(heading: string, sample: string): boolean {
-  if (hasWord(heading, fieldNames.time) && consistsOf(heading, timeWords) && readUnitIn(heading) === undefined) return true;
+  if (hasWord(heading, fieldNames.time) && splitHeading(heading).every((word) => timeWords.includes(word))) return true;
   const isTime = /^(\d\d?:\d\d|\d{4}-\d\d-\d\d|\d\d?[./]\d\d?[./]\d{4}\b)/.test(sample);
-  return isTime && !hasWord(heading, fieldNames.event) && (heading === '' || !isHarmless(heading) || hasWord(heading, ['start', 'end']));
+  return isTime && !hasWord(heading, fieldNames.event) && (heading === '' || !isHarmless(heading));
 }
 
 /** `Source` comes before `Source port`. */

@@ -11,7 +11,6 @@ import { spanOf } from '../syntax.ts';
 import { elaborateAttributes } from './attributes.ts';
 import type { SystemContext } from './system-context.ts';
 import { elaborateNodes } from './system-network.ts';
-import { noteUnread } from './unread.ts';
 
 /** By the version of a file. */
 const readings = new WeakMemo<object, DemandReading | MapError>();
@@ -58,7 +57,6 @@ function elaborateTrafficFile(node: Traffic, path: string, { context, scope, fil
   const reading = readings.get(file, () => readDemands(text, isJson));
   if (reading instanceof MapError) return refuse(`\`${path}\` can't be read: ${reading.message}`, reading.help);
   const { table, lineWithoutUnit, unread } = reading;
-  noteUnread(path, unread, spanOf(node.from), context);
-  if (lineWithoutUnit === undefined || attributes.some(({ name }) => name === 'unit')) return { path, table, attributes, span };
+  if (lineWithoutUnit === undefined || attributes.some(({ name }) => name === 'unit')) return { path, table, unread, attributes, span };
   return refuse(`line ${lineWithoutUnit} of \`${path}\` has a number without a unit`, 'Say what 1 means, as in `with (unit: 1Mbps)`.');
 }

@@ -1,9 +1,9 @@
 import { Memo, WeakMemo } from '../../../base/memo.ts';
 import { listed } from '../../../base/units.ts';
 import { mapAttributes } from '../../model/builtins/attributes.ts';
-import type { MapCode } from '../../model/network/map.ts';
+import type { MapCode, NetworkMap } from '../../model/network/map.ts';
 import type { Attribute, Expression, NodeGroup, SystemMember } from '../generated/ast.ts';
-import type { MapOptions, MapReading } from '../maps/builder.ts';
+import type { MapOptions } from '../maps/builder.ts';
 import { mapExtensions, mapFormatOf } from '../maps/formats.ts';
 import { MapError } from '../maps/map-error.ts';
 import { readMap } from '../maps/read-map.ts';
@@ -11,12 +11,11 @@ import { nameSpanOf, spanOf, spanOfProperty, textOf } from '../syntax.ts';
 import { valueDeclaration } from './attributes.ts';
 import type { Elaboration } from './context.ts';
 import type { SystemContext } from './system-context.ts';
-import { noteUnread } from './unread.ts';
 
 type GroupOptions = MapOptions & { readonly hosts?: readonly string[] };
 
 /** By the version of a file, and then by the options. */
-const readings = new WeakMemo<object, Memo<MapReading | MapError>>();
+const readings = new WeakMemo<object, Memo<NetworkMap | MapError>>();
 
 export const isMapOption = ({ name }: Attribute): boolean => Object.hasOwn(mapAttributes, name);
 
@@ -47,14 +46,8 @@ export function elaborateMap(node: NodeGroup, path: string, { context, file: { t
   const isTraffic = (member: SystemMember): boolean =>
     member.$type === 'Traffic' && member.from?.$type === 'StringLiteral' && tables.get(member.from.value)?.text === text;
   const hasTraffic = node.$container.members.some(isTraffic);
-  const { unread, ...contents } = map;
-  noteUnread(
-    path,
-    unread.filter(({ kind }) => kind !== 'demands' || !hasTraffic),
-    span,
-    context,
-  );
-  return { ...contents, path, span, ...(hosts && { hosts }) };
+  const unread = map.unread.filter(({ kind }) => kind !== 'demands' || !hasTraffic);
+  return { ...map, unread, path, span, ...(hosts && { hosts }) };
 }
 
 /** `*` stands for any text, and letter case doesn't count. Names may have the other special characters of globs. */

@@ -1,4 +1,5 @@
-import { MapBuilder, type MapOptions, type MapReading } from './builder.ts';
+import type { NetworkMap } from '../../model/network/map.ts';
+import { MapBuilder, type MapOptions } from './builder.ts';
 import { type Fields, fieldKey } from './fields.ts';
 import { lineAt } from './map-error.ts';
 import { readYamlTree, type Tree } from './yaml-tree.ts';
@@ -18,7 +19,7 @@ const child = (tree: Tree | undefined, key: string): Tree | undefined => tree?.m
 const inherit = (layers: readonly (Tree | undefined)[], key: string): string =>
   layers.map((layer) => child(layer, key)?.text).find(Boolean) ?? '';
 
-export function readContainerlab(text: string, options: MapOptions): MapReading {
+export function readContainerlab(text: string, options: MapOptions): NetworkMap {
   const map: MapBuilder = new MapBuilder(options, (at) => lineAt(text, at));
   const action = text.search(/\{\{-?\s*(range|if|with|template|block)\b/);
   if (action >= 0) map.fail(action, 'is part of a template', 'Name the topology that is rendered from it.');
@@ -26,7 +27,7 @@ export function readContainerlab(text: string, options: MapOptions): MapReading 
   const nodes = child(topology, 'nodes')?.members;
   if (!topology || !nodes?.size) map.fail(topology?.at ?? 0, "doesn't begin a `topology` with `nodes`");
   if (options.isOneWay) map.fail(topology.at, 'begins a lab, whose links are all two-way', 'Remove `one_way`.');
-  for (const key of inheritedKeys) map.nodeLog.markRead(key);
+  map.nodeLog.markRead(...inheritedKeys);
   const parents: Sidecar[] = [];
   for (const [name, node] of nodes) {
     const layers = listLayers(node, topology);

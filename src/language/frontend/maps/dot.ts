@@ -1,4 +1,5 @@
-import { MapBuilder, type MapOptions, type MapReading } from './builder.ts';
+import type { NetworkMap } from '../../model/network/map.ts';
+import { MapBuilder, type MapOptions } from './builder.ts';
 import type { FieldLog } from './field-log.ts';
 import { type Fields, fieldKey } from './fields.ts';
 import { limitCount, limitMatches, lineAt } from './map-error.ts';
@@ -12,7 +13,7 @@ interface Scope {
 }
 
 /** Follows the grammar at graphviz.org/doc/info/lang.html. */
-export function readDot(text: string, options: MapOptions): MapReading {
+export function readDot(text: string, options: MapOptions): NetworkMap {
   limitMatches('link', text, /[^-]-[->](?!-)/g);
   return new DotReader(text, options).graph();
 }
@@ -34,7 +35,7 @@ class DotReader {
     });
   }
 
-  graph(): MapReading {
+  graph(): NetworkMap {
     const { scanner } = this;
     this.map.links.isStrict = /^strict$/i.test(scanner.token);
     if (this.map.links.isStrict) scanner.next();

@@ -34,8 +34,8 @@ export class FieldLog {
     for (const [key, value] of fields) if (!this.seen.has(key) && !isBlank(value.trim())) this.seen.add(key);
   }
 
-  markRead(key: string): void {
-    this.read.add(key);
+  markRead(...keys: readonly string[]): void {
+    for (const key of keys) this.read.add(key);
   }
 
   /** The value with this meaning, unless it is blank. */

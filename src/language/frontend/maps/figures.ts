@@ -18,6 +18,7 @@ export const readBandwidthUnit = (text: string): number => readRateUnit(text.rep
 
 /** The bits per second of `100G`, `10GE`, or a bundle such as `2x10G`, `10G*2` or `4xGE`. `usual` is the unit of a bare number. */
 export function readBandwidth(text: string, usual: number): number {
+  if (/^\d{1,15}$/.test(text)) return Math.round(Number(text) * usual);
   const [, before, own = '', after] = /^(?:([1-9]\d{0,3}) ?[x\u00d7*] ?)?(.*?)(?: ?[x\u00d7*] ?([1-9]\d{0,3}))?$/is.exec(text) ?? [];
   if (before && after) return Number.NaN;
   const [digits, unit] = splitUnit(own.replace(/^(?=g(e|be|ige)$)/i, '1'));

@@ -1,13 +1,14 @@
 import type { XmlElement } from '@rgrove/parse-xml';
 import { asClause } from '../../../base/json-mistake.ts';
+import type { NetworkMap } from '../../model/network/map.ts';
 import { maxNesting } from '../limits.ts';
-import { MapBuilder, type MapOptions, type MapReading } from './builder.ts';
+import { MapBuilder, type MapOptions } from './builder.ts';
 import type { FieldLog } from './field-log.ts';
 import type { Fields } from './fields.ts';
 import { failAtLine, limitMatches, lineAt, MapError } from './map-error.ts';
 import { xmlParser } from './parsers.cjs';
 
-export function readGraphml(text: string, options: MapOptions): MapReading {
+export function readGraphml(text: string, options: MapOptions): NetworkMap {
   limitMatches('node', text, /<(\w+:)?node\s/g);
   limitMatches('link', text, /<(\w+:)?edge\s/g);
   limitMatches('element', text, /<[^/]/g);

@@ -1,6 +1,7 @@
 import { unquotedJsonMistake } from '../../../base/json-mistake.ts';
+import type { NetworkMap } from '../../model/network/map.ts';
 import { maxNesting } from '../limits.ts';
-import { MapBuilder, type MapOptions, type MapReading, readLabels } from './builder.ts';
+import { MapBuilder, type MapOptions, readLabels } from './builder.ts';
 import { fieldKey, fieldNames, fieldOf, isKnown, nested } from './fields.ts';
 import { failAtLine, limitCount, limitMatches, lineAt } from './map-error.ts';
 import { Scanner } from './scanner.ts';
@@ -11,7 +12,7 @@ interface List {
 }
 
 /** Reads node-link data, as NetworkX, D3, Gephi and `lncli describegraph` write it. */
-export function readJsonMap(text: string, options: MapOptions): MapReading {
+export function readJsonMap(text: string, options: MapOptions): NetworkMap {
   limitMatches('link', text, new RegExp(`"(${fieldNames.ends.map(([, to]) => to).join('|')})"\\s*:`, 'g'));
   const root = parse(text);
   const nodes = listIn(root, fieldNames.nodes) ?? { key: '', items: [] };
@@ -22,6 +23,7 @@ export function readJsonMap(text: string, options: MapOptions): MapReading {
   const map = new MapBuilder(options, (at) => lineAt(text, at < count ? offsetOf(text, nodes, at) : offsetOf(text, links, at - count)));
   const sample = fieldsOf(links.items[0]);
   const [from = '', to = ''] = fieldNames.ends.find((keys) => keys.every((key) => sample.has(key))) ?? [];
+  map.linkLog.markRead(from, to);
   // If nodes have no ids, D3 links them by their position.
   const isByPosition = entriesOf(links.items[0]).some(([key, value]) => key === from && typeof value === 'number');
   const positions = nodes.items.map((node) => listIn(node, fieldNames.position)?.items);

@@ -114,7 +114,8 @@ export class LinkList {
       this.keys.bandwidth ??= key;
       return bandwidth;
     }
-    log.reject(splitUnit(text)[1] || usual ? 'bandwidth' : 'unit', key, at);
+    const problem = /\d,\d{3}(?!\d)/.test(text) ? 'mark' : 'bandwidth';
+    log.reject(splitUnit(text)[1] || usual ? problem : 'unit', key, at);
     return Number.NaN;
   }
 

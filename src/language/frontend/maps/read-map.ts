@@ -1,5 +1,6 @@
+import type { NetworkMap } from '../../model/network/map.ts';
 import { mapTooLarge, maxMapBytes } from '../limits.ts';
-import type { MapOptions, MapReading } from './builder.ts';
+import type { MapOptions } from './builder.ts';
 import { readContainerlab } from './containerlab.ts';
 import { readDot } from './dot.ts';
 import type { MapFormat } from './formats.ts';
@@ -9,7 +10,7 @@ import { readJsonMap } from './json.ts';
 import { MapError } from './map-error.ts';
 import { readEdgeList, readLinkTable } from './table.ts';
 
-const readers: Readonly<Record<MapFormat, (text: string, options: MapOptions) => MapReading>> = {
+const readers: Readonly<Record<MapFormat, (text: string, options: MapOptions) => NetworkMap>> = {
   edges: readEdgeList,
   csv: readLinkTable,
   graphml: readGraphml,
@@ -20,7 +21,7 @@ const readers: Readonly<Record<MapFormat, (text: string, options: MapOptions) =>
 };
 
 /** The map, or its first mistake. */
-export function readMap(format: MapFormat, text: string, options: MapOptions = {}): MapReading | MapError {
+export function readMap(format: MapFormat, text: string, options: MapOptions = {}): NetworkMap | MapError {
   if (options.columns && format !== 'edges' && format !== 'csv') return new MapError('only edge lists and CSV have `columns`');
   return readDataFile(text, (plain) => readers[format](plain, options));
 }

@@ -2,7 +2,8 @@ import type { Row } from '../../../base/csv.ts';
 import { type Layout, maxRowsAbove, type RowSource, Table } from '../../../base/table.ts';
 import { listed } from '../../../base/units.ts';
 import type { Unread } from '../../../base/unread.ts';
-import { MapBuilder, type MapOptions, type MapReading } from './builder.ts';
+import type { NetworkMap } from '../../model/network/map.ts';
+import { MapBuilder, type MapOptions } from './builder.ts';
 import { fieldKey, fieldNames } from './fields.ts';
 import { findBandwidthUnit, refuseMark } from './figures.ts';
 import { checkEnds, checkFirstRow, type Survey } from './link-rows.ts';
@@ -30,16 +31,16 @@ const figureKeys: readonly string[] = [
 ];
 
 interface Reading {
-  readonly map: MapReading;
+  readonly map: NetworkMap;
   readonly hasChains: Survey['hasChains'];
 }
 
-export function readLinkTable(text: string, options: MapOptions): MapReading {
+export function readLinkTable(text: string, options: MapOptions): NetworkMap {
   limitMatches('link', text, /^./gm, maxRowsAbove);
   return readLinks(csvTable(text), options, false).map;
 }
 
-export function readEdgeList(text: string, options: MapOptions): MapReading {
+export function readEdgeList(text: string, options: MapOptions): NetworkMap {
   limitMatches('link', text, /^[^#%\r\n]/gm, maxRowsAbove);
   const words = wordTable(text);
   const [first = ''] = /^[ \t]*(?!\/\/)[^\s#%].*/m.exec(text) ?? [];
@@ -54,7 +55,7 @@ export function readEdgeList(text: string, options: MapOptions): MapReading {
 }
 
 /** `Paris,FR Lyon,FR` has commas in its names, and `New York,Boston` has spaces. */
-function chooseReading(words: RowSource, csv: RowSource, first: Row, options: MapOptions): MapReading {
+function chooseReading(words: RowSource, csv: RowSource, first: Row, options: MapOptions): NetworkMap {
   const [byWords, byCsv] = [tryReading(words, options), tryReading(csv, options)];
   if (byCsv instanceof MapError) {
     const areAlike = first.cells.slice(0, 2).every((end) => end.includes(csv.delimiter));
@@ -107,7 +108,7 @@ function readLinks(source: RowSource, options: MapOptions, isEdgeList: boolean):
   const survey: Survey = { links, sources, targets, hasChains, wide };
   if (isGuessed) checkEnds(rows, survey);
   if (isEdgeList && !heading) checkFirstRow(rows, columns, survey);
-  return { map: builder.finish([...table.listRowsAbove(), ...(heading ? [] : findFurtherWords(rows(), columns))]), hasChains };
+  return { map: builder.finish([...table.listRowsAbove(), ...(heading || !wide ? [] : findFurtherWords(rows(), columns))]), hasChains };
 }
 
 /** Without headings, nothing says what the other columns mean. */
@@ -139,7 +140,8 @@ function listKeys(table: Table<LinkLayout>, { linkLog, links }: MapBuilder): Fie
   }
   return Array.from(keys, ([key, column]): FieldColumn => {
     const isRouting = key !== links.ductKey && (fieldNames.metric.includes(key) || findBandwidthUnit(key) !== undefined);
-    if (isRouting) return { key, column, read: (cell) => table.settleMark(cell, column) ?? 'ambiguous' };
+    // With a comma, the number is reported as ambiguous.
+    if (isRouting) return { key, column, read: (cell) => table.settleMark(cell, column) ?? cell.replace('.', ',') };
     if (!figureKeys.includes(key)) return { key, column, read: (cell) => cell };
     // No link takes `1,234 ms`, unless that is a fraction.
     return { key, column, read: (cell, line) => table.settleMark(cell, column) ?? (cell.endsWith('ms') ? cell : refuseMark(line, cell)) };

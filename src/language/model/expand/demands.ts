@@ -67,11 +67,35 @@ function addFile(context: ExpandContext, line: DemandCode<DemandFile>, columns: 
   const { scale, unit } = new Attributes(context, trafficFileAttributes, line.attributes).values();
   context.broken ||= unit === null && table.hasUnit.includes(false);
   const nodes = findNodes(context, line);
-  table.amounts.forEach((amount, at) => {
-    const from = nodes[table.from[at] as number];
-    const to = nodes[table.to[at] as number];
-    if (from && to) add(columns, from.index, to.index, amount * scale * (table.hasUnit[at] ? 1 : (unit ?? 0)));
-  });
+  const peaks = table.times && new Map<string, PairRates>();
+  for (const [at, amount] of table.amounts.entries()) {
+    const from = nodes[table.from[at] as number]?.index;
+    const to = nodes[table.to[at] as number]?.index;
+    if (from === undefined || to === undefined) continue;
+    const rate = amount * scale * (table.hasUnit[at] ? 1 : (unit ?? 0));
+    if (!peaks) {
+      add(columns, from, to, rate);
+      continue;
+    }
+    const { byTime } = getOrInsert(peaks, `${from} ${to}`, () => ({ from, to, byTime: new Map<number, number>() }));
+    const time = table.times?.[at] as number;
+    byTime.set(time, (byTime.get(time) ?? 0) + rate);
+  }
+  // No hour has more traffic on any link than all peaks together.
+  for (const { from, to, byTime } of peaks?.values() ?? []) {
+    add(
+      columns,
+      from,
+      to,
+      [...byTime.values()].reduce((most, rate) => Math.max(most, rate)),
+    );
+  }
+}
+
+interface PairRates {
+  readonly from: number;
+  readonly to: number;
+  readonly byTime: Map<number, number>;
 }
 
 const loosen = (name: string): string =>

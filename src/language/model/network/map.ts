@@ -1,5 +1,6 @@
 import { WeakMemo } from '../../../base/memo.ts';
 import type { Span } from '../../../base/source.ts';
+import type { Unread } from '../../../base/unread.ts';
 import type { Coordinates } from './distance.ts';
 
 /** The contents of a map's file. Nodes are positions in `names`. */
@@ -24,6 +25,7 @@ export interface NetworkMap extends Pick<GroupMap, 'latitudes' | 'longitudes' | 
   /** Whether every link states a latency, rather than a length or nothing. */
   readonly hasAllLatencies: boolean;
   readonly isOneWay: boolean;
+  readonly unread: readonly Unread[];
 }
 
 /** The map of `node NAME from "FILE"`, as it was read. */

@@ -37,9 +37,10 @@ test('a mark that can be read in two ways is read if the shares are the same', (
 });
 
 test('rows and columns that are left out are listed', () => {
-  const { validators, omitted } = readValidators('name,weight,stake,commission,rack\na,1,70,5%,1\nb,1,30,7%,2\nTotal,2,100,,');
+  const { validators, unread } = readValidators('name,weight,stake,commission,rack\na,1,70,5%,1\nb,1,30,7%,2\nTotal,2,100,,');
   expect(validators.map(({ domains }) => [...domains.keys()])).toEqual([['rack'], ['rack']]);
-  expect(omitted).toEqual(['`weight`', '"commission"', 'row 4'].map((part) => expect.stringContaining(part)));
+  expect(unread).toMatchObject([{ names: ['weight'] }, { names: ['commission'] }, { kind: 'total', line: 4 }]);
+  expect(readValidators('id,moniker,address,stake,Comment,empty\n1,a,b,5,new,').unread).toEqual([]);
 });
 
 test.each([
@@ -80,7 +81,7 @@ test('only known kinds of columns become domains, and nothing is copied from the
   const table = 'address,stake,status,rpc,host,Cloud provider,Signer domain\nhttps://a/SECRET,1,SECRET,SECRET,https://a/SECRET,aws,north';
   expect(imported(table)).not.toMatch(/secret/i);
   expect(imported(table).match(/(?<= {2}domain )\w+/g)).toEqual(['cloud_provider', 'signer']);
-  expect(readValidators(table).omitted).toEqual(['"status"', '"rpc"', '"host"'].map((part) => expect.stringContaining(part)));
+  expect(readValidators(table).unread).toMatchObject([{ names: ['status', 'rpc'] }, { of: 'urls', names: ['host'] }]);
 });
 
 test('names in other scripts survive', () => {

@@ -1,11 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { mapAssumptions } from '../../../../src/analysis/views/summary/map-assumptions.ts';
 import type { MapOptions } from '../../../../src/language/frontend/maps/builder.ts';
 import { MapError } from '../../../../src/language/frontend/maps/map-error.ts';
 import { readMap } from '../../../../src/language/frontend/maps/read-map.ts';
 import { casesOf } from '../../../support/tries.ts';
-import { linksOf, load } from './samples.ts';
+import { linksOf } from './samples.ts';
 
 function read(text: string, options?: MapOptions): string {
   const map = readMap('edges', text, options);
@@ -71,12 +70,6 @@ test.each<Case>([
   [`line 2 ${third}`, 'Boston Rome\nNew York Boston'],
 ])('%s: %j', (...[expected, text, options]) => {
   expect(read(text, options)).toBe(expected);
-});
-
-test('the columns that are ignored are assumed', () => {
-  const assumed = (text: string): string[] => mapAssumptions(load('node pop from "links.txt"', text).system());
-  expect(assumed('a b 5 7\nb c 6 8')).toEqual(['`links.txt` is read ignoring everything from column 3 on (line 1)']);
-  expect(assumed('a b {}\nb c {}')).toEqual([]);
 });
 
 type Link = readonly [string, string];

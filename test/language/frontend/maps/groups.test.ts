@@ -52,6 +52,7 @@ test.each([
   ['node p from "m.dot"  link p["A"] -- p', '`p` has no node `A`'],
   ['node p from "m.dot" (columns: [0, 1])', '`columns` must be written like'],
   ['zone z  node p from "m.dot" in z (zones: "land")', '`p` has both a placement and `zones`'],
+  ['node p from "m.dot" (ducts: "duct")', "`m.dot` can't be read: no link has a `duct`"],
   ['node p from "/m.dot"', "`/m.dot` isn't the path of a map"],
   ['node p[2] (zones: "land")', 'a node group has no `zones`'],
 ])('one message for %s', (lines, start) => {

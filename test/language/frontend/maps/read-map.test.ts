@@ -39,6 +39,10 @@ const spellings: Case[] = [
   ['csv', 'a-b 0.5, b-c 2000', 'from,to,Delay (µs)\na,b,500\nb,c,2 s'],
   ['gml', '1-2 0.5', 'graph [ edge [ source 1 target 2 latency "500 us" ] ]'],
   ['dot', 'a-b', 'strict graph { a -- b; a -- b; b -- a }'],
+  ['csv', 'a-b 1.234, b-c 2.5', 'from;to;latency\na;b;1.234\nb;c;2.5'],
+  ['csv', 'a-b 1234, b-c 2.5', 'from\tto\tlatency\na\tb\t1.234\nb\tc\t2,5'],
+  ['csv', 'a-b 1.234', 'from,to,latency\na,b,"1,234 ms"'],
+  ['csv', 'a-b 2, Total-a 3', 'from,to,latency\na,b,2\nTotal,a,3\nTotal,,5'],
   ['csv', 'a-b 0.85', 'from,to,dist\na,b,100'],
   ['csv', 'a-b 4', 'One,Port,Other,Ping\na,1,b,4', { columns: ['one', 3, 'Ping'] }],
   ['csv', 'a-b', 'StartDevice,Port,EndDevice\na,1,b', { columns: [1, 3] }],
@@ -111,24 +115,48 @@ test.each<[MapFormat, string]>([
   ['dot', 'graph { a -- b [metric=10, bandwidth="2.5Gbps"]; a -- b [metric=20, bandwidthBps=125000000] }'],
   ['json', '{"links": [{"from": 1, "to": 2, "metric": 10, "bw_bps": 2.5e9}, {"from": 1, "to": 2, "metric": 20, "bw_bps": 1e9}]}'],
 ])('%s %#: parallel links have their own metric and bandwidth', (format, text) => {
-  expect(readMap(format, text)).toMatchObject({ metrics: [10, 20], bandwidths: [2.5e9, 1e9], ignoredParts: [] });
+  expect(readMap(format, text)).toMatchObject({ metrics: [10, 20], bandwidths: [2.5e9, 1e9], unread: [] });
 });
 
-test.each<[MapFormat, string, string]>([
-  ['csv', 'from,to,metric\na,b,1\nb,c,0.5', 'all metrics, because a link lacks a positive integer (line 3)'],
-  ['csv', 'from,to,bandwidth\na,b,40000', 'bandwidths without a unit such as `Mbps` (line 2)'],
-  ['csv', 'from,to,bandwidth\na,b,"1,000 Mbps"\nb,c,high', "bandwidths that aren't written like `2.5Gbps` (line 2)"],
-  ['gml', 'graph [ node [ id 1 lat 9 lon 9 ]\nnode [ id 2 lat 91 lon 9 ] ]', "all coordinates, because some aren't degrees (line 2)"],
-])('%s %#: odd figures are ignored', (format, text, part) => {
-  const { ignoredParts, metrics, bandwidths, longitudes } = readMap(format, text) as NetworkMap;
-  expect([ignoredParts, metrics, bandwidths, longitudes[0]]).toEqual([[part], undefined, undefined, Number.NaN]);
+test.each<[MapFormat, string, string, string, number]>([
+  ['csv', 'from,to,Metric\na,b,1\nb,c,0.5', 'metric', 'Metric', 3],
+  ['csv', 'from,to,bandwidth\na,b,40000', 'unit', 'bandwidth', 2],
+  ['csv', 'from,to,bandwidth\na,b,"1,000 Mbps"', 'mark', 'bandwidth', 2],
+  ['csv', 'from;to;bandwidth (Mbps)\na;b;1.000', 'mark', 'bandwidth (Mbps)', 2],
+  ['csv', 'from,to,Speed\na,b,high\nb,c,2x2x2G\nc,d,0x1G', 'bandwidth', 'Speed', 2],
+  ['gml', 'graph [ node [ id 1 lat 9 lon 9 ]\nnode [ id 2 lat 91 lon 9 ] ]', 'degrees', 'lat', 2],
+])('%s %#: odd figures are left unread', (format, text, problem, field, line) => {
+  const { unread, metrics, bandwidths, longitudes } = readMap(format, text) as NetworkMap;
+  expect([unread, metrics, bandwidths, longitudes[0]]).toEqual([
+    [{ kind: 'values', problem, field, line }],
+    undefined,
+    undefined,
+    Number.NaN,
+  ]);
+});
+
+test.each<[string, string, number]>([
+  ['capacity', '100G', 100],
+  ['bandwidth', '10GE', 10],
+  ['speed', '25 GbE', 25],
+  ['bw', '10GigE', 10],
+  ['bandwidth', '2x10G', 20],
+  ['bandwidth', '4 × 2.5 Gbps', 10],
+  ['bandwidth', '100GE*3', 300],
+  ['bandwidth', '4xGE', 4],
+  ['bandwidth (Gbps)', '2X40', 80],
+  ['bandwidth,unit', '400,Mbps', 0.4],
+  ['Capacity unit,Capacity', 'G,2x100', 200],
+  ['bandwidth,unit', '5G,Mbps', 5],
+])('%s %j is %d Gbps', (headings, cells, gbps) => {
+  expect(readMap('csv', `from,to,${headings}\na,b,${cells}`)).toMatchObject({ bandwidths: [gbps * 1e9], unread: [] });
 });
 
 test('a lab has inherited zones, and the figures of its links', () => {
   expect(readMap('containerlab', lab, { zones: 'site' })).toMatchObject({
     zones: ['east', 'east', 'west', 'west'],
     bandwidths: [1e11, Number.NaN, Number.NaN, Number.NaN],
-    ignoredParts: ['links with only one end in the lab (line 16)'],
+    unread: [{ kind: 'outer-links', line: 16 }],
   });
 });
 
