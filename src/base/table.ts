@@ -85,8 +85,8 @@ export class Table<Own extends Layout = Layout> {
   }
 
   /**
-   * Rewrites a number such as `1,234`, so that `readNumber` takes it as the other numbers of its column suggest. Without any, the usual
-   * mark for the delimiter is decimal. Null if that leaves it open.
+   * Rewrites a number such as `1,234` for `readNumber`. The usual mark for the delimiter is decimal, unless other numbers of the column
+   * contradict that. The other mark means what they show. Null if that leaves it open.
    */
   settleMark(cell: string, column?: number): string | null {
     if (!/[.,]\d{3}(?!\d)/.test(cell)) return cell;
@@ -94,7 +94,8 @@ export class Table<Own extends Layout = Layout> {
     if (!isAmbiguous(digits)) return cell;
     const [shown, rival] = this.listMarks(column);
     const usual = this.source.delimiter === ';' ? ',' : '.';
-    if (rival || !(shown || digits.includes(usual))) return null;
+    const isOpen = digits.includes(usual) ? shown !== undefined && shown !== usual : shown === undefined;
+    if (rival || isOpen) return null;
     return digits.replace(/[.,]/, (mark) => (mark === (shown ?? usual) ? '.' : '')) + unit;
   }
 

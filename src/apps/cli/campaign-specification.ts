@@ -16,7 +16,13 @@ import { Checker, type FileSource } from '../api/checker.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { displayPath, singleFile } from '../api/files.ts';
 import { installed } from '../api/installation.ts';
-import { correctionOfRuns, findCorrectionOfLoad, findCorrectionOfRounds, findCorrectionOfRoutes } from './corrected-runs.ts';
+import {
+  correctionOfRuns,
+  findCorrectionOfLoad,
+  findCorrectionOfReading,
+  findCorrectionOfRounds,
+  findCorrectionOfRoutes,
+} from './corrected-runs.ts';
 import { misreadConstants } from './misread-constants.ts';
 import type { QueuedSpecification } from './queue/batches.ts';
 
@@ -66,6 +72,7 @@ export function specificationOf(campaign: string, header: CampaignHeader, named?
     (header.correctedRuns ? null : correctionOfRuns(found.code, header.scenario)) ??
     (header.correctedRounds ? null : findCorrectionOfRounds(found.code, header.scenario)) ??
     (header.correctedRoutes ? null : findCorrectionOfRoutes(found.code, header.scenario)) ??
+    (header.correctedReading ? null : findCorrectionOfReading(found.code, header.scenario)) ??
     (header.correctedLoad ? null : findCorrectionOfLoad(found.code, header.scenario));
   const outdated = (reason: string): CampaignSpecification => ({
     ...found,
@@ -99,7 +106,14 @@ function loaded(campaign: string, header: CampaignHeader, named?: string): Campa
 
 /** Whether the seeds of two campaign files ran the same code. */
 export function isSameCode(a: { path: string; header: CampaignHeader }, b: { path: string; header: CampaignHeader }): boolean {
-  const corrections = ['correctedConstants', 'correctedRuns', 'correctedRounds', 'correctedRoutes', 'correctedLoad'] as const;
+  const corrections = [
+    'correctedConstants',
+    'correctedRuns',
+    'correctedRounds',
+    'correctedRoutes',
+    'correctedLoad',
+    'correctedReading',
+  ] as const;
   if (corrections.some((mark) => a.header[mark] !== b.header[mark])) return false;
   if (!a.header.sources || !b.header.sources) return a.header.content === b.header.content;
   return (

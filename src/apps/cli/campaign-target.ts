@@ -18,7 +18,14 @@ import { UsageError } from '../api/exit-code.ts';
 import { toolVersion } from '../api/installation.ts';
 import { reason } from '../api/reason.ts';
 import { hasSameMeaning, pathFrom, sourcesOf, specificationOf } from './campaign-specification.ts';
-import { correctionOfRuns, findCorrectionOfLoad, findCorrectionOfRounds, findCorrectionOfRoutes, sendsRequests } from './corrected-runs.ts';
+import {
+  correctionOfRuns,
+  findCorrectionOfLoad,
+  findCorrectionOfReading,
+  findCorrectionOfRounds,
+  findCorrectionOfRoutes,
+  sendsRequests,
+} from './corrected-runs.ts';
 import { FileLock } from './file-lock.ts';
 import { misreadConstants } from './misread-constants.ts';
 
@@ -227,6 +234,7 @@ function headerOf(
     ...(findCorrectionOfRounds(code, scenario) ? { correctedRounds: true } : {}),
     ...(findCorrectionOfRoutes(code, scenario) ? { correctedRoutes: true } : {}),
     ...(findCorrectionOfLoad(code, scenario) ? { correctedLoad: true } : {}),
+    ...(findCorrectionOfReading(code, scenario) ? { correctedReading: true } : {}),
     ...(sendsRequests(code, scenario) ? { digestsRequests: true } : {}),
     ...(programs.length > 0 ? { programs } : {}),
     ...(schedule ? { schedule: scheduleText(schedule) } : {}),

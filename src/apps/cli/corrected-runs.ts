@@ -11,6 +11,7 @@ import { needsRequests } from '../../execution/simulator/traffic/requests.ts';
 import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
 import type { BuiltInBehavior } from '../../language/model/builtins/behaviors.ts';
 import { expand } from '../../language/model/expand/expand.ts';
+import { isNetworkMetric } from '../../language/model/metric.ts';
 import type { Scenario } from '../../language/model/scenario.ts';
 import { allNeeds, type Service } from '../../language/model/service.ts';
 import type { System } from '../../language/model/system.ts';
@@ -32,6 +33,17 @@ export function correctionOfRuns(code: SystemCode, scenarioName: string): string
 export function findCorrectionOfRounds(code: SystemCode, scenarioName: string): string | null {
   const { scenario } = expandScenario(code, scenarioName);
   return scenario && measuresRounds(scenario) ? 'its `rounds` could include messages from before a call' : null;
+}
+
+/** A clause that says what 0.7 read wrongly in the maps and traffic files of a scenario. Null if its runs are the same today. */
+export function findCorrectionOfReading(code: SystemCode, scenarioName: string): string | null {
+  const tables = (code.demands ?? []).flatMap((line) => ('table' in line ? line.table : []));
+  if (tables.some(({ times, hasUnitColumn }) => times || hasUnitColumn)) return 'its runs ignored the times and units of traffic';
+  if (code.groups.some(({ map }) => map?.hasLaterBandwidths)) return 'its runs ignored some bandwidths of maps';
+  if (!code.groups.some(({ map }) => map?.unlinked)) return null;
+  const { system, scenario } = expandScenario(code, scenarioName);
+  const metrics = scenario?.expectations.flatMap(({ expect }) => (expect.kind === 'metric' ? metricsOf(expect.condition) : []));
+  return system?.managementNodes && metrics?.some(isNetworkMetric) ? "its runs counted the nodes of a lab's management network" : null;
 }
 
 /** A clause that says how 0.6 routed the messages of a scenario wrongly. Null if they take the same routes today. */

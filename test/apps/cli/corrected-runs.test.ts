@@ -14,7 +14,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 /** Why a campaign of scenario `X` is closed if it lacks the mark of today's runs. */
 function whyOutdated(
   text: string,
-  mark: 'correctedRuns' | 'correctedRounds' | 'correctedRoutes' | 'correctedLoad' = 'correctedRuns',
+  mark: 'correctedRuns' | 'correctedRounds' | 'correctedRoutes' | 'correctedLoad' | 'correctedReading' = 'correctedRuns',
 ): string | null {
   const [file, path] = [join(folder, 'main.dsys'), join(folder, 'seeds.campaign')];
   writeFileSync(file, text);
@@ -114,4 +114,20 @@ system S {
   scenario X (duration: 1s) { expect success(Ask) >= 99% }
 }`;
   expect(whyOutdated(text, 'correctedLoad') !== null).toBe(isClosed);
+});
+
+it.each([
+  ['m.csv', 'from,to,bandwidth,status\na,b,10G,up', false],
+  ['m.csv', 'from,to,bandwidth\na,b,2x10G', true],
+  ['m.csv', 'from,to,capacity\na,b,10G', true],
+  ['m.clab.yml', 'topology: {nodes: {a: {}, b: {}}, links: [{endpoints: ["a:1", "b:1"]}]}', false],
+  ['m.clab.yml', 'topology: {nodes: {a: {}, b: {}, c: {}}, links: [{endpoints: ["a:1", "b:1"]}]}', true],
+  ['t.csv', 'from,to,traffic,peak\na,b,1,2', false],
+  ['t.csv', 'from,to,traffic,unit\na,b,1,Gbps', true],
+  ['t.csv', 'hour,from,to,traffic\n8,a,b,1\n9,a,b,1', true],
+])('a campaign of 0.7 on %s with %j is closed: %s', (name, contents, isClosed) => {
+  writeFileSync(join(folder, name), contents);
+  const lines = name === 't.csv' ? 'node a  node b  traffic "t.csv" with (unit: 1Mbps)' : `node p from "${name}"`;
+  const text = `system S { ${lines}  scenario X (duration: 1s) { expect stays_connected } }`;
+  expect(whyOutdated(text, 'correctedReading') !== null).toBe(isClosed);
 });

@@ -37,6 +37,7 @@ test.each([
   'from,to,Mbps\na,b,1.5\nb,a,"2,000"\nGesamt,,2001.5',
   'time,from,to,Mbps\n08:00,a,b,1\n09:00,A,B,1.5\n08:00,b,a,2G\n09:00,b,a,7',
   'Date,Hour,from,to,Mbps\nMon,8,a,b,1\nMon,8,a,b,0.5\nTue,8,a,b,1.25\nMon,9,b,a,2000\nMon,10,b,a,2000',
+  'hour,from,to,Mbps\n8,b,b,0\n,a,b,1.5\n9,b,a,2000\n,a,b,1',
   'from;to;Uhrzeit;Mbps\na;b;8:00;1,5\na;b;9:00;1\nb;a;9:00;2000',
   'from,to,updated,Mbps\na,b,2026-01-01,1.5\nb,a,2026-01-02,2000',
 ])('reads %j', (file) => expect(read('traffic "t.csv"', file)).toBe('a>b 1.5, b>a 2000'));

@@ -51,6 +51,7 @@ function readPairs(table: Table<DemandLayout>, { to, rate, unit, times }: PairCo
   const { heading, first, from } = table.layout;
   const [ofHeading, ofTitle] = [readUnitIn(heading?.cells[rate] ?? ''), findTitleUnit(table)];
   const periods = new Map<string, number>();
+  let period: readonly string[] = [];
   let isUnitRead = true;
   for (const row of table.rows()) {
     const { number, cells } = row;
@@ -59,10 +60,12 @@ function readPairs(table: Table<DemandLayout>, { to, rate, unit, times }: PairCo
     const beside = unitCell === '' ? undefined : readRateUnit(unitCell);
     const usual = ofHeading ?? (beside || ofTitle);
     isUnitRead &&= beside === undefined || beside === usual;
-    const period = times.length > 0 ? times.map((column) => cells[column]).join('\n') : '';
-    const time = getOrInsert(periods, period, () => periods.size);
-    const cell = table.settleMark(cells[rate] as string, rate) ?? refuseMark(number, cells[rate] as string);
-    builder.add(builder.mention(cells[from], number), builder.mention(cells[to], number), cell, number, usual, time);
+    builder.hasUnitColumn ||= ofHeading === undefined && usual !== ofTitle;
+    // A merged cell has its time only in the first row.
+    period = times.map((column, at) => cells[column] || (period[at] ?? ''));
+    const time = getOrInsert(periods, period.join('\n'), () => periods.size);
+    const [sender, receiver, cell] = [builder.mention(cells[from], number), builder.mention(cells[to], number), cells[rate] as string];
+    if (sender !== receiver) builder.add(sender, receiver, table.settleMark(cell, rate) ?? refuseMark(number, cell), number, usual, time);
   }
   const others = table.listOtherColumns([from, to, rate, ...times, ...(isUnitRead ? [unit ?? -1] : [])]);
   const nameAll = (columns: readonly number[]): string[] => columns.map((column) => table.nameColumn(column));
