@@ -31,7 +31,7 @@ export interface UnreadNote {
 }
 
 const fieldAdvice = {
-  links: 'Every link counts as working and fails on its own. To declare shared ducts, add `ducts: "COLUMN"`.',
+  links: 'Every link counts as working and fails on its own. For shared ducts, add `ducts: "COLUMN"` and an `outage` of them.',
   nodes: 'Every node counts as working and fails on its own. To declare shared places, add `zones: "ATTRIBUTE"`.',
   traffic: 'Only one column has the rates. To choose another, call it `traffic`, as in `traffic (Mbps)`.',
   validators: 'To make a column a kind of failure domain, end its heading with ` domain`.',

@@ -11,7 +11,8 @@ function findingsOf(text: string, files: ReadonlyMap<string, string>): string[] 
 }
 
 describe('pages of the checks on texts, imports and systems', () => {
-  for (const code of pagesOf(/^DS(0|12)/)) {
+  // DS1284 needs a map, and maps/unread.test.ts checks its page.
+  for (const code of pagesOf(/^DS(0|12(?!84))/)) {
     const blocks = examplesOf(code);
     const files = new Map(blocks.flatMap(({ name, text }) => (name ? [[name, text] as const] : [])));
     const [wrong, fixed] = blocks.filter(({ name }) => !name);

@@ -10,8 +10,9 @@ const rounding = 0.05;
  * DS3504: a zone or a group has only one of `mtbf` and `mttr`, which doesn't determine an availability.
  */
 export function uptimeAttributes({ code, system }: SystemUnderCheck): Finding[] {
+  const places = [...code.zones, ...code.domains];
   const declarations = [
-    ...system.zones.map((zone) => ({ owner: zone.name, declared: zone, among: [...code.zones, ...code.domains], counts: 'it counts' })),
+    ...system.zones.map((zone) => ({ owner: zone.name, declared: zone, among: places, counts: 'it counts' })),
     ...system.groups.map(({ name, attributes }) => ({ owner: name, declared: attributes, among: code.groups, counts: 'its nodes count' })),
   ];
   return declarations.flatMap(({ owner, declared: { availability, mtbf, mttr }, among, counts }): Finding[] => {
