@@ -1,4 +1,5 @@
 import type { Span } from '../../base/source.ts';
+import type { Unread } from '../../base/unread.ts';
 import type { Expression } from './code.ts';
 
 /** What the `traffic` lines send. Each demand is one-way, between different nodes, and above 0. Pairs may repeat. */
@@ -23,6 +24,10 @@ export interface DemandTable {
   /** In bits per second where `hasUnit` is set, and otherwise in the `unit` of the `traffic` line. */
   readonly amounts: readonly number[];
   readonly hasUnit: readonly boolean[];
+  /** Equal for the rows of one hour or other period. Absent if there is only one. */
+  readonly times?: readonly number[];
+  /** Set if a column gives some rate its unit. Stored campaigns can predate that. */
+  readonly hasUnitColumn?: true;
 }
 
 export interface DemandPairs {
@@ -34,7 +39,5 @@ export interface DemandPairs {
 export interface DemandFile {
   readonly path: string;
   readonly table: DemandTable;
+  readonly unread: readonly Unread[];
 }
-
-/** Whether a name is that of a spreadsheet's row or column of sums. */
-export const isTotal = (name: string): boolean => /^((grand |sub)?totals?|sum):?$/i.test(name);
