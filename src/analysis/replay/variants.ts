@@ -3,8 +3,9 @@ import { attackOf, type Leader, predictsHarm, type Replay, type ReplayFault, typ
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { Engine } from '../engine/index.ts';
+import { unknownPauses } from '../facts/pause-times.ts';
 import { pausesOf } from '../facts/pauses.ts';
-import { componentOf, deploymentAt } from '../needs/service-graph.ts';
+import { componentOf, deploymentAt, serviceGraphOf } from '../needs/service-graph.ts';
 import { deploymentsNeededBy } from '../services/graph.ts';
 import { scopeOf } from '../services/timeline/scope.ts';
 import { poolsBehind } from '../services/traffic/pools.ts';
@@ -16,6 +17,8 @@ import { briefFault, nodesHitBy } from './witness-faults.ts';
 /* The checks assume the worst leader, the worst moment and endless patience. A run has to be told each of them. */
 
 const longestWait = 86_400e9;
+/** A pause that nothing estimates counts as a stop after this long, in ns. */
+const longestPause = 60e9;
 const hashesPerShard = 3;
 const fadingFactors: readonly number[] = [1.5, 1.2, 1.1];
 const seedsForJams = 12;
@@ -107,6 +110,22 @@ export function buildControl({ faults }: Replay, variant: Replay): Replay | null
   if (!variant.trial || faults.length === 0) return null;
   const { hasChaos: _, ...trial } = variant.trial;
   return { ...variant, trial, faults: variant.faults.filter(({ kind }) => !faults.some((fault) => fault.kind === kind)) };
+}
+
+/** Whether neither a goal nor an estimate says how long the subject may pause, so that a short run can't tell a pause from a stop. */
+export function mayPauseLonger(system: System, { measure }: Replay): boolean {
+  if (measure.kind !== 'downtime' || measure.goal !== null || predictsHarm(measure)) return false;
+  const component = findComponent(system, measure.subject);
+  if (component < 0) return false;
+  const { components } = scopeOf(serviceGraphOf(system), [], [component]);
+  const deployments = components.flatMap((each) => deploymentAt(system, each) ?? []);
+  return unknownPauses(system, deployments).length > 0;
+}
+
+/** The replay of a downtime with a longer run. */
+export function prolong(replay: Replay): Replay {
+  const { measure } = replay;
+  return { ...replay, wait: Math.max(longestPause, measure.kind === 'downtime' ? (measure.goal ?? 0) : 0) };
 }
 
 /** -1 if the system has no such service or deployment. */

@@ -1,3 +1,4 @@
+import { mayPauseLonger, prolong } from '../../analysis/replay/variants.ts';
 import { buildCutFault } from '../../analysis/replay/witness-faults.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { RepairReplay } from '../../base/repair.ts';
@@ -41,9 +42,9 @@ export function* replayFindings(subject: Subject, original: Version, text: strin
   const system = expansionOf(code).system as System;
   const findings = original.errors.length > 0 ? original.errors : original.risks;
   // The spans of a scenario stay valid as long as its file keeps its text.
-  const plans = findings.map(({ replay }, at) =>
-    planReplay({ text, code, fileAs: (other) => check(`${uri}~replayed${at}`, other) }, system, replay),
-  );
+  const planAt = (at: number, replay: Replay | undefined): PlannedReplay | Unplanned =>
+    planReplay({ text, code, fileAs: (other) => check(`${uri}~replayed${at}`, other) }, system, replay);
+  const plans = findings.map(({ replay }, at) => planAt(at, replay));
   const alike = groupBy(
     plans.filter((plan) => typeof plan !== 'string'),
     identifyRun,
@@ -60,7 +61,9 @@ export function* replayFindings(subject: Subject, original: Version, text: strin
     if (!verdicts.has(key)) verdicts.set(key, yield* runTogether(system, alike.get(key)!));
     const ofOthers = alike.get(key)!.flatMap((other) => (other === plan ? [] : other.checked.expectations));
     const own = verdicts.get(key)!.filter(({ span }) => !ofOthers.some((each) => sameSpan(each.span, span)));
-    const outcome = judge(system, plan, own);
+    const first = judge(system, plan, own);
+    const isTooShort = first === 'too-short' || (first === 'harm' && mayPauseLonger(system, adaptReplay(system, plan.original)));
+    const outcome = isTooShort ? yield* runLonger(system, planAt(plans.length + at, prolong(plan.original))) : first;
     replays.push({ goal, outcome });
     if (outcome === 'harm') break;
   }
@@ -75,7 +78,9 @@ interface PlannedReplay {
   readonly checked: ScenarioCode;
 }
 
-function planReplay(source: SystemSource, system: System, original: Replay | undefined): PlannedReplay | 'no-scenario' | 'rare-harm' {
+type Unplanned = 'no-scenario' | 'rare-harm';
+
+function planReplay(source: SystemSource, system: System, original: Replay | undefined): PlannedReplay | Unplanned {
   if (!original) return 'no-scenario';
   if (attackOf(original.measure)?.chance) return 'rare-harm';
   const chosen = scenarioOfReplay(source, system, adaptReplay(system, original), false);
@@ -97,7 +102,8 @@ function identifyRun(plan: PlannedReplay): unknown {
 function* runTogether(system: System, plans: readonly PlannedReplay[]): RepairSteps<readonly Verdict[]> {
   const longest = plans.reduce((a, b) => (b.scenario.plan!.duration > a.scenario.plan!.duration ? b : a));
   const joined = { ...longest.checked, expectations: plans.flatMap(({ checked }) => checked.expectations) };
-  const code = { ...longest.code, scenarios: longest.code.scenarios.map((each) => (each === longest.checked ? joined : each)) };
+  const protocols = listProtocols(longest);
+  const code = { ...longest.code, protocols, scenarios: [joined], explorations: [] };
   const limits = { ...defaultLimits, events: most.events * plans.length };
   const runs = system.deployments.length > 0 ? most.seeds : 1;
   let verdicts: readonly Verdict[] = [];
@@ -110,12 +116,24 @@ function* runTogether(system: System, plans: readonly PlannedReplay[]): RepairSt
   return verdicts;
 }
 
-function judge(system: System, { original, scenario }: PlannedReplay, verdicts: readonly Verdict[]): RepairReplay['outcome'] {
+/** An invariant may read every write so far after each step, which the limit on events doesn't bound. A measurement doesn't need any. */
+function listProtocols({ original: { measure, trial }, code }: PlannedReplay): SystemCode['protocols'] {
+  if (trial || attackOf(measure) || !['downtime', 'lost_data', 'load', 'backlog'].includes(measure.kind)) return code.protocols;
+  return code.protocols.map((protocol) => ({ ...protocol, invariants: [] }));
+}
+
+function* runLonger(system: System, plan: PlannedReplay | Unplanned): RepairSteps<RepairReplay['outcome']> {
+  if (typeof plan === 'string') return plan;
+  const outcome = judge(system, plan, yield* runTogether(system, [plan]));
+  return outcome === 'too-short' ? 'not-measured' : outcome;
+}
+
+/** A run is too short if it ends during an outage that is still within the limit. */
+function judge(system: System, { original, scenario }: PlannedReplay, verdicts: readonly Verdict[]): RepairReplay['outcome'] | 'too-short' {
   const { outcome, verdict } = judgeReplay(system, original, { ...scenario, hasUncountedCopies: false }, verdicts, isOpen);
   if (verdict?.kind === 'run') return 'unfinished';
   if (outcome !== 'not-checked') return outcome;
-  // The run outlasts the goal, so the outage should have ended.
-  return original.measure.kind === 'downtime' && verdict?.endsInOutage ? 'harm' : 'not-measured';
+  return original.measure.kind === 'downtime' && verdict?.endsInOutage ? 'too-short' : 'not-measured';
 }
 
 /** The same faults and goal, without the old prediction. A single node or link that has become several is the first of them. */

@@ -1,6 +1,6 @@
 import { serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { settlingTime } from '../../analysis/needs/settling-time.ts';
-import { findComponent, longRun } from '../../analysis/replay/variants.ts';
+import { findComponent, longRun, mayPauseLonger } from '../../analysis/replay/variants.ts';
 import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
 import { componentAt } from '../../analysis/services/graph.ts';
 import { servingNodesOf } from '../../analysis/services/stores.ts';
@@ -138,11 +138,12 @@ class ReplayWriter {
 
   private downtime(measure: DurationMeasure, component: number): Written {
     const { subject, predicted, goal, needsLoad } = measure;
-    const limit = goal ?? this.limitWithoutGoal(measure, component);
+    const { wait: extension = 0 } = this.replay;
+    const limit = goal ?? Math.max(this.limitWithoutGoal(measure, component), mayPauseLonger(this.system, this.replay) ? extension : 0);
     const graces = this.scopeOf(component).graces.reduce((sum, { grace = 0 }) => sum + grace, 0);
     // An overload can begin with the repair, when the requests that have waited arrive.
     const repairs = needsLoad ? this.replay.faults.map(({ lasts }) => (typeof lasts === 'number' ? lasts : 0)) : [];
-    const wait = graces + Math.max(limit + Math.max(0, ...repairs), typeof predicted === 'number' ? predicted : 0);
+    const wait = graces + extension + Math.max(limit + Math.max(0, ...repairs), typeof predicted === 'number' ? predicted : 0);
     const source = `dsys's choice. To set your own, add \`requires downtime <= …\` to ${subject.kind === 'deployment' ? 'a service' : `\`${subject.name}\``}`;
     // How long a failover takes depends on who leads, whereas a stop shows in every seed.
     const isChancy = (typeof predicted === 'number' || this.replay.leader) && wait <= longRun && this.system.deployments.length > 0;

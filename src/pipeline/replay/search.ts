@@ -1,3 +1,4 @@
+import { mayPauseLonger, prolong } from '../../analysis/replay/variants.ts';
 import type { Replay } from '../../base/replay.ts';
 import type { Replayed } from '../../base/replayed.ts';
 import type { System } from '../../language/model/system.ts';
@@ -23,7 +24,7 @@ export function* searchHarm<Result extends Tried>(system: System, replay: Replay
   const drilled = yield* tryEach<Result>(early);
   if (drilled) return drilled;
   const first = yield [replay, false];
-  if (first.outcome === 'harm') return first;
+  if (first.outcome === 'harm') return mayPauseLonger(system, replay) ? yield [prolong(replay), false] : first;
   return (yield* tryEach<Result>(listRetries(system, replay).filter((retry) => !isEarly(retry)))) ?? first;
 }
 

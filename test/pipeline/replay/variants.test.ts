@@ -41,6 +41,17 @@ test.each([
 });
 
 test.each([
+  ['set back after 20s', 'no-harm'],
+  ['', 'harm'],
+])('a worst case waits for a pause of unknown length: "%s"', (resume, outcome) => {
+  const text = `protocol Sleepy { operation Put()  timer sleep  timer back  var isAwake = true
+      on start { set sleep after 6s }  on timeout sleep { isAwake = false  ${resume} }  on timeout back { isAwake = true }
+      on op: Put { if isAwake { reply } }  quorum Most = majority(members)  requires liveness available(Most) }
+    system S { node db[3]  faults F { crash 1 of db }  run Sleepy on db }`;
+  expect(runWorstCase(text)).toMatchObject({ outcome, scenario: expect.stringContaining('<= 1min') });
+});
+
+test.each([
   ['storm-not-replayed', 'attempts: 10', 'attempts: 1'],
   ['one-spare-worker', 'workers: 32', 'workers: 64'],
   ['replay-leader', 'run Postgres', 'run Postgres(synchronous_mode: true, synchronous_mode_strict: true)'],
