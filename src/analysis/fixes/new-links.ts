@@ -78,6 +78,26 @@ export function writeNewLinks(code: SystemCode, system: System, { title, caption
   };
 }
 
+/** Links all nodes of a group to each other, however many another change makes them. */
+export function linkEachOther(code: SystemCode, system: System, { name, first }: NodeGroup): FixCandidate {
+  const span = spanAfter((code.links.at(-1) ?? code.groups.at(-1)!).span);
+  const { attributes, text } = completeAttributes(system, findSlowestLink(code.links), span);
+  const all: Expression = { kind: 'group', name, type: { kind: 'Set', of: { kind: 'Node' } }, span };
+  const selector: LinkSelector = { kind: 'between', from: all, to: all, span };
+  const { faultModels, edits } = addToCuts(code, system, [{ ends: [first, first], text: `links(${name}, ${name})`, selector }]);
+  const line = `link ${name} -- ${name}`;
+  return {
+    title: `Add \`${line}\`${text ? ', assumed to be like your slowest link' : ''}`,
+    edits: [{ span, text: `\n  ${line}${text ? ` with (${text})` : ''}` }, ...edits],
+    cost: 1,
+    key: `links within ${name}`,
+    overrides: {
+      links: [...code.links, { edges: { kind: 'pairs', from: all, to: all, directed: false }, attributes, span }],
+      ...(edits.length > 0 && { declarations: { faultModels } }),
+    },
+  };
+}
+
 /** An unused name for each link whose ends are linked already. */
 function nameParallelLinks(code: SystemCode, system: System, links: readonly Link[]): (string | undefined)[] {
   const { out } = graphOf(system.network, system.nodes.length);

@@ -6,13 +6,14 @@ import { listRunning } from '../../language/model/network-goal.ts';
 import type { Deployment, FaultModel, NodeGroup, System } from '../../language/model/system.ts';
 import type { LinkCode, SystemCode } from '../../language/model/system-code.ts';
 import type { Link } from '../../theory/graphs/edge-connectivity.ts';
-import { nodesOfGroup } from '../wording/words.ts';
+import { graphOf } from '../../theory/graphs/graph.ts';
+import { nodesOfGroup, uncapitalised } from '../wording/words.ts';
 import type { FixCandidate } from './candidates.ts';
-import { sizeFixes } from './candidates.ts';
+import { both, sizeFixes } from './candidates.ts';
 import type { FixDirection } from './fixes.ts';
 import { LinkRule } from './link-rule.ts';
 import { nodeMoves } from './moves.ts';
-import { hasWrittenLinks, writeNewLinks } from './new-links.ts';
+import { hasWrittenLinks, linkEachOther, writeNewLinks } from './new-links.ts';
 import { placementFixes, zoneFixes } from './placement-fixes.ts';
 
 /* Fixes for reach that change the nodes in between: their links among each other, their zones, their number, or what they run. */
@@ -28,6 +29,7 @@ export function relayDirections(code: SystemCode, system: System, deployment: De
     { candidates: joinRelays(code, system, deployment, rule), monotone: false },
     { candidates: groups.flatMap((group) => meshRelays(code, system, rule, group)), monotone: false },
     ...groups.map((group) => ({ candidates: addRelays(code, rule, group), monotone: true })),
+    ...listHubGroups(code, system).map((group) => ({ candidates: addLinkedHubs(code, system, group), monotone: true })),
   ];
   if (!model?.budgets.some(({ kind }) => kind === 'outage')) return directions;
   const movable = groups.filter(({ size }) => size > 1 || !deployment.goal);
@@ -55,6 +57,26 @@ function listRelayGroups(system: System, deployment: Deployment, rule: LinkRule)
     const served = rule.listNeighbors(nodes).filter((node) => system.nodes[node]!.group !== group.index);
     return served.length > (members.has(group.first) ? Math.max(2, group.size) : 0);
   });
+}
+
+/** The groups that forward, but are only linked to nodes that don't. Without links of their own, their nodes can't reach each other. */
+export function listHubGroups(code: SystemCode, system: System): NodeGroup[] {
+  const allHosts = system.deployments.flatMap((deployment) => {
+    const { hosts } = networkOf(system, deployment);
+    return hosts ? [hosts] : [];
+  });
+  if (allHosts.length === 0 || system.network.complete || !hasWrittenLinks(code)) return [];
+  const { out } = graphOf(system.network, system.nodes.length);
+  return system.groups.filter((group) => {
+    if (group.map || group.size > maxMeshed || group.attributes.nat) return false;
+    const neighbors = nodesOfGroup(group).flatMap((node) => out[node] ?? []);
+    return neighbors.length > 0 && allHosts.some((hosts) => !hosts[group.first] && neighbors.every((node) => hosts[node]));
+  });
+}
+
+function* addLinkedHubs(code: SystemCode, system: System, group: NodeGroup): Generator<FixCandidate> {
+  const link = linkEachOther(code, system, group);
+  for (const size of sizeFixes(group)) yield { ...both(size, link, `${size.title}, and ${uncapitalised(link.title)}`), part: size };
 }
 
 /** Sentries can simply dial each other. Between routers, a mesh would take many cables. */

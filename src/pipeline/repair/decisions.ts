@@ -1,6 +1,8 @@
 import { mentioned, withDependencies } from '../../analysis/facts/mentions.ts';
 import { argumentFixes, type FixCandidate, groupsOf } from '../../analysis/fixes/candidates.ts';
+import { linkEachOther } from '../../analysis/fixes/new-links.ts';
 import { Regions } from '../../analysis/fixes/regions.ts';
+import { listHubGroups } from '../../analysis/fixes/relay-fixes.ts';
 import { hasWrittenStakes, stakeMoves } from '../../analysis/fixes/stake-moves.ts';
 import { thresholdFixes } from '../../analysis/fixes/threshold-fixes.ts';
 import { literalOf, type Value } from '../../analysis/fixes/values.ts';
@@ -45,6 +47,7 @@ export function decisionsOf(code: SystemCode, system: System, shared: ReadonlySe
     ...system.deployments.flatMap((deployment) => settingsOf(code, system, deployment)),
     ...ofGoals.map((listValues) => decision(listValues, ({ isOfService }) => (isOfService ? 0 : null))),
     ...system.groups.flatMap((group) => capacityDecision(code, group)),
+    ...linkDecisions(code, system),
   ];
   const fixed = [...fixedConstants(code), ...code.constants.filter(({ name }) => shared.has(name))];
   const isFree = ({ span }: TextEdit): boolean => span.uri === code.uri && !fixed.some(({ value }) => contains(value.span, span));
@@ -125,6 +128,16 @@ function settingsOf(code: SystemCode, system: System, deployment: Deployment): D
       ...stakeMoves(code, system, deployment, model),
     ]);
   return [...ofArguments, decision(moves, ({ deployments }) => (deployments.has(index) ? 1 : null))];
+}
+
+/** Other links are quick fixes, which come before the search. These may only help once the group has grown. */
+function linkDecisions(code: SystemCode, system: System): Decision[] {
+  return listHubGroups(code, system).map((group) =>
+    decision(
+      () => [linkEachOther(code, system, group)],
+      ({ groups }) => (groups.has(group.index) ? 0 : null),
+    ),
+  );
 }
 
 const largerMachines = [1.25, 1.5, 2, 3, 4, 6, 8];

@@ -1,5 +1,5 @@
 import { withEdits } from '../../base/edits.ts';
-import type { Finding, TextEdit } from '../../base/finding.ts';
+import type { Finding } from '../../base/finding.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import { outgrows } from './concessions.ts';
@@ -7,6 +7,7 @@ import { type RepairSteps, replayFindings } from './confirm.ts';
 import { createRepair, growthOf, type Repaired } from './outcomes.ts';
 import { listQuickFixes } from './proposals.ts';
 import { goalOf, hasProblem, type Subject, trialUri, type Version, versionOf } from './trials.ts';
+import { fitIntoFile } from './write-edits.ts';
 
 /** Applies the first quick fix that only changes the network, since no search does better than the theory behind it. */
 export function* addLinks(subject: Subject, start: Version): RepairSteps<Repaired | null> {
@@ -54,13 +55,4 @@ function changesNetwork(before: System, after: System, error: Finding): boolean 
 
 function countDoubtfulRelays({ warnings }: Version): number {
   return warnings.filter(({ code }) => code === 'DS3303').length;
-}
-
-/** New lines get the file's line endings, and follow the comment of the line before them. */
-function fitIntoFile(source: string, edit: TextEdit): TextEdit {
-  const { uri, start, end } = edit.span;
-  const code = edit.text.replace(/\r?\n/g, /\r\n?/.exec(source)?.[0] ?? '\n');
-  if (!/^[\r\n]/.test(code) || start !== end) return { ...edit, text: code };
-  const at = end + (/^[ \t]*\/\/.*/.exec(source.slice(end))?.[0].length ?? 0);
-  return { span: { uri, start: at, end: at }, text: code };
 }

@@ -15,7 +15,17 @@ export function listEdits(source: string, choice: Choice): TextEdit[] | null {
     if (at < 0) edits.push(edit);
     else edits[at] = { span: edit.span, text: `${edits[at]?.text.slice(0, -1)}, ${edit.text.slice(1)}` };
   }
-  return edits.map(({ span, text }) => ({ span: fixedSpan(span), text: keepLayout(source.slice(span.start, span.end), text) }));
+  const fitted = edits.map((edit) => fitIntoFile(source, edit));
+  return fitted.map(({ span, text }) => ({ span: fixedSpan(span), text: keepLayout(source.slice(span.start, span.end), text) }));
+}
+
+/** New lines get the file's line endings, and follow the comment of the line before them. */
+export function fitIntoFile(source: string, edit: TextEdit): TextEdit {
+  const { uri, start, end } = edit.span;
+  const code = edit.text.replace(/\r?\n/g, /\r\n?/.exec(source)?.[0] ?? '\n');
+  if (!/^[\r\n]/.test(code) || start !== end) return { ...edit, text: code };
+  const at = end + (/^[ \t]*\/\/.*/.exec(source.slice(end))?.[0].length ?? 0);
+  return { span: { uri, start: at, end: at }, text: code };
 }
 
 function keepLayout(old: string, replacement: string): string {

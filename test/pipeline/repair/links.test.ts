@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { errorsOf, repaired } from './support.ts';
+import { withEdits } from '../../../src/base/edits.ts';
+import { errorsOf, repaired, reportOn } from './support.ts';
 
 const example = (name: string) => readFileSync(`examples/${name}.dsys`, 'utf8').replace(/expect finding.*/, '');
 const system = (lines: string) => `import CometBFT, Etcd from "dsys/products"\nsystem S {\n  ${lines}\n}`;
@@ -73,6 +74,25 @@ test.each([
   expect(text).toMatch(change);
   expect(addedNodes).toBe(Number(text.includes('gate[2]')));
   expect(text).not.toMatch(/link (v|validator|server)\S* -- \1/);
+});
+
+const swarm = (faults: string) => `import GossipSub from "dsys/broadcast/gossipsub"
+system S {
+  node home[4] (nat: true)  node hub[1] (forwards: true)
+  link home -- hub // uplinks
+  faults One { crash 1 of nodes }  ${faults}  ${connected}  run GossipSub on home + hub
+}`;
+
+test('the link between new hubs fits into the file, and can be cut', () => {
+  expect(repaired(swarm('').replaceAll('\n', '\r\n')).text).toContain('// uplinks\r\n  link hub -- hub\r\n');
+  expect(repaired(swarm('faults Cut { cut 1 of links(home, hub) }'))).toMatchObject({ outcome: 'proposed', addedNodes: 2 });
+});
+
+test('no quick fix adds a hub that is cut off without any fault', () => {
+  const text = swarm('');
+  const fixes = reportOn(text, true).findings.flatMap(({ fixes = [] }) => fixes);
+  expect(fixes).not.toEqual([]);
+  expect(fixes.flatMap(({ edits }) => errorsOf(withEdits(text, edits)))).toEqual([]);
 });
 
 test('no repair says who forwards, or rests on a doubtful relay', () => {
