@@ -45,11 +45,17 @@ export function* stakeMoves(
   if (scale === undefined) return;
   const before = system.nodes.map(({ weight }) => Math.round(weight * scale));
   const total = sumOf(members, before);
-  const spare = Math.floor((1 - margin) * (total - scale * Math.max(...thresholds)));
+  const most = total - scale * Math.max(...thresholds);
+  const spare = Math.floor((1 - margin) * most);
+  const voters = new Set(members);
+  const zones = system.zones.map(({ nodes }) => nodes.filter((node) => voters.has(node)));
+  const survived = zones.filter((nodes) => nodes.length > 1 && sumOf(nodes, before) <= most);
   // Safety can demand strictly less than what a quorum can spare.
   for (const limit of [spare, spare - 1]) {
     for (const models of [system.faultModels, [model]]) {
-      const after = rebalanced(new Facts(system, deployment, null), models, before, [...literals.keys()], limit);
+      const rebalance = (kept: readonly number[][]): number[] | null =>
+        rebalanced(new Facts(system, deployment, null), models, kept, before, [...literals.keys()], limit);
+      const after = rebalance(survived) ?? (survived.length > 0 ? rebalance([]) : null);
       if (after === null) continue;
       const changed = [...literals].filter(([node]) => after[node] !== before[node]);
       const donors = changed.flatMap(([node]) => ((after[node] as number) < (before[node] as number) ? node : []));
@@ -85,10 +91,14 @@ function stakeLiterals(code: SystemCode, { nodes, groups }: System, members: rea
   );
 }
 
-/** Stakes with which no allowed faults take more than `limit`, or null if none are found. Throws OutOfWork. */
+/**
+ * Stakes with which no allowed faults take more than `limit`, or null if none are found. Throws OutOfWork.
+ * @param zones the members of zones that must not grow beyond the limit either, although no fault model may let them fail.
+ */
 function rebalanced(
   facts: Facts,
   models: readonly FaultModel[],
+  zones: readonly number[][],
   before: readonly number[],
   movable: readonly number[],
   limit: number,
@@ -102,12 +112,14 @@ function rebalanced(
     const worst = models
       .map((model) => mostFailing({ system, members, model }, unresponsive, true, work))
       .find(({ value }) => value > limit);
-    if (worst === undefined) return round === 0 ? null : stakes;
-    const failed = new Set(goneNodes(system, worst.faults));
+    const excessIn = (zone: readonly number[]): number => sumOf(zone, stakes) - Math.max(limit, sumOf(zone, before));
+    const heavy = worst ? goneNodes(system, worst.faults) : zones.find((zone) => excessIn(zone) > 0);
+    if (heavy === undefined) return round === 0 ? null : stakes;
+    const failed = new Set(heavy);
     for (const node of failed) full.add(node);
     const donors = movable.filter((node) => failed.has(node));
     const takers = movable.filter((node) => !full.has(node));
-    const excess = worst.value - limit;
+    const excess = worst ? worst.value - limit : excessIn(heavy);
     if (takers.length === 0 || sumOf(donors, stakes) - donors.length < excess) return null;
     // Stake that an earlier round has brought here leaves first, so that none moves needlessly.
     const gains = stakes.map((stake, node) => Math.max(0, stake - (before[node] as number)));

@@ -1,3 +1,4 @@
+import { lostZones } from '../../analysis/fixes/fatal-failures.ts';
 import { priceOf } from '../../analysis/fixes/prices.ts';
 import { maxLocalLatency } from '../../analysis/fixes/regions.ts';
 import { formatDuration } from '../../base/units.ts';
@@ -20,7 +21,7 @@ export function countConcessions(before: System, after: System): number {
     return !before.groups[group]?.placement.includes(zone);
   };
   const stretches = listStretches(before, after).filter(({ members }) => members.some(hasMoved));
-  return Number(isRisk) + listSlowedDeployments(before, after).length + stretches.length;
+  return Number(isRisk) + Number(lostZones(before, after) !== null) + listSlowedDeployments(before, after).length + stretches.length;
 }
 
 /** Completes "at the cost of …". The price of nodes is their number. */
@@ -32,7 +33,7 @@ export function describePrice(before: System, after: System, { isProposal, zones
   if (stretch)
     return `round trips of up to ${formatDuration(2 * findLongestLink(after, stretch))} between the members of \`${stretch.called}\``;
   if (isProposal && zones) return 'calls and writes that cross regions';
-  return outgrows(before, after) ? 'more than twice the nodes' : null;
+  return lostZones(before, after) ?? (outgrows(before, after) ? 'more than twice the nodes' : null);
 }
 
 /** Whether a group has more than doubled, which often hides a flaw in the design. A node without a size is no group yet. */
