@@ -3,6 +3,7 @@ import { findAvailabilityObstacles } from '../../analysis/goals/availability/obs
 import { findRecoveryObstacles, type Obstacle, type TrappedNodes } from '../../analysis/goals/recovery/obstacles.ts';
 import { withEdits } from '../../base/edits.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { isLoss } from '../../base/outcomes.ts';
 import type { ForbiddingFigure } from '../../base/repair.ts';
 import { contains, type Span } from '../../base/source.ts';
 import { ifDecided } from '../../base/work.ts';
@@ -30,7 +31,8 @@ export function findObstacles({ system, checked, errors }: Version, isStuck: boo
     const model = modelOf(system, error);
     if (service === undefined) return [];
     if (error.code === 'DS3903') return findAvailabilityObstacles(engine, service).map((each) => ({ ...each, kind: 'figure' }));
-    return (model && ifDecided(() => findRecoveryObstacles(engine, service, model, listTrapped))) ?? [];
+    const isOnlyData = error.outcomes?.some(isLoss) === true && !error.outcomes.includes('stops');
+    return (model && ifDecided(() => findRecoveryObstacles(engine, service, model, listTrapped, isOnlyData))) ?? [];
   });
   const alike = groupBy(all, (each) => (each.kind === 'figure' ? `${each.figure} ${each.owner}` : `${each.kind} ${each.store}`));
   return [...alike.values()].map((same) => same.reduce(pickStricter));

@@ -261,12 +261,48 @@ test("a failover that runs measure only in part doesn't reject a repair", () => 
   expect(repair).toMatchObject({ outcome: 'repaired', replays: [{ outcome: 'not-measured' }] });
 });
 
-test('a repair whose run ends during an outage is rejected', () => {
+test.each([
+  ['goes on', (first: number) => `at ${first - 5}s crash(web)`, 'impossible', 'harm'],
+  ['ends in time', (first: number) => `at ${first - 5}s crash(web, for: 8s)`, 'repaired', 'no-harm'],
+  ['comes too late again', (_: number, own: number) => `at ${own - 5}s crash(web)`, 'repaired', 'not-measured'],
+])('if a run ends during an outage, a longer one shows that it %s', (_, writeFault, outcome, replayed) => {
   const text = 'system S { zone a, b  node web[2] in a  faults Zone { outage any zone }  service Shop { needs atleast(1, web) } }';
-  const late = 'scenario Late (duration: 1min) { at 55s crash(web)  expect downtime(Shop) <= 10s } }';
-  const { code } = reportOn(text.replace(/\}$/, late)).systems[0]!;
-  const repair = repairFile(text, (request) => runScenarios({ ...request, code, scenarios: ['Late'] }));
-  expect(repair).toMatchObject({ text, systems: [{ outcome: 'impossible', replays: [{ outcome: 'harm' }] }] });
+  const lengths: number[] = [];
+  const { systems } = repairFile(text, (request) => {
+    const { value } = request.code.scenarios[0]!.attributes.find(({ name }) => name === 'duration')!;
+    const own = value.kind === 'literal' ? Number(value.value) / 1e9 : 0;
+    lengths.push(own);
+    const late = `scenario Late (duration: ${own}s) { ${writeFault(lengths[0]!, own)}  expect downtime(Shop) <= 10s } }`;
+    return runScenarios({ ...request, code: reportOn(text.replace(/\}$/, late)).systems[0]!.code, scenarios: ['Late'] });
+  });
+  expect(systems).toMatchObject([{ outcome, replays: [{ outcome: replayed }] }]);
+});
+
+test('a run that measures a downtime checks no invariant', () => {
+  const invariants: number[] = [];
+  const text = `protocol Serve { operation Put()  on op: Put { reply }  invariant Fine { members.size > 0 }
+      quorum Most = majority(members)  requires liveness available(Most) }
+    system S { node db[2]  faults F { crash 1 of db }  run Serve on db }`;
+  repairFile(text, (request) => {
+    invariants.push(...request.code.protocols.map((protocol) => protocol.invariants.length));
+    return runScenarios(request);
+  });
+  expect(invariants).toEqual([0]);
+});
+
+test('an accepted miss of the `rto` is no obstacle to the `rpo`', () => {
+  const { outcome, text } = repaired(`system S { zone eu, us  node db in eu  backup copy of db in us (every: 1d, restore: 90min)
+    faults Fire { outage 1 of [eu] with (recovers: true, loses: all) }
+    service Shop { needs db  survives Fire with (rto: 1h, rpo: 1h) }  accept stops of Shop because "It is rare." }`);
+  expect(outcome).toBe('repaired');
+  expect(text).toContain('every: 1h, restore: 90min');
+});
+
+test('a change that makes the loss of a zone fatal is only proposed', () => {
+  const { outcome, changes } = repaired(`import CometBFT from "dsys/products"
+    system S { zone a, b  node v[4] in [a, b, b, a] (stake: [60, 10, 10, 20])  faults F { crash 1 of v }  run CometBFT on v }`);
+  expect(outcome).toBe('proposed');
+  expect(changes).toMatchObject([{ price: 'no longer surviving the loss of zone `b`' }]);
 });
 
 test.each([

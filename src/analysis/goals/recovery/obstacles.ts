@@ -49,13 +49,21 @@ export function isOrdinaryInterval(interval: number, restore: number): boolean {
 /** The nodes of a disaster that count as lost whatever a repair does. */
 export type TrappedNodes = (course: Course) => readonly number[];
 
-export function findRecoveryObstacles(engine: Engine, service: Service, model: FaultModel, listTrapped: TrappedNodes): Obstacle[] {
+/** @param isOnlyData whether to leave out the causes of a long downtime, which is another finding and may be accepted. */
+export function findRecoveryObstacles(
+  engine: Engine,
+  service: Service,
+  model: FaultModel,
+  listTrapped: TrappedNodes,
+  isOnlyData: boolean,
+): Obstacle[] {
   const goal = goalUnder(service, model.name);
   const rto = goal?.rto ?? service.goals.downtime?.limit;
   if (rto === undefined || !engine.outageOf({}).isUp(service.index)) return [];
   const recovery = engine.assess(service.index, model).recovery as Recovery;
   const finder = new ObstacleFinder(engine, service, model, { rto, rpo: goal?.rpo ?? 0 }, listTrapped);
-  const late = recovery.delays().flatMap(({ time, course }) => (time > rto && (!goal || recovery.missesTime) ? course() : []));
+  const delays = isOnlyData ? [] : recovery.delays();
+  const late = delays.flatMap(({ time, course }) => (time > rto && (!goal || recovery.missesTime) ? course() : []));
   const ofSteps = late.flatMap((course) => finder.explainSteps(course));
   // Copies only count for a `survives` line.
   if (goal === null) return ofSteps;
