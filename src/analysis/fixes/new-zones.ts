@@ -16,7 +16,7 @@ export interface NewZones {
   readonly edits: readonly TextEdit[];
   /** Adds the zones to a system, without nodes or attributes. */
   readonly addTo: (system: System) => System;
-  /** Gives a system the links that its nodes have once `placed` has moved some into the zones. Null if that fails to expand. */
+  /** Gives a system the links and deployments that it has once `placed` has moved nodes into the zones. Null if that fails to expand. */
   readonly withLinks: (moved: System, placed: Overrides, expand: Expand) => System | null;
 }
 
@@ -50,26 +50,15 @@ export function newZones(
     return budgets.reduce((changed, { targetsSpan }) => withOutageOf(changed, zone.index, targetsSpan), grown);
   };
   const withLinks = (moved: System, placed: Overrides, expand: Expand): System | null => {
-    // Without channels, all zones are equally far apart.
-    if (behind === undefined) return moved;
     const zones = names.map((name) => ({ name, parent: system.zones[parent]?.name ?? null, attributes: [], span, nameSpan: span }));
     // `addTo` numbers the new zones after the domains, whereas an expansion numbers them before.
     const renumbered = (zone: number): number => (zone < system.zones.length ? zone : zone - system.zones.length + code.zones.length);
     const placements = Object.entries(placed.placements ?? {}).map(([group, places]) => [group, places.map(renumbered)]);
     const linked = expand({ ...placed, zones, channels, placements: Object.fromEntries(placements) });
-    return linked && withNetworkOf(linked, moved);
+    // Quorums and replicas can follow the zones too, and bounds on delays follow the links.
+    return linked && { ...moved, network: linked.network, timing: linked.timing, deployments: linked.deployments };
   };
   return { names, declaration, edits, addTo: (before) => names.reduce(withZone, before), withLinks };
-}
-
-/** A system with the links of another that has the same nodes, and with the bounds on delays that follow from them. */
-function withNetworkOf({ network, timing, deployments }: System, system: System): System {
-  return {
-    ...system,
-    network,
-    timing,
-    deployments: system.deployments.map((each) => ({ ...each, delay: deployments[each.index]?.delay })),
-  };
 }
 
 /** The edit that appends zones to those that a budget lists. */

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { Facts } from '../../../../src/analysis/facts/facts.ts';
 import { evaluateRequirement } from '../../../../src/analysis/rules/evaluate.ts';
+import type { Finding } from '../../../../src/base/finding.ts';
 import type { Requirement } from '../../../../src/language/model/code.ts';
 import type { Budget, Deployment, System } from '../../../../src/language/model/system.ts';
 import type { CheckedSystem } from '../../../../src/pipeline/api.ts';
@@ -120,11 +121,16 @@ function expectSafetyKept(before: System, after: System, title: string) {
   }
 }
 
+/** A split that no goal forbids is only a note. Its fix changes nothing in the system, but states the goal, so that it becomes an error. */
+const offersGoal = ({ code, severity, expected }: Finding) => code === 'DS3005' && severity === 'information' && !expected;
+
 function expectNoHarm(text: string) {
   const report = checked(text);
   for (const [index, before] of report.systems.entries()) {
     if (before.system === null) continue;
-    const fixes = new Map(before.findings.flatMap((finding) => finding.fixes ?? []).map((fix) => [JSON.stringify(fix.edits), fix]));
+    const offered = before.findings.flatMap((finding) => (offersGoal(finding) ? [] : (finding.fixes ?? [])));
+    // Some fixes are only advice, such as another duct.
+    const fixes = new Map(offered.filter(({ edits }) => edits.length > 0).map((fix) => [JSON.stringify(fix.edits), fix]));
     for (const fix of fixes.values()) {
       const title = `${before.code.name}: ${fix.title}`;
       const changed = applied(text, fix);
@@ -176,6 +182,19 @@ describe('no fix does harm', () => {
   test('a move that keeps the goals for load is still offered', () => {
     const { findings } = checked(withLoadGoals(['mean(latency) <= 20ms'], '2ms').text);
     expect(findings.flatMap(({ fixes = [] }) => fixes.map(({ title }) => title))).toContainEqual(expect.stringContaining('`far`'));
+  });
+
+  test('a further zone is no fix for a quorum of each site', () => {
+    const { findings } = checked(`import LeaderlessStore from "dsys/replication/leaderless"
+      system S { zone a, b  node db[6] in [a, b]  faults F { outage 1 of [a, b] with (recovers: true) }
+        run LeaderlessStore(copies: 6, read_scope: "any", write_scope: "each") on db }`);
+    expect(findings.find(({ code }) => code === 'DS3004')!.fixes ?? []).toEqual([]);
+  });
+
+  test('the fix of a note about a split only adds the goal that it misses', () => {
+    const text = 'system S { node n[3]  link line(n)  faults F { crash 1 of n } }';
+    const fixes = checked(text).findings.flatMap((finding) => (offersGoal(finding) ? finding.fixes! : []));
+    expect(fixes.map((fix) => applied(text, fix))).toEqual([text.replace(/ }$/, '\n  requires stays_connected }')]);
   });
 
   test.each([...someOf(specs), ...someOf(files, 2).slice(0, isSoak ? undefined : 2)])('$name', ({ text }) => expectNoHarm(text));
