@@ -4,12 +4,12 @@
  */
 import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { realisticSystems } from '../../../bench/systems.ts';
 import { casesOf, generatorSeed, isSample, tries } from '../../support/tries.ts';
 import { textOf } from '../../systems/print.ts';
 import { drafts } from '../../systems/systems.ts';
-import { errorsOf, repaired, reportOn } from './support.ts';
+import { errorsOf, repaired, repairFile, reportOn } from './support.ts';
 
 /** The edits that make one decision worse: fewer nodes, all in one zone, or a rarer backup. */
 function spoilersOf(text: string): { start: number; end: number; text: string }[][] {
@@ -43,12 +43,20 @@ function countRegions(text: string): number[] {
   return groups.map(({ placement }) => (hasRegions ? new Set(placement.map(findRoot)).size : 0));
 }
 
-/** Null if the picks leave it passing, or break the text. */
+/** A single node has no failovers of unknown length, so it can meet a goal that is open with two. No repair gives up a goal that is met. */
+function gainsAvailability(original: string, spoiled: string): boolean {
+  const [before, after] = [original, spoiled].map((text) =>
+    reportOn(text).systems[0]!.services.map(({ availability }) => availability?.holds),
+  );
+  return after!.some((holds, at) => holds === true && before![at] !== true);
+}
+
+/** Null if the picks leave it passing, break the text, or make it better in another way. */
 function outcomeOf(original: string, picks: readonly number[]): string | null {
   const spoilers = spoilersOf(original);
   const edits = [...new Set(picks.flatMap((pick) => spoilers[pick % spoilers.length] ?? []))].sort((a, b) => b.start - a.start);
   const text = edits.reduce((before, edit) => before.slice(0, edit.start) + edit.text + before.slice(edit.end), original);
-  if (errorsOf(text).length === 0 || !reportOn(text).systems[0]!.runnable) return null;
+  if (errorsOf(text).length === 0 || !reportOn(text).systems[0]!.runnable || gainsAvailability(original, text)) return null;
   const repair = repaired(text);
   const parts = [repair, ...(repair.others ?? [])];
   const hasLostRegion = `${countRegions(text)}` !== `${countRegions(original)}`;
@@ -56,6 +64,12 @@ function outcomeOf(original: string, picks: readonly number[]): string | null {
   if (!parts.every(({ outcome }) => allowed.includes(outcome))) return repair.outcome;
   return parts.reduce((sum, { addedNodes }) => sum + addedNodes, nodesOf(text)!) > nodesOf(original)! ? 'larger' : 'repaired';
 }
+
+/** A repair also removes the warnings about a harm, so it may take more nodes than a system that has one. */
+const isHealthy = (text: string) =>
+  reportOn(text).findings.every(
+    ({ severity, expected, replay }) => expected || (severity !== 'error' && !(severity === 'warning' && replay)),
+  );
 
 const picks = fc.array(fc.nat(), { minLength: 1, maxLength: 3 });
 
@@ -79,9 +93,95 @@ test('generated systems', async ({ annotate }) => {
     // Many drawn groups are exactly full, but one that a repair enlarges must keep a tenth of its capacity spare.
     const groups = design.groups.map((group) => ({ ...group, capacity: Math.ceil(group.capacity / 0.9) }));
     const text = textOf({ ...design, groups });
-    return errorsOf(text).length > 0 ? [] : chosen.map((each) => outcomeOf(text, each));
+    return isHealthy(text) ? chosen.map((each) => outcomeOf(text, each)) : [];
   });
   await annotate(expectMostRepaired(outcomes, 12));
+});
+
+describe('systems with protocols', () => {
+  const between = (min: number, max: number) => fc.integer({ min, max });
+  const few = casesOf(20, 2);
+
+  function repairSpoiled(healthy: string, spoiled: string) {
+    expect(errorsOf(healthy)).toEqual([]);
+    expect(errorsOf(spoiled)).not.toEqual([]);
+    return repaired(spoiled);
+  }
+
+  function expectConfirmed({ outcome, replays = [] }: ReturnType<typeof repaired>) {
+    expect([outcome, ...new Set(replays.map((each) => each.outcome))]).toEqual(['repaired', 'no-harm']);
+  }
+
+  test('peers behind NAT get back their bootstrap nodes, with the links between them', () => {
+    const swarm = (peers: number, crashes: number, hubs: number) => `import GossipSub from "dsys/broadcast/gossipsub"
+      system S { node home[${peers}] (nat: true)  node hub[${hubs}] (forwards: true)
+        link home -- hub with (latency: 30ms)  ${hubs > crashes ? 'link hub -- hub' : ''}
+        faults F { crash ${crashes} of nodes }  requires stays_connected  run GossipSub on home + hub }`;
+    fc.assert(
+      fc.property(between(3, 8), between(1, 2), (peers, crashes) => {
+        const repair = repairSpoiled(swarm(peers, crashes, crashes + 1), swarm(peers, crashes, crashes));
+        expectConfirmed(repair);
+        expect(repair.addedNodes).toBe(1);
+      }),
+      few,
+    );
+  });
+
+  test('stake leaves a large validator, and no zone gains a third of it', () => {
+    const chain = (stakes: number[]) => `import CometBFT from "dsys/products"
+      system S { zone a, b, c, d  node v[5] in [a, b, c, d, b] (stake: [${stakes}])  faults F { crash 1 of v }  run CometBFT on v }`;
+    fc.assert(
+      fc.property(between(14, 16), between(14, 16), between(35, 45), (one, other, large) => {
+        const stakesWith = (first: number) => [first, one, 85 - first - one - other, 15, other];
+        const repair = repairSpoiled(chain(stakesWith(28)), chain(stakesWith(large)));
+        expectConfirmed(repair);
+        const [a, b1, c, d, b2] = JSON.parse(/stake: (\[.*?\])/.exec(repair.text)![1]!);
+        expect(a + b1 + b2 + c + d).toBe(100);
+        expect(Math.max(a, b1 + b2, c, d)).toBeLessThan(100 / 3);
+      }),
+      few,
+    );
+  });
+
+  test('replicas that each get every call are offered a larger capacity', () => {
+    const store = (size: number, rate: number, capacity: number) => `import Raft from "dsys/consensus/raft"
+      system S { node store[${size}] (capacity: ${capacity}/s)  node app  timing partially_synchronous(delay: 20ms, gst: 0s)  run Raft on store
+        workload writes on app { call Submit(command: unique) to any(store) with (rate: ${rate}/s, timeout: 1s) } }`;
+    fc.assert(
+      fc.property(fc.constantFrom(3, 5), between(1100, 3000), (size, rate) => {
+        const spoiled = store(size, rate, 1000);
+        const { outcome, changes, addedNodes } = repairSpoiled(store(size, rate, 2 * rate), spoiled);
+        expect([outcome, changes.length, addedNodes]).toEqual(['proposed', 1, 0]);
+        expect(0.9 * Number(/each serve (\d+)/.exec(changes[0]!.title)![1])).toBeGreaterThanOrEqual(rate);
+        expect(reportOn(spoiled, true).findings.find(({ code }) => code === 'DS3601')!.help).toMatch(/^Use nodes with a `capacity`/);
+      }),
+      few,
+    );
+  });
+
+  test('a store gets back its copies, with the reads that they need', () => {
+    const store = (size: number, settings: string) => `import LeaderlessStore from "dsys/replication/leaderless"
+      system S { node disk[${size}]  faults F { crash 1 of disk }  run LeaderlessStore(${settings}, writes: 2) on disk }`;
+    fc.assert(
+      fc.property(between(3, 4), between(1, 2), (size, reads) => {
+        const healthy = store(size, 'copies: 3, reads: 2');
+        const repair = repairSpoiled(healthy, store(size, `copies: 2, reads: ${reads}`));
+        expectConfirmed(repair);
+        expect(repair.text).toBe(healthy);
+      }),
+      few,
+    );
+  });
+
+  test('alternatives are spread again, although one of them pauses for longer than the first run', () => {
+    const chains = (zones: string) => `import Jolteon from "dsys/consensus/jolteon"  import Tendermint from "dsys/consensus/tendermint"
+      system S { zone a, b, c, d  node v[6] in [${zones}] (stake: [25, 15, 20, 20, 10, 10])  channel v -- v with (latency: 30ms)
+        timing partially_synchronous(delay: 100ms, gst: 0s)  faults F { outage any zone }  run Jolteon or Tendermint on v }`;
+    expect(errorsOf(chains('a, d, b, c, d, b'))).toEqual([]);
+    const { systems, text } = repairFile(chains('a, a, b, c, d, d'));
+    expect(systems).toMatchObject([{ outcome: 'repaired', replays: [{ outcome: 'no-harm' }] }, { outcome: 'sound' }]);
+    expect(errorsOf(text)).toEqual([]);
+  });
 });
 
 test('a small system gets as few nodes as brute force finds', () => {
