@@ -291,7 +291,8 @@ test('a run that measures a downtime checks no invariant', () => {
 });
 
 test('an accepted miss of the `rto` is no obstacle to the `rpo`', () => {
-  const { outcome, text } = repaired(`system S { zone eu, us  node db in eu  backup copy of db in us (every: 1d, restore: 90min)
+  const { outcome, text } = repaired(`system S { zone eu { zone eu1 }  zone us { zone us1 }  node db in eu1
+    backup copy of db in us (every: 1d, restore: 90min)
     faults Fire { outage 1 of [eu] with (recovers: true, loses: all) }
     service Shop { needs db  survives Fire with (rto: 1h, rpo: 1h) }  accept stops of Shop because "It is rare." }`);
   expect(outcome).toBe('repaired');
