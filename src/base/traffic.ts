@@ -153,3 +153,10 @@ export const patience: { readonly time: number; readonly requests: number } = { 
 export function patienceAt({ workers = 1, capacity = Infinity }: { readonly workers?: number; readonly capacity?: number }): number {
   return Math.max(patience.time, (patience.requests * workers * 1e9) / capacity);
 }
+
+/** An estimate decides nothing within this share of a limit. */
+const margin = 0.1;
+
+export function isClose(estimate: number, limit: number): boolean {
+  return Math.abs(estimate - limit) <= margin * limit;
+}

@@ -348,7 +348,7 @@ test('nothing serves while something that it waits for is down', () => {
               // A storm may jam only one of several equally busy pools. A lower bound then stops no bystander, but none may pass.
               expect(cause, name).toMatchObject({ mayBeSpared: true });
               const { stop, gaps } = engine.assess(user, model);
-              expect(stop !== null || gaps.some(({ kind }) => kind === 'absent-calls'), name).toBe(true);
+              expect(stop !== null || gaps.some(({ kind }) => kind === 'absent-calls' || kind === 'close-storm'), name).toBe(true);
             }
           }
         }

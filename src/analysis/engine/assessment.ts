@@ -272,6 +272,8 @@ export type Gap =
   | { readonly kind: 'estimate'; readonly time: number; readonly longest?: number }
   /** Nodes are only jammed for too long with the calls of services that are down, or of alternatives that may be idle. */
   | { readonly kind: 'absent-calls' }
+  /** With all retries, the load of these nodes is too close to their capacity to tell whether a storm lasts. */
+  | { readonly kind: 'close-storm'; readonly nodes: readonly number[] }
   /** A slowdown may heal before its queue is full. */
   | { readonly kind: 'onset' }
   /** These nodes keep up on average, but chance makes their queues outlast the timeout again and again. */
@@ -338,6 +340,11 @@ export function isWorkLimit(gap: Gap): boolean {
   if (gap.kind === 'deception') return gap.isTooLarge;
   if (gap.kind === 'recovery') return gap.limit !== 'kinds';
   return gap.kind === 'work-limit' || (gap.kind === 'sequence' && gap.result instanceof OutOfWork);
+}
+
+/** Whether only the upper bound on the load jams some nodes for too long. */
+export function isAboutJams({ kind }: Gap): boolean {
+  return kind === 'absent-calls' || kind === 'close-storm';
 }
 
 export interface LoadMiss extends LoadFigure {

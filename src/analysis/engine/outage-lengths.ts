@@ -101,4 +101,13 @@ function isTimed(cause: Cause): boolean {
 }
 
 /** The gaps of a timeline that no search has. */
-const ofTimelines: readonly Gap['kind'][] = ['condition', 'failover-time', 'election', 'recovery', 'estimate', 'surges', 'absent-calls'];
+const ofTimelines: readonly Gap['kind'][] = [
+  'condition',
+  'failover-time',
+  'election',
+  'recovery',
+  'estimate',
+  'surges',
+  'absent-calls',
+  'close-storm',
+];

@@ -1,12 +1,13 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import { once } from '../../base/once.ts';
+import { isClose } from '../../base/traffic.ts';
 import { breaksWith, leaveOpen, type Verdict, verdictOn } from '../../base/verdict.ts';
 import { slowsRequests } from '../../language/model/budget.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import type { LoadGoal } from '../../language/model/traffic.ts';
 import { isLatency } from '../../language/model/traffic.ts';
 import { noFaults } from '../../theory/quorums/fault-sets.ts';
-import { figureOf, isClose, isFragile, isWithinError, unluckyFactorOf } from '../needs/load-figures.ts';
+import { figureOf, isFragile, isWithinError, unluckyFactorOf } from '../needs/load-figures.ts';
 import type { ServiceGraph, Source } from '../services/graph.ts';
 import { switchesOf } from '../services/graph.ts';
 import { fixedPauses, type Incident, lastingIncident, waiting } from '../services/timeline/incident.ts';

@@ -74,6 +74,8 @@ export function gapReason(graph: ServiceGraph, gap: Gap): string {
       return loadDoubtText(gap.doubt, nodesText(graph, gap.nodes));
     case 'absent-calls':
       return 'requests may pile up, but only with calls that may not arrive; a run can decide';
+    case 'close-storm':
+      return `retries nearly fill ${nodesText(graph, gap.nodes)} or just overload it, so they may outlast their cause; a run can decide`;
     case 'onset':
       return 'the slowdown may heal before the queue is full; a run can decide';
     case 'surges':

@@ -19,13 +19,6 @@ export interface LoadFigure {
   readonly untimed: readonly Untimed[];
 }
 
-/** An estimate decides nothing within this share of a limit. */
-const margin = 0.1;
-
-export function isClose(estimate: number, limit: number): boolean {
-  return Math.abs(estimate - limit) <= margin * limit;
-}
-
 /** Failures come from the tails of distributions. */
 const failureError = 2;
 

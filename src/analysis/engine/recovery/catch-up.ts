@@ -1,5 +1,6 @@
+import { isClose } from '../../../base/traffic.ts';
 import { serviceOf } from '../../../theory/probability/queueing.ts';
-import { findUnluckyUtilization, isClose } from '../../needs/load-figures.ts';
+import { findUnluckyUtilization } from '../../needs/load-figures.ts';
 import type { GraphNode, ServiceGraph } from '../../services/graph.ts';
 import { openEnded } from '../../services/timeline/incident.ts';
 import { listSources } from '../../services/timeline/scope.ts';

@@ -46,6 +46,8 @@ interface Candidate {
   readonly misses: readonly Miss[];
 }
 
+const leastLoad = { skipsAbsentCalls: true, skipsCloseStorms: true } as const;
+
 /** Chooses one plan for each disaster of a fault model, with the goals of all services and of every fault model that allows it. */
 export class Planner implements Setting {
   private readonly choices = new Map<Cluster, Map<string, Choice>>();
@@ -111,7 +113,7 @@ export class Planner implements Setting {
   /** The election after a stop is an estimate, which alone never misses a downtime goal. */
   private timesOf(disaster: Disaster, figures: Figures, untimed: Set<number>): PauseTimes {
     const times = this.pauses.timesOf(faultsOfDisaster(disaster).crashed, figures, untimed);
-    return figures.isCautious ? times : { ...times, skipsAbsentCalls: true, ...(this.waitsForRepairs && { skipsElections: true }) };
+    return figures.isCautious ? times : { ...times, ...leastLoad, ...(this.waitsForRepairs && { skipsElections: true }) };
   }
 
   private keyOf({ spending, split, external, losesRelays, slowness }: Disaster): string {
@@ -191,7 +193,7 @@ export class Planner implements Setting {
   /** Whether only estimates of queues speak against a plan. Nobody prefers a sure miss to that. */
   private mayMeetAll({ outcome, misses }: Candidate, { users }: Cluster, demands: readonly Demand[], times: PauseTimes): boolean {
     if (outcome.home.jams.length === 0 || misses.some(({ goal, isAccepted }) => goal === 'rpo' && !isAccepted)) return false;
-    const hopeful = outcome.hasAbsentCalls() ? outcome.replay({ ...times, skipsAbsentCalls: true }) : outcome;
+    const hopeful = outcome.hasAbsentCalls() ? outcome.replay({ ...times, ...leastLoad }) : outcome;
     return demands.every((demand) => {
       const { service, rto } = demand;
       const downtime = hopeful.downtimeOfAll(users.get(service) ?? []);

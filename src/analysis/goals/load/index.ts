@@ -1,6 +1,7 @@
 import type { Finding, Fix } from '../../../base/finding.ts';
 import { gapId } from '../../../base/gap-names.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
+import { isClose } from '../../../base/traffic.ts';
 import { allOf, gapsOf, harmsOf, leaveOpen, mapNonEmpty, type Verdict } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
@@ -9,7 +10,7 @@ import { type Assessment, type Engine, isWorkLimit, type LoadGap, type LoadMiss,
 import { groupsOf, sizeFixes } from '../../fixes/candidates.ts';
 import { gapReason } from '../../harms/gap-words.ts';
 import { adviseSharing } from '../../harms/shared-load.ts';
-import { isClose, isWithinError } from '../../needs/load-figures.ts';
+import { isWithinError } from '../../needs/load-figures.ts';
 import type { FixSearch } from '../../scorecard/check-findings.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import { combineScores, type Score, type Scorecard } from '../../scorecard/scorecard.ts';

@@ -32,6 +32,8 @@ export interface PauseTimes {
   readonly isCautious: boolean;
   /** Whether queues get only the calls that surely arrive, and none of callers that are down or of alternatives that aren't in use. */
   readonly skipsAbsentCalls?: boolean;
+  /** Whether a retry storm ends with its cause if its load is too close to the capacity to tell. */
+  readonly skipsCloseStorms?: boolean;
   /** Whether a deployment serves as soon as it has its quorum back, which gives a lower bound. */
   readonly skipsElections?: boolean;
 }

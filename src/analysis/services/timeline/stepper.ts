@@ -38,7 +38,7 @@ export class Log {
   readonly lackedStores = new Set<number>();
   /** Whether `PauseTimes.isCautious` made a difference. */
   hasDoubt = false;
-  /** Whether `PauseTimes.skipsAbsentCalls` would make one. */
+  /** Whether `PauseTimes.skipsAbsentCalls` or `skipsCloseStorms` would make one. */
   hasAbsentCalls = false;
 }
 

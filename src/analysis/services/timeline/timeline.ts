@@ -45,7 +45,7 @@ export function timelineOf(scope: Scope, incident: Incident, plan: Plan, times: 
   const tolerated = new Map(scope.components.flatMap((user) => toleratedBy(scope, user)).map((use) => [`${use.user} ${use.used}`, use]));
   // An outage that is too long to tolerate counts from its start, so the timeline is played again once one is known.
   for (;;) {
-    const load = new Congestion(scope, times.skipsAbsentCalls === true);
+    const load = new Congestion(scope, times);
     const timeline = play(new Stepper(scope, incident, plan, times, (user, used) => tolerated.has(`${user} ${used}`), load.judge), load);
     const exceeded = [...tolerated].filter(([, { used, limit }]) => waitsOf(timeline, used) > limit);
     if (exceeded.length === 0) return timeline;

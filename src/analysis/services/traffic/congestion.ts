@@ -11,7 +11,7 @@ import { type Hop, Hops } from './hops.ts';
 import { LoadedHops } from './layers.ts';
 import { findQueueLimit } from './node-waits.ts';
 import { isOverloaded, reachesPool } from './pools.ts';
-import { type Jam, type Moment, Queues } from './queues.ts';
+import { isCloseStorm, type Jam, type Moment, Queues, type Skipped } from './queues.ts';
 import { Retries } from './retries.ts';
 import { isTimingOut } from './timeouts.ts';
 import { bottleneckOf } from './visits.ts';
@@ -33,7 +33,7 @@ const maxMoments = 200;
 export class Congestion {
   readonly moments: Moment[] = [];
   readonly jams: Jam[] = [];
-  /** Whether calls that may not arrive have added to a congestion. */
+  /** Whether calls that may not arrive, or a storm that may end, have added to a congestion. */
   hasDoubt: boolean = false;
   private readonly graph: ServiceGraph;
   private readonly sources: readonly Source[];
@@ -45,15 +45,14 @@ export class Congestion {
   private readonly queues: [usual: Queues, diverted?: Queues];
   private forecasts: Forecast[] = [];
 
-  /** @param skipsAbsentCalls see `PauseTimes`. */
   constructor(
     scope: Scope,
-    private readonly skipsAbsentCalls: boolean,
+    private readonly skipped: Skipped,
   ) {
     const { graph, components } = scope;
     this.graph = graph;
     this.sources = listSources(scope);
-    this.queues = [new Queues(graph, this.sources, skipsAbsentCalls)];
+    this.queues = [new Queues(graph, this.sources, skipped)];
     this.unused = new Set(this.sources.length > 0 && graph.traffic?.caches.length ? calmOf(graph).idleCaches() : []);
     this.cold = new Set(this.unused);
     const services = graph.traffic
@@ -81,7 +80,7 @@ export class Congestion {
     // Requests that stay would meet the jam again whenever a switch tries to return.
     const isStaying = ({ component }: Source): boolean => visitsLeft(after.moment.hops.get(component) ?? []);
     const fits = after.jams.length + after.moment.late.length === 0;
-    const isRelieved = fits && (this.skipsAbsentCalls || !this.sources.some(isStaying));
+    const isRelieved = fits && (this.skipped.skipsAbsentCalls || !this.sources.some(isStaying));
     this.hasDoubt ||= fits && !isRelieved;
     this.forecasts = [isRelieved ? { ...before, jams: before.jams.flatMap((jam) => this.drain(jam)), isLeft: true } : before, after];
     return this.findCongested();
@@ -139,7 +138,7 @@ export class Congestion {
   private forecast(queues: Queues, state: State, view: View, congested: View): Forecast {
     const { cold } = this;
     const route = (empty: ReadonlySet<number>): LoadedHops =>
-      new LoadedHops(state, new Hops(state, view, empty, congested), this.skipsAbsentCalls);
+      new LoadedHops(state, new Hops(state, view, empty, congested), this.skipped.skipsAbsentCalls);
     if ([...cold].some((node) => !state.stoppedNodes.has(node))) {
       const emptied = this.project(queues, state, route(cold), true);
       if (this.sources.some((source) => this.keepsCold(source, emptied))) return emptied;
@@ -178,8 +177,8 @@ export class Congestion {
     const { moment } = this.forecasts.at(-1) as Forecast;
     const jams = this.forecasts.flatMap((each) => each.jams);
     if (jams.length + moment.late.length === 0) return uncongested;
-    this.hasDoubt ||= jams.some(({ mayBeSpared }) => mayBeSpared);
-    const counted = this.skipsAbsentCalls ? jams.filter(({ mayBeSpared }) => !mayBeSpared) : jams;
+    this.hasDoubt ||= jams.some((jam) => jam.mayBeSpared || isCloseStorm(jam));
+    const counted = this.skipped.skipsAbsentCalls ? jams.filter(({ mayBeSpared }) => !mayBeSpared) : jams;
     const storming =
       this.forecasts.at(-1)?.jams.flatMap(({ cause, mayBeSpared }) => (mayBeSpared && cause.kind === 'retries' ? cause.source : [])) ?? [];
     const jammed = new Set(counted.flatMap(({ station }) => station.nodes));

@@ -1,7 +1,8 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { WeakMemo } from '../../../base/memo.ts';
-import { patience, patienceAt } from '../../../base/traffic.ts';
+import { isClose, patience, patienceAt } from '../../../base/traffic.ts';
 import type { GraphNode, ServiceGraph, Source } from '../graph.ts';
+import type { PauseTimes } from '../timeline/incident.ts';
 import { findFirstNode } from './calm.ts';
 import type { Entry } from './flows.ts';
 import type { Hop, Station } from './hops.ts';
@@ -36,8 +37,15 @@ export interface Jam {
     | { readonly kind: 'overload' | 'cold'; readonly onset: number }
     /** After `noticedUntil`, the waits are so short that a run counts no outage. Until then, retries add the utilization `retried`. */
     | { readonly kind: 'backlog'; readonly noticedUntil: number; readonly retried?: number }
-    /** It ends once the rate of the source falls below `recoversBelow`. */
-    | { readonly kind: 'retries'; readonly source: Source; readonly recoversBelow: number };
+    /** It ends once the rate of the source falls below `recoversBelow`. If all attempts nearly fit, it `mayEnd` by itself. */
+    | { readonly kind: 'retries'; readonly source: Source; readonly recoversBelow: number; readonly mayEnd: boolean };
+}
+
+/** What a lower bound on the queues leaves out. */
+export type Skipped = Pick<PauseTimes, 'skipsAbsentCalls' | 'skipsCloseStorms'>;
+
+export function isCloseStorm({ cause }: Jam): boolean {
+  return cause.kind === 'retries' && cause.mayEnd;
 }
 
 /** In ns. A shorter one is what rounding leaves of a backlog that has drained. */
@@ -52,13 +60,13 @@ export class Queues {
   constructor(
     private readonly graph: ServiceGraph,
     private readonly sources: readonly Source[],
-    private readonly skipsAbsentCalls: boolean,
+    private readonly skipped: Skipped,
     private readonly backlogs: Map<string, number> = new Map(),
     private readonly held: Map<Source, number> = new Map(),
   ) {}
 
   copy(): Queues {
-    return new Queues(this.graph, this.sources, this.skipsAbsentCalls, new Map(this.backlogs), new Map(this.held));
+    return new Queues(this.graph, this.sources, this.skipped, new Map(this.backlogs), new Map(this.held));
   }
 
   during(moment: Moment, until: number): Jam[] {
@@ -143,12 +151,14 @@ export class Queues {
       if (!stalled.has(source) && (bottleneckOf(graph, hops)?.utilization ?? 0) >= 1) return [];
       const busiest = isStorm(attempts, source) ? attempts.bottleneckOf(source) : null;
       if (busiest === null) return [];
-      const cause = { kind: 'retries', source, recoversBelow: retries.recoveryRateOf(source) } as const;
+      const mayEnd = isClose(busiest.utilization, 1) && !isStorm(retries.calm(), source);
+      if (mayEnd && this.skipped.skipsCloseStorms) return [];
+      const cause = { kind: 'retries', source, recoversBelow: retries.recoveryRateOf(source), mayEnd } as const;
       const others = [...visitsOf(graph, attempts.loaded(hops)).values()].filter(
         (visit) => visit !== busiest && isOverloaded(visit.utilization),
       );
       const tied = others.filter(({ utilization }) => utilization * tieFactor > busiest.utilization);
-      return [busiest, ...(this.skipsAbsentCalls ? tied : others)].map(({ station, utilization }, at) => ({
+      return [busiest, ...(this.skipped.skipsAbsentCalls ? tied : others)].map(({ station, utilization }, at) => ({
         from,
         to,
         station,

@@ -1,6 +1,8 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Engine } from '../../../../src/analysis/engine/index.ts';
 import { replaysOf } from '../../../support/replays.ts';
+import { seedFrom } from '../../../support/tries.ts';
 import { loadOf, systemOf } from './support.ts';
 
 const writeShop = (rate: number, goals = '', timeout = ', timeout: 1s') =>
@@ -18,6 +20,31 @@ describe.each(['utilization <= 80%', 'p99(latency) <= 500ms', 'success >= 95%'])
 test('without a goal, timeouts after a crash are a warning, and then a stop', () => {
   expect([80, 98, 99].map((rate) => listCodes(writeShop(rate)))).toEqual([[], ['DS3909'], ['DS3901']]);
   expect(loadOf(writeShop(98)).replays()).toEqual([['DS3909', 'harm']]);
+});
+
+test('a storm after a failover is an error only if it lasts in a run, and never a pass', () => {
+  const designs = fc.record({
+    load: fc.constantFrom(0.92, 1, 1.08, 1.15, 1.4),
+    retries: fc.integer({ min: 1, max: 3 }),
+    goal: fc.boolean(),
+  });
+  for (const { load, retries, goal } of [{ load: 1, retries: 1, goal: false }, ...fc.sample(designs, { numRuns: 12, seed: seedFrom(1) })]) {
+    const text = systemOf(`node lb[2]  node app[3] (capacity: 100/s, cpu: 10ms)  faults One { crash 1 of lb  crash 1 of app }
+      service Web { needs failover(lb, after: 3s), serving(app)  ${goal ? 'survives One with (rto: 1min)' : ''} }
+      workload users { call Web with (rate: ${(200 * load) / (retries + 1)}/s, timeout: 500ms, retries: ${retries}) }`);
+    const { checked, findings, run } = replaysOf(text);
+    const errors = findings.filter(({ severity }) => severity === 'error');
+    expect(
+      errors.map(({ replay }) => run(replay).outcome),
+      text,
+    ).toEqual(load > 1.1 ? ['harm'] : []);
+    if (load < 1) continue;
+    expect(
+      findings.map(({ code }) => code),
+      text,
+    ).toContain('DS3908');
+    expect(checked.services[0]!.holds, text).toBe(load > 1.1 ? false : 'undecided');
+  }
 });
 
 test('callers without a timeout are not said to be served just below capacity', () => {
