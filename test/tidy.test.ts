@@ -45,7 +45,8 @@ const engineAndBelow = [
 const layers: Record<string, readonly string[]> = {
   'src/base': ['src/base'],
   'src/output/words': ['src/output/words', 'src/base'],
-  'src/language/model': ['src/language/model', 'src/base'],
+  // The defaults of settings can read a derived Δ, so expansion asks for the slowest routes.
+  'src/language/model': ['src/language/model', 'src/theory/delays', 'src/base'],
   'src/language/frontend': ['src/language/frontend', 'src/language/model', 'src/base'],
   'src/theory': ['src/theory', 'src/language/model', 'src/base'],
   'src/analysis/facts': ['src/analysis/facts', 'src/theory', 'src/compiler', 'src/language/model', 'src/base'],

@@ -40,7 +40,7 @@ test('every inherited default has been reviewed', () => {
 test.each([
   ['IPFSRouting', '', '(skip_after: 1.5s)', 'a'],
   ['AkkaFailureDetector', '(heartbeat_interval: 100ms)', '(heartbeat_interval: 100ms, longest_interval: 400ms)', 'a'],
-  ['KafkaIdempotentProducer', '(retry: 2s)', '', 'producer: a[0], broker: a[1]'],
+  ['KafkaIdempotentProducer', '', '(retry: 200ms)', 'producer: a[0], broker: a[1]'],
   ['Flink', '(retry: 2s)', '', 'jobmanager: a[0], source: a[1], window: a[2], sink: a[3]'],
   ['HBase', '(retry: 2s)', '', 'master: a[0], regionserver: a[1..3]'],
 ])('%s%s works on slow links', (product, patient, hasty, nodes) => {
@@ -48,6 +48,24 @@ test.each([
     verdictOf(systemText(`node a[4]  timing synchronous(delay: 400ms)  run ${product}${settings} on ${nodes}`)).messages;
   expect(errorsWith(patient)).toBe('');
   expect(errorsWith(hasty)).toContain('DS3006');
+});
+
+test.each([
+  ['link app -- kafka with (latency: 80ms)', 200e6],
+  ['link app -- kafka with (latency: 100ms)', 400e6],
+  ['link app -- kafka  node far  link far -- app + kafka with (latency: 300ms)', 200e6],
+  ['node near  node far  link near -- app + kafka  link far -- app + kafka with (latency: 300ms)  faults F { crash 1 of near }', 2400e6],
+  ['timing synchronous(delay: 2s)', 8e9],
+])("Kafka's producer waits for a round trip: %s", (lines, retry) => {
+  const { system, problems } = checkOne(`import KafkaIdempotentProducer from "dsys/products"
+    system S { node app  node kafka  ${lines}  run KafkaIdempotentProducer on producer: app, broker: kafka }`);
+  expect(system.deployments[0]!.arguments.find(({ name }) => name === 'retry')!.value).toBe(retry);
+  expect(problems.filter(({ severity }) => severity === 'error')).toEqual([]);
+});
+
+test('without a bound on delays, it waits for 200ms', () => {
+  const { system } = checkOne(systemText('node a[2]  timing asynchronous  run KafkaIdempotentProducer on producer: a[0], broker: a[1]'));
+  expect(system.deployments[0]!.arguments.find(({ name }) => name === 'retry')!.value).toBe(200e6);
 });
 
 test('only the provider of an IPFS record sends it again, unless `replicate` is set', () => {

@@ -3,7 +3,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Facts } from '../../src/analysis/facts/facts.ts';
 import { pauseLength, pausesOf } from '../../src/analysis/facts/pauses.ts';
-import { boundTransfer, findLeastTransfer } from '../../src/analysis/facts/transfers.ts';
+import { boundTransfer, findLeastRivalShare, findLeastTransfer } from '../../src/analysis/facts/transfers.ts';
+import { forkChance } from '../../src/theory/probability/longest-chain.ts';
 import { checkOne, runScenarioOf } from '../support/one-system.ts';
 import { seedFrom } from '../support/tries.ts';
 
@@ -130,6 +131,46 @@ describe('a block', () => {
 describe('a longest chain', () => {
   test('is unsafe if blocks spread slowly', () => {
     expect(['30s', '15s', '10s'].map((time) => judge(coin(`interval: ${time}, block_size: 1MB`)))).toEqual(['holds', 'payload', 'DS3006']);
+  });
+
+  const miners = (nodes: string, links: string, settings: string, rest = '') => `import ProofOfWork from "dsys/ledger/proof_of_work"
+    system Miners {
+      ${nodes}  link ${links} with (latency: 50ms, bandwidth: 2Mbps)  timing synchronous(delay: 500ms)
+      run ProofOfWork(${settings}, block_size: 1MB) on m  ${rest}
+    }`;
+
+  test.each([
+    ['node m[12]', 'mesh(m)', '10s', 'holds'],
+    ['node m[12]', 'mesh(m)', '5s', 'payload'],
+    ['node m[12]', 'mesh(m)', '2.5s', 'DS3006'],
+    ['node m[2]', 'mesh(m)', '5s', 'DS3006'],
+    ['node m[6] (weight: [100, 100, 1, 1, 1, 1])', 'mesh(m)', '4.5s', 'DS3006'],
+    ['node m[12] (uplink: 2Mbps)', 'mesh(m)', '5s', 'DS3006'],
+    ['node m[12]', 'mesh(m[0..5])  link mesh(m[6..11])  link m[0..5] -- m[6..11]', '5s', 'DS3006'],
+    ['node m[8]', 'ring(m)', '10s', 'DS3006'],
+  ])('forks between halves unless a rival is alone: %s, %s, every %s', (nodes, links, interval, verdict) =>
+    expect(judge(miners(nodes, links, `interval: ${interval}`)).split(',')).toContain(verdict),
+  );
+
+  test('forks at least as often as an error says', () => {
+    const depth = 3;
+    for (const [size, links, runs] of [
+      [12, 'mesh(m)', 24],
+      [4, 'mesh(m)', 12],
+      [8, 'ring(m)', 8],
+    ] as const) {
+      const settings = `interval: 10s, confirmations: ${depth}, risk: 0%`;
+      const { system } = checkOne(
+        miners(`node m[${size}]`, links, settings, 'scenario R (duration: 1000s) { expect count(Reversed) == 0 }'),
+      );
+      const facts = new Facts(system, system.deployments[0]!, null);
+      const chance = forkChance(findLeastRivalShare(facts, 1e6, 10e9), depth, findLeastTransfer(facts, 1e6)!.time / 10e9);
+      const seeds = [...Array(runs).keys()];
+      const broken = seeds.filter((seed) => !runScenarioOf(system, 0, seed + 1).expectations[0]!.held).length;
+      // Of 100 blocks, at least 70 extend the chain.
+      const share = 1 - (1 - chance) ** 70;
+      expect(broken, `${size} in a ${links}`).toBeGreaterThan(seeds.length * share - 2 * Math.sqrt(seeds.length * share * (1 - share)));
+    }
   });
 
   test('has too many stale blocks, although their spreads overlap', () => {

@@ -1,7 +1,8 @@
+import { Work } from '../../base/work.ts';
 import { mean } from '../../language/model/distributions.ts';
-import { hopBound } from '../../language/model/expand/derived-timing.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import type { QuorumSystem } from '../../language/model/values.ts';
+import { boundRouteDelays } from '../../theory/delays/route-delays.ts';
 import type { Facts } from './facts.ts';
 import { slowestBetween } from './slowest.ts';
 
@@ -40,7 +41,7 @@ export function slowUtilisation(facts: Facts): number | undefined {
  * if the timing model has no Δ.
  */
 export function slowDelay(facts: Facts): number | null {
-  const delay = facts.deployment.delay ?? facts.system.timing.delay;
+  const { delay } = facts;
   return delay === null || isSurelyWithin(facts, delay) ? delay : Math.max(delay, slowest(facts) * usualTime(facts, delay));
 }
 
@@ -58,17 +59,15 @@ const manyMembers = 300;
 
 /** Bounds on `slowDelay`, where its exact value is costly. Otherwise null. */
 export function boundSlowDelay(facts: Facts): { readonly low: number; readonly high: number } | null {
-  const { system, deployment } = facts;
-  const low = deployment.delay ?? system.timing.delay;
+  const { system, deployment, delay: low } = facts;
   if (low === null || deployment.members.length < manyMembers || system.network.complete || facts.graph.directed) return null;
   return isSurelyWithin(facts, low) ? null : { low, high: Math.max(low, slowest(facts) * boundUsualTime(facts)) };
 }
 
 /** A median is at most twice the mean (Markov's inequality). */
 function boundUsualTime(facts: Facts): number {
-  const { network, nodes } = facts.carried;
-  const slowestLink = network.classes.reduce((most, { latency }) => Math.max(most, mean(latency)), 0);
-  return 2 * ((hopBound(network, nodes.length) + 1) * slowestLink + slowCpu(facts));
+  const { high } = boundRouteDelays({ topology: facts.carried, model: null, members: facts.deployment.members, isMean: true }, new Work(1));
+  return 2 * (high + slowCpu(facts));
 }
 
 /**
@@ -76,8 +75,7 @@ function boundUsualTime(facts: Facts): number {
  * half a round trip to a slow member, but at least Δ. Null if the timing model has no Δ.
  */
 export function quorumDelay(facts: Facts, quorum: QuorumSystem): number | null {
-  const { system, deployment, family } = facts;
-  const delay = deployment.delay ?? system.timing.delay;
+  const { deployment, family, delay } = facts;
   const slow = facts.quantity('timing')?.value ?? 0;
   if (delay === null || family.model === null || slow === 0) return delay;
   const prompt = facts.under(withoutSlow(family.model)).available(quorum).verdict;

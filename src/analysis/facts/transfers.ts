@@ -2,14 +2,15 @@
 import { lastWhere } from '../../base/bisect.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
-import { ifDecided, type Work } from '../../base/work.ts';
+import { ifDecided, Work } from '../../base/work.ts';
 import { countNeighbors } from '../../language/model/degrees.ts';
 import { upperQuantile } from '../../language/model/distributions.ts';
-import { hopBound, lateShare } from '../../language/model/expand/derived-timing.ts';
 import { accessOf, limitsBandwidth, slowStartRounds } from '../../language/model/network/access.ts';
 import { isMet } from '../../language/model/quorum-values.ts';
-import type { Deployment, System } from '../../language/model/system.ts';
+import type { Deployment, Network, System } from '../../language/model/system.ts';
 import type { QuorumSystem } from '../../language/model/values.ts';
+import { lateShare } from '../../theory/delays/route-delays.ts';
+import { measureFigure } from '../../theory/graphs/faults/figures.ts';
 import { arcsOf } from '../../theory/paths/arcs.ts';
 import { type Medium, spreadWave, transferTime } from '../../theory/wave.ts';
 import type { Facts } from './facts.ts';
@@ -112,6 +113,25 @@ export function boundTransfer(facts: Facts, bytes: number): number {
   return hop === 0 ? 0 : Math.ceil(hop * boundHops(facts));
 }
 
+/** A fork lasts longest between two halves. */
+export const mostRivalShare = 0.5;
+
+/**
+ * If every member gets a message at the same time, all others have the earlier of two first. The later sender then has only its own
+ * weight, and is drawn by weight. Anywhere else, or if messages come so often that they queue, it may win other members.
+ */
+export function findLeastRivalShare(facts: Facts, bytes: number, every: number): number {
+  const { members } = facts.deployment;
+  const two: QuorumSystem = { kind: 'weighted', nodes: members, weights: members.map(() => 1), threshold: 2 };
+  const soonest = bytes > 0 && isDirect(facts) ? findLeastTransfer(facts, bytes + controlMessageBytes, two) : null;
+  // The bounds are rounded apart.
+  if (!soonest || soonest.time >= every || soonest.time + 1 < boundTransfer(facts, bytes)) return mostRivalShare;
+  const weights = members.map((node) => facts.system.nodes[node]!.weight);
+  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  const squares = weights.reduce((sum, weight) => sum + weight * weight, 0);
+  return total > 0 ? Math.min(mostRivalShare, squares / (total * total)) : mostRivalShare;
+}
+
 /** Whether each line is free again before a timer or the next spread can send more, as `boundTransfer` assumes. */
 export function endsInTime(facts: Facts, bytes: number): boolean {
   const { system, deployment } = facts;
@@ -150,8 +170,20 @@ function boundHops(facts: Facts): number {
   const longest = Math.min(nodes.length - 1, 1 + nodes.filter(({ index }) => !network.hosts?.[index]).length);
   // A route minimizes its cost, which may take more hops.
   if (!isFlooded(facts.deployment)) return longest;
-  if (nodes.length > maxSearchedNodes) return facts.model === null && !facts.graph.directed ? hopBound(network, nodes.length) : longest;
+  if (nodes.length > maxSearchedNodes) return facts.model === null ? Math.min(longest, boundDiameter(facts)) : longest;
   return Math.min(longest, ifDecided(() => facts.figures.get('worst_diameter').bound) ?? longest);
+}
+
+const diameters = new WeakMemo<Network, Map<string, number>>();
+
+/** Without faults, and from a few traversals. */
+function boundDiameter({ carried: { network, nodes }, deployment: { members } }: Facts): number {
+  const measure = (): number => measureFigure('worst_diameter', network, nodes.length, members, new Work(1)).bound;
+  return getOrInsert(
+    diameters.get(network, () => new Map()),
+    `${members}`,
+    measure,
+  );
 }
 
 /** Whether each member sends only to its neighbors. */

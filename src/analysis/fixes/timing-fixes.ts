@@ -1,10 +1,11 @@
 import { spanBefore } from '../../base/source.ts';
 import { formatDuration } from '../../base/units.ts';
 import { ifDecided, Work } from '../../base/work.ts';
-import { lateShare, roundedUp } from '../../language/model/expand/derived-timing.ts';
+import { roundedUp } from '../../language/model/expand/derived-timing.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import type { Deployment, System, Timing } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
+import { lateShare } from '../../theory/delays/route-delays.ts';
 import { slowest } from '../facts/slowest.ts';
 import { uncapitalised } from '../wording/words.ts';
 import { argumentFixes, both, type FixCandidate } from './candidates.ts';

@@ -13,9 +13,10 @@ import { walkExpression } from '../../language/model/walk.ts';
 import { goneNodes } from '../../theory/quorums/fault-sets.ts';
 import { Facts } from '../facts/facts.ts';
 import { mentions } from '../facts/mentions.ts';
+import { findRouteDelays } from '../facts/route-delays.ts';
 import { dependsOnPlacement, partitionOn, shardingOf } from '../facts/shards/partitions.ts';
 import { boundSlowDelay } from '../facts/slow-members.ts';
-import { boundTransfer, endsInTime, type Transfer } from '../facts/transfers.ts';
+import { boundTransfer, endsInTime, mostRivalShare, type Transfer } from '../facts/transfers.ts';
 import { asWritten } from '../wording/expression-text.ts';
 import type { JudgedHarm } from '../wording/network-words.ts';
 import { refuteConnection } from './cut-off.ts';
@@ -91,6 +92,21 @@ export function evaluateRequirement(requirement: Requirement, facts: Facts): Req
   if (dependsOnPlacement(facts, requirement.condition)) {
     return forEveryPartition(facts, requirement.condition, (partition) => evaluateRequirement(requirement, partition));
   }
+  const outcome = evaluateSlowDelays(requirement, facts);
+  const readsDelay = outcome.holds === true && outcome.used.some((name) => name === 'delay' || name === 'slow_delay');
+  if (!readsDelay || holdsOnSlowestRoute(requirement, facts)) return outcome;
+  return { holds: 'undecided', reason: 'the search for the slowest route hit its work limit' };
+}
+
+/** A derived `delay` is that of the slowest route that was found. In a large network, another may be slower. */
+function holdsOnSlowestRoute(requirement: Requirement, facts: Facts): boolean {
+  const first = findRouteDelays(facts);
+  if (first === null || first.low === first.high) return true;
+  const holdsAt = (delay: number): boolean => evaluateSlowDelays(requirement, facts.withDelay(delay)).holds === true;
+  return holdsAt(first.high) || holdsAt(Math.min(first.high, findRouteDelays(facts, facts.work(0.2))!.high));
+}
+
+function evaluateSlowDelays(requirement: Requirement, facts: Facts): RequirementOutcome {
   const delays = mentions(requirement.condition, 'given', 'slow_delay') ? boundSlowDelay(facts) : null;
   if (delays && evaluateTransfers(requirement, facts, delays.low).holds === true) {
     const slowest = evaluateTransfers(requirement, facts, delays.high);
@@ -319,10 +335,10 @@ function makeObserved(facts: Facts): Observed {
     },
     ask: ({ name, arguments: values, expression }) => {
       if (name === 'transfer_time' && observed.substitutes.transferTime) return observed.substitutes.transferTime(Number(values[0]));
+      if (name === 'rival_share' && observed.substitutes.transferTime) return mostRivalShare;
       const answer = answerTo(name, values, expression);
       const { value, cause } = answer;
-      if (name === 'quorum_delay')
-        observed.used = withItem(observed.used, value === (facts.deployment.delay ?? system.timing.delay) ? 'delay' : 'slow_delay');
+      if (name === 'quorum_delay') observed.used = withItem(observed.used, value === facts.delay ? 'delay' : 'slow_delay');
       observed.cause ??= cause ?? null;
       if (cause?.kind === 'available') observed.lost = [...observed.lost, { quorum: values[0] as QuorumSystem, cause }];
       if ('remarks' in answer || answer.transfer) observed.answers = withItem(observed.answers, answer);

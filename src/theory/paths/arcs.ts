@@ -27,9 +27,7 @@ export class Arcs {
     private readonly network: Network,
     readonly nodeCount: number,
   ) {
-    // A larger sum would swallow the cost of a cheap link, and a tie could then close a loop.
-    const most = Math.floor(Number.MAX_SAFE_INTEGER / nodeCount);
-    const costs = network.classes.map(({ metric, latency }) => metric ?? Math.min(most, routingCost(latency)));
+    const costs = network.classes.map((link) => findCost(link, nodeCount));
     const latencies = listMeanLatencies(network);
     const senderOf = (way: number): number => (way & 1 ? network.to : network.from)[way >> 1]!;
     const byReceiver = sortByNode(listWays(network, costs), nodeCount, (way) => senderOf(way ^ 1));
@@ -124,6 +122,11 @@ export function keepArcs(network: Network, nodeCount: number, isKept: (from: num
   const { line: _, copy, ...rest } = network;
   const columns = { from, to, linkClass, directed: new Uint8Array(row.length).fill(1), ...(copy && { copy: row.map((at) => copy[at]!) }) };
   return keepRows({ ...rest, ...columns }, (arc) => isKept(from[arc]!, to[arc]!, arcs.copyOf(arc)));
+}
+
+export function findCost({ metric, latency }: Network['classes'][number], nodeCount: number): number {
+  // A larger sum would swallow the cost of a cheap link, and a tie could then close a loop.
+  return metric ?? Math.min(Math.floor(Number.MAX_SAFE_INTEGER / nodeCount), routingCost(latency));
 }
 
 /** For each class of links, in whole ns, so that sums are exact. */

@@ -31,6 +31,7 @@ export class RouteTree {
   private readonly waiting = new NodeQueue();
   /** NaN until measured. */
   private latencies: Float64Array | null = null;
+  private readonly measured: number[] = [];
 
   constructor(
     readonly state: RoutingState,
@@ -44,7 +45,7 @@ export class RouteTree {
   growTo(target: number, radius: number = Infinity): this {
     this.work?.spend(this.state.countsHops ? this.distance.length + this.state.cost.length : this.distance.length >> 3);
     this.target = target;
-    this.latencies?.fill(Number.NaN);
+    this.forgetLatencies();
     this.firstArc.fill(-1);
     this.distance.fill(Infinity);
     this.distance[target] = 0;
@@ -101,6 +102,7 @@ export class RouteTree {
       this.work?.spend(4 + next.length);
       latencies[node] = next.reduce((most, arc) => Math.max(most, latency[arc]! + latencies[to[arc]!]!), 0);
       if (Number.isNaN(latencies[node])) open.push(node, ...next.map((arc) => to[arc]!));
+      else this.measured.push(node);
     }
     return latencies[source]!;
   }
@@ -127,14 +129,19 @@ export class RouteTree {
       for (let arc = starts[node]!; arc < starts[node + 1]!; arc++) if (this.accepts(this.state.arcs.to[arc]!)) this.relax(arc);
     }
     this.settle(behind);
-    this.latencies?.fill(Number.NaN);
+    this.forgetLatencies();
     return () => {
-      this.latencies?.fill(Number.NaN);
+      this.forgetLatencies();
       behind.forEach((node, at) => {
         distance[node] = distances[at]!;
         firstArc[node] = firstArcs[at]!;
       });
     };
+  }
+
+  private forgetLatencies(): void {
+    for (const node of this.measured) this.latencies![node] = Number.NaN;
+    this.measured.length = 0;
   }
 
   private accepts(node: number): boolean {

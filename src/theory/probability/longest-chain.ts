@@ -1,5 +1,5 @@
 import { lastWhere } from '../../base/bisect.ts';
-import { exp, ln } from '../../base/exact-math.ts';
+import { exp, ln, pow } from '../../base/exact-math.ts';
 import { logBinomial, logPoisson } from './log-pmf.ts';
 import { binomialTail } from './tails.ts';
 
@@ -74,6 +74,17 @@ export function doubleSpendDelayed(share: number, depth: number, blocksPerDelay:
     sum += exp((lead - 1) * logOdds) * (1 - odds) * caught;
   }
   return Math.min(1, sum);
+}
+
+/**
+ * An estimate of the probability that a block starts a fork of `depth` blocks between honest miners, one side of which has `share`. The
+ * fork begins if the others find a block within one delay. It grows by a block if the side that is second finds its own in time.
+ */
+export function forkChance(share: number, depth: number, blocksPerDelay: number): number {
+  if (depth === 0) return 1;
+  const findsInTime = (power: number): number => 1 - exp(-power * blocksPerDelay);
+  const grows = share * findsInTime(1 - share) + (1 - share) * findsInTime(share);
+  return findsInTime(1 - share) * pow(grows, depth - 1);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { listed } from '../../../base/units.ts';
+import { formatDuration, listed } from '../../../base/units.ts';
 import { isRandom } from '../../../language/model/budget.ts';
 import type { Requirement } from '../../../language/model/code.ts';
 import { conjuncts } from '../../../language/model/conjuncts.ts';
@@ -8,8 +8,9 @@ import { codeSummaryOf } from '../../facts/cost/code-summary.ts';
 import type { Facts } from '../../facts/facts.ts';
 import { findLoadLack } from '../../facts/link-utilization.ts';
 import { areLinked } from '../../facts/links.ts';
-import { mentioned, withDependencies } from '../../facts/mentions.ts';
+import { mentioned, mentions, withDependencies } from '../../facts/mentions.ts';
 import { countUnmeasuredLinks, findLatencyDoubt, findLossDoubt } from '../../facts/network-figures.ts';
+import { findRouteDelays } from '../../facts/route-delays.ts';
 import { moreZonesAdvice } from '../../fixes/fatal-failures.ts';
 import { goalsOf } from '../../fixes/goals.ts';
 import { type Advice, acceptHead, adviseRepair, canGrow, orAccept } from '../../harms/accept-lines.ts';
@@ -165,6 +166,10 @@ export function adviseOnUndecided({ condition }: Requirement, facts: Facts): str
     return 'Add `carried by members` if its code relays messages, `carried by {}` if it only asks its neighbors, or else `carried by routers`.';
   if (!facts.deployment.goal && hasHostAmong(facts.carried.network, members) && !areLinked(system, facts.members))
     return 'Link the members to each other or to the same routers, or test it in a scenario.';
+  const readsDelay = names.has('delay') || names.has('slow_delay') || mentions(condition, 'intrinsic', 'quorum_delay');
+  const routes = readsDelay ? findRouteDelays(facts) : null;
+  if (routes && routes.low < routes.high)
+    return `State the delay that you expect, as in \`timing partially_synchronous(delay: ${formatDuration(routes.low)})\`.`;
   if (networkFigures.some((figure) => names.has(figure))) {
     const isDrawn = [...(model?.budgets ?? []), ...(model?.cuts ?? [])].some(isRandom);
     return `Leave the goal more room, or ${isDrawn ? 'accept a higher `risk`' : 'draw the faults with `chosen: random`, or limit them to `hubs(…)`'}.`;

@@ -10,7 +10,7 @@ import { failOnlyWith, keepsLast, latestUp } from './keeps-last.ts';
 import { capacity, load } from './load.ts';
 import { longestRepair } from './longest-repair.ts';
 import { masking } from './masking.ts';
-import { electionTimeAsked, messageTime, roundTrip, transferTimeAsked } from './message-time.ts';
+import { electionTimeAsked, messageTime, rivalShareAsked, roundTrip, transferTimeAsked } from './message-time.ts';
 import { networkAnswerers } from './network.ts';
 import { overlap } from './overlap.ts';
 import { probabilityAnswerers } from './probability.ts';
@@ -53,6 +53,7 @@ const answerers: Readonly<Record<QuestionName, Answerer>> = {
   round_trip: roundTrip,
   election_time: electionTimeAsked,
   transfer_time: transferTimeAsked,
+  rival_share: rivalShareAsked,
   rounds,
   ...flowAnswerers,
   ...networkAnswerers,

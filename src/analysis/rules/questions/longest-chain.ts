@@ -4,6 +4,7 @@ import {
   confirmationsFor,
   doubleSpend,
   doubleSpendDelayed,
+  forkChance,
   nakamotoApproximation,
   selfishRevenue,
   selfishThreshold,
@@ -50,6 +51,12 @@ export function confirmationsAsked(asked: AskedQuestion): Answer {
   const value = confirmationsFor(share, risk);
   if (value === null) throw new BadArgument('it would take more than ten million confirmations', 0);
   return { value };
+}
+
+export function forkChanceAsked(asked: AskedQuestion): Answer {
+  const share = probabilityAt(asked, 0, 'share');
+  const confirmations = countAt(asked, 1, 'confirmations', 0, 10_000_000);
+  return { value: forkChance(share, confirmations, amountAt(asked, 2, 'blocks_per_delay', false, formatNumber)) };
 }
 
 export function chainToleranceAsked(asked: AskedQuestion): Answer {

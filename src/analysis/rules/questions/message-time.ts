@@ -2,7 +2,7 @@ import { formatDuration, formatRatio } from '../../../base/units.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { electionTime } from '../../facts/election-time.ts';
 import { type Journey, slowest, tailOf } from '../../facts/slowest.ts';
-import { findLeastTransfer } from '../../facts/transfers.ts';
+import { findLeastRivalShare, findLeastTransfer } from '../../facts/transfers.ts';
 import { pathWords } from '../../wording/path-words.ts';
 import { type Answer, type AskedQuestion, BadArgument, quorumAt } from './answer.ts';
 
@@ -23,6 +23,10 @@ export function electionTimeAsked(asked: AskedQuestion): Answer {
 export function transferTimeAsked(asked: AskedQuestion): Answer {
   const transfer = findLeastTransfer(asked.facts, Number(asked.values[0]), quorumAt(asked, 1));
   return transfer ? { value: transfer.time, transfer } : { value: 0 };
+}
+
+export function rivalShareAsked({ facts, values }: AskedQuestion): Answer {
+  return { value: findLeastRivalShare(facts, Number(values[0]), Number(values[1])) };
 }
 
 function journeyTime({ facts, values }: AskedQuestion, journey: Journey): Answer {

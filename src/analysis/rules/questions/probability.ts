@@ -20,6 +20,7 @@ export const probabilityAnswerers: Readonly<Record<keyof typeof probabilityQuest
   double_spend_delayed: chain.doubleSpendDelayedAsked,
   confirmations_for: chain.confirmationsAsked,
   chain_secure: chain.chainSecureAsked,
+  fork_chance: chain.forkChanceAsked,
   chain_tolerance: chain.chainToleranceAsked,
   selfish_threshold: chain.selfishThresholdAsked,
   selfish_revenue: chain.selfishRevenueAsked,

@@ -4,7 +4,7 @@ import { type Answer, type AskedQuestion, NoDelayBound, quorumAt } from './answe
 /** `quorum_delay(Q)`: the delay bound Δ, or a longer time if a quorum may have to wait for slow members. */
 export function quorumDelayAsked(asked: AskedQuestion): Answer {
   const quorum = quorumAt(asked, 0);
-  const { delay } = asked.facts.system.timing;
+  const { delay } = asked.facts;
   const value = quorum === undefined ? delay : quorumDelay(asked.facts, quorum);
   if (value === null || delay === null) throw new NoDelayBound('delay');
   if (value === delay) return { value };

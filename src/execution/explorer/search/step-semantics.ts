@@ -1,5 +1,6 @@
 import type { Expression, Statement } from '../../../language/model/code.ts';
 import { usesSync } from '../../../language/model/disk-writes.ts';
+import { followsRoutes } from '../../../language/model/expand/derived-timing.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import { callsAny, functionsWithEffects } from '../../../language/model/side-effects.ts';
 import type { System } from '../../../language/model/system.ts';
@@ -145,6 +146,10 @@ export const stepChanges: readonly StepChange[] = [
   {
     reason: 'messages take the routes of runs, which follow `carried by`, metrics and parallel links',
     affects: hasOtherRoutes,
+  },
+  {
+    reason: 'dsys derives the bound on delays from the routes',
+    affects: (system, exploration) => exploration.duration !== null && followsRoutes(system),
   },
 ];
 

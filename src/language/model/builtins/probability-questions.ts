@@ -68,6 +68,12 @@ export const probabilityQuestions = {
     example: 'requires safety chain_secure(30%, blocks_per_delay: 0.1)',
     page: 'DS3501',
   },
+  fork_chance: {
+    signature: 'fork_chance(share: Real, confirmations: Int, blocks_per_delay: Real): Real',
+    summary:
+      'An estimate of the probability that a block starts a fork of this depth without any attacker, if one side of the fork has this share of the mining power.',
+    example: 'requires safety fork_chance(50%, confirmations: 6, blocks_per_delay: 0.1) < 0.1%',
+  },
   chain_tolerance: {
     signature: 'chain_tolerance(blocks_per_delay: Real): Real',
     summary:

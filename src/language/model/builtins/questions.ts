@@ -182,6 +182,12 @@ export const timeQuestions = {
       'The time that bandwidth adds to the latency until a broadcast of this size has reached a quorum, or else over half of the weight. A requirement is judged with a lower and an upper bound, and is not checked if they disagree. A pause uses the upper bound.',
     example: 'requires liveness transfer_time(1MB, Majority) < 1s',
   },
+  rival_share: {
+    signature: 'rival_share(size: Size, every: Duration): Real',
+    summary:
+      'The share of the weight that gets the later of two competing broadcasts of this size first. Like `transfer_time`, it is judged at two bounds. The upper one is a half. So is the lower one, unless a broadcast reaches all members at once and in less than `every`, which leaves the later sender alone.',
+    example: 'requires safety rival_share(1MB, every: 10s) <= 50%',
+  },
   election_time: {
     signature: 'election_time(timeouts: Range<Duration>, candidates: Int, spare: Int, quantile?: Real): Duration',
     summary:

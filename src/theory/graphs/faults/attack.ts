@@ -15,6 +15,8 @@ export interface Target {
   readonly down: Uint8Array;
   /** No path has more links. */
   readonly mostHops: number;
+  /** Set if only the distances between members that still reach each other count. */
+  readonly ignoresSplits?: true;
 }
 
 /** The worst that any attack has done so far. More harm is worse, and Infinity is a split. */

@@ -73,6 +73,18 @@ export function measureFigure(
   return { value: Math.abs(harm), bound: Math.abs(bound), pair };
 }
 
+/** `worst_latency` between the members that still reach each other. It treats random faults like any others. The links must be listed. */
+export function findSlowestRoute(family: FaultFamily, members: readonly number[], work: Work): Pick<FigureRange, 'value' | 'bound'> {
+  const fallible = buildFallibleGraph(family, work);
+  const target = {
+    ...buildTarget('stays_connected', fallible, members),
+    lengths: measureLatencies(fallible, true),
+    ignoresSplits: true,
+  } as const;
+  const { harm, bound } = findWorstFaults('worst_latency', target, fallible.family, allowFor(target.graph, 10, work.limit, work));
+  return { value: harm, bound };
+}
+
 function allowFor(graph: Graph, traversals: number, steps: number, work: Work): Work {
   return work.again((steps + traversals * traversalCost(graph)) / work.limit);
 }

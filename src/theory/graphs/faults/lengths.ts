@@ -24,7 +24,8 @@ export function measureHops({ graph, plain, nodeCount, links, middles }: Fallibl
   return { links, middles, state, areCosts: true, slack: new Float64Array(nodeCount), isSymmetric: !graph.directed };
 }
 
-export function measureLatencies({ plain, nodeCount, links, middles }: FallibleGraph): Lengths {
+/** @param isRough whether to bound the `slack` without searches. */
+export function measureLatencies({ plain, nodeCount, links, middles }: FallibleGraph, isRough: boolean = false): Lengths {
   const state = buildRoutingState(plain, nodeCount);
   const { arcs } = state;
   const { cost, latency } = arcs;
@@ -37,7 +38,7 @@ export function measureLatencies({ plain, nodeCount, links, middles }: FallibleG
     middles,
     state,
     areCosts: cost.every((each, arc) => each === latency[arc]),
-    slack: slacks.get(plain, () => measureSlack(state)),
+    slack: isRough ? measureSlack(state, 0) : slacks.get(plain, () => measureSlack(state, maxSlackSteps)),
     isSymmetric: arcs.row.every((row, arc) => !plain.directed[row] || isMirrored(arc)),
   };
 }
@@ -45,7 +46,7 @@ export function measureLatencies({ plain, nodeCount, links, middles }: FallibleG
 const slacks = new WeakMemo<Network, Float64Array>();
 
 /** A route leaves the cheapest path only for a direct link to its target. Faults make no detour around that link cheaper. */
-function measureSlack(state: RoutingState): Float64Array {
+function measureSlack(state: RoutingState, maxSteps: number): Float64Array {
   const { nodeCount, from, cost, latency, entering, enteringStarts } = state.arcs;
   const slack = new Float64Array(nodeCount);
   if (cost.some((each, arc) => each < latency[arc]!)) return slack.fill(Infinity);
@@ -57,7 +58,7 @@ function measureSlack(state: RoutingState): Float64Array {
     const direct = entering.subarray(enteringStarts[target], enteringStarts[target + 1]);
     const longest = direct.reduce((most, arc) => Math.max(most, cost[arc]!), 0);
     slack[target] = Math.max(0, longest - shortestDetour);
-    if (slack[target] === 0 || work.spent > maxSlackSteps) continue;
+    if (slack[target] === 0 || work.spent >= maxSteps) continue;
     const { distance } = tree.growTo(target, longest);
     slack[target] = direct.reduce((most, arc) => Math.max(most, cost[arc]! - distance[from[arc]!]!), 0);
   }

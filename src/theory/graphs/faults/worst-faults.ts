@@ -21,6 +21,7 @@ export function findWorstFaults(figure: NetworkFigure, target: Target, family: F
     return { ...worst, bound: Math.max(bound, worst.harm) };
   };
   if (figure === 'connected_share') return run(probeShare, searchShare, 0);
+  if (target.ignoresSplits) return run(probeDistance, searchDistance, Infinity);
   const split = run(probeSplit, searchSplit, Infinity);
   if (figure === 'stays_connected' || split.harm === Infinity) return split;
   const isBounded = split.bound === 0 && figure === 'worst_diameter';

@@ -1,0 +1,89 @@
+import { getOrInsert } from '../../base/get-or-insert.ts';
+import { WeakMemo } from '../../base/memo.ts';
+import { Work } from '../../base/work.ts';
+import { isRandom } from '../../language/model/budget.ts';
+import { upperQuantile } from '../../language/model/distributions.ts';
+import type { FaultModel, Network } from '../../language/model/system.ts';
+import { findSlowestRoute } from '../graphs/faults/figures.ts';
+import { findCost, listMeanLatencies } from '../paths/arcs.ts';
+import { FaultFamily, type FaultTopology } from '../quorums/fault-sets.ts';
+
+/** The share of messages that may take longer than a delay bound that dsys derives or proposes. */
+export const lateShare = 0.001;
+
+export interface RouteQuestion {
+  /** Its links must be listed. */
+  readonly topology: FaultTopology;
+  readonly model: FaultModel | null;
+  readonly members: readonly number[];
+  /** Set if each link takes its mean latency, and not the one that only `lateShare` of the messages exceed. */
+  readonly isMean?: true;
+}
+
+/** Allowed faults leave a route of `low` ns between two members, and none leave a slower one than `high`. */
+export interface RouteDelays {
+  readonly low: number;
+  readonly high: number;
+}
+
+/** Each expansion takes a first look, so it must be cheap. Digests of runs depend on this limit. */
+const firstLimit = 150_000;
+
+const known = new WeakMemo<Network, WeakMemo<FaultModel | Network, Map<string, RouteDelays>>>();
+
+/**
+ * The slowest route between members that faults leave connected. Random faults only count toward `high`, because their worst case is
+ * unlikely.
+ * @param work for a second look, if the bounds of the first are too far apart.
+ */
+export function boundRouteDelays(question: RouteQuestion, work: Work = new Work(firstLimit)): RouteDelays {
+  const { topology, model, members, isMean } = question;
+  const answers = known.get(topology.network, () => new WeakMemo()).get(model ?? topology.network, () => new Map());
+  const places = model ? topology.zones.map(({ nodes }) => nodes).join(' ') : '';
+  return getOrInsert(answers, `${work.limit} ${isMean} ${members} ${places}`, () => searchRoutes(question, work));
+}
+
+function searchRoutes({ topology, model, members, isMean }: RouteQuestion, work: Work): RouteDelays {
+  const { zones, nodes } = topology;
+  const network = isMean ? topology.network : withLateLatencies(topology.network, nodes.length);
+  const search = (faults: FaultModel | null): ReturnType<typeof findSlowestRoute> =>
+    findSlowestRoute(new FaultFamily({ network, zones, nodes }, faults), members, work);
+  const certain = model && withoutRandomFaults(model);
+  const { value, bound } = search(certain);
+  const hosts = network.hosts?.reduce((sum, isHost) => sum + isHost, 0) ?? 0;
+  const slowestLink = listMeanLatencies(network).reduce((most, each) => Math.max(most, each), 0);
+  const longest = slowestLink * Math.min(nodes.length - 1, nodes.length - hosts + 1);
+  return { low: value, high: Math.max(value, Math.min(longest, certain === model ? bound : search(model).bound)) };
+}
+
+function withoutRandomFaults(model: FaultModel): FaultModel {
+  const { budgets, cuts } = model;
+  if (!budgets.some(isRandom) && !cuts?.some(isRandom)) return model;
+  return { ...model, budgets: budgets.filter((each) => !isRandom(each)), ...(cuts && { cuts: cuts.filter((each) => !isRandom(each)) }) };
+}
+
+const lateNetworks = new WeakMemo<Network, Network>();
+
+/**
+ * The same routes, on which every link is late. The search can only bound routes that are no longer than their cost, so the costs grow
+ * too: by a power of two, which keeps every tie.
+ */
+function withLateLatencies(network: Network, nodeCount: number): Network {
+  if (network.classes.every(({ latency, metric }) => latency.kind === 'constant' && metric === undefined)) return network;
+  return lateNetworks.get(network, () => {
+    const links = network.classes.map((link) => ({
+      link,
+      cost: findCost(link, nodeCount),
+      late: Math.min(Math.ceil(upperQuantile(link.latency, lateShare)), Number.MAX_SAFE_INTEGER),
+    }));
+    let scale = 1;
+    for (const { cost, late } of links) while (scale * cost < late) scale *= 2;
+    const classes = links.map(({ link, cost, late }) => ({
+      ...link,
+      metric: scale * cost,
+      latency: { kind: 'constant', value: late } as const,
+    }));
+    // Arcs are cached by `linkClass`, and those of the real network must stay.
+    return { ...network, classes, linkClass: network.linkClass.slice() };
+  });
+}
