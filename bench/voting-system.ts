@@ -169,6 +169,7 @@ export function votingProgram(slots: number): Program {
     makeOperation: () => ({}),
     fieldsOfEvent: () => [],
     fieldsOfOperation: () => [],
+    fieldsOfRecord: () => [],
     fieldsOf: (_, payload) => [(payload as SlotMessage).f0, (payload as SlotMessage).f1],
     fromValue: (value) => value,
     format: (value) => JSON.stringify(value),

@@ -576,6 +576,8 @@ describe('module-level caches have one owner', () => {
     'src/language/frontend/syntax/next.ts': ['places', 'placesMade', 'elementIds', 'variants'],
     // A recursion depth, an undo log for one call, and the state of the process.
     'src/compiler/runtime/list.ts': ['raisedFlags'],
+    // Each run renews it, and none can observe it.
+    'src/compiler/runtime/numbered-table.ts': ['numberings'],
     'src/language/frontend/elaborate/functions.ts': ['demandedDepth'],
     'src/apps/cli/': ['running'],
     'src/apps/api/files.ts': ['piped', 'given'],

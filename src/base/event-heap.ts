@@ -1,12 +1,18 @@
+import { unassigned } from './field-layout.ts';
 import { grown } from './grown.ts';
 
 /** A 4-ary heap of events, ordered by time and then by insertion. An event is an integer that the caller owns. */
 export class EventHeap {
-  size = 0;
+  size: number = unassigned;
   private slots = new Int32Array(64);
   private times = new Float64Array(64);
   private orders = new Float64Array(64);
-  private inserted = 0;
+  private inserted: number = unassigned;
+
+  constructor() {
+    this.size = 0;
+    this.inserted = 0;
+  }
 
   /** The time of the first event in ns. The heap must not be empty. */
   get firstTime(): number {

@@ -60,6 +60,7 @@ export interface Program {
   /** Like `fieldsOf`, for the payload that `Host.emit` receives. */
   fieldsOfEvent(event: number, payload: Payload): unknown[];
   fieldsOfOperation(operation: number, payload: Payload): unknown[];
+  fieldsOfRecord(name: string, record: object): { readonly value: unknown; readonly type: Type }[];
   /** Builds `CallHandle.fields` from run-time values in declared order. */
   makeOperation(operation: number, fields: readonly unknown[]): Payload;
   /** Converts a compile-time value to its run-time representation. */

@@ -29,6 +29,13 @@ const elementOf = (call: MethodCall): Type => elementType(call.receiver.type);
 
 const contains: Emitter = ({ arguments: [element], receiver, span, c }) => emitMembership(element as Expression, receiver, span, c);
 
+/** Translates the `keys` of a map of nodes in a large system. Null for any other expression. */
+function nodeKeys(e: Expression, toSetSpan: string, c: Context): string | null {
+  if (e.kind !== 'method' || e.method !== 'keys' || c.module.layout(e.type) !== 'nodes') return null;
+  if (c.module.layout(e.receiver.type) !== 'int-map') return null;
+  return `paidNodeKeys(${emit(e.receiver, c)},${c.host},${c.module.span(e.span)},${toSetSpan})`;
+}
+
 /** The least or greatest element. */
 function extreme(call: MethodCall): string {
   const element = elementOf(call);
@@ -66,7 +73,7 @@ const ofCollection: Readonly<Record<keyof typeof collectionMethods, Emitter>> = 
     return markedElements(`new List(sorted(${itemsOf(call)},${c.module.operations(elementOf(call))},${c.host},${where(call)}))`, type, c);
   },
   to_list: (call) => markedElements(`new List(${paidItems(call)}.slice())`, call.type, call.c),
-  to_set: (call) => setFromArray(paidItems(call), elementOf(call), call.c),
+  to_set: (call) => nodeKeys(call.receiver, where(call), call.c) ?? setFromArray(paidItems(call), elementOf(call), call.c),
 };
 
 /** The `first` and `last` methods for the array that `items` returns. */
@@ -123,7 +130,9 @@ const emitters: MethodTable<Emitter> = {
       const get = `${map}.get(${hasDirectKeys(of) ? text : derivedKey(text, of.key, call.c)})`;
       return `((${found}=${get})!==undefined?${found}:${argument(call, 1, of.value)})`;
     },
-    keys: (call) => setFromArray(`paidKeys(${receiverText(call)},${call.c.host},${where(call)})`, elementOf(call), call.c),
+    keys: (call) =>
+      nodeKeys({ ...call, kind: 'method', method: 'keys' }, 'null', call.c) ??
+      setFromArray(`paidKeys(${receiverText(call)},${call.c.host},${where(call)})`, elementOf(call), call.c),
     values: (call) => markedElements(`new List(paidValues(${receiverText(call)},${call.c.host},${where(call)}))`, call.type, call.c),
   },
   Range: {

@@ -13,8 +13,8 @@ export interface CarriedType {
   readonly operations: TypeOperations;
 }
 
-/** The maximum length of a canonical text that a `Data` caches. */
-const maxCachedTextLength = 256;
+/** The maximum length of a canonical text that a record, a `Signed` or a `Data` caches. */
+export const maxCachedTextLength: number = 256;
 
 /**
  * A value tagged with its type. It is immutable, because its content is marked as shared when it is wrapped. Other

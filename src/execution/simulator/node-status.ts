@@ -1,3 +1,4 @@
+import { unassigned } from '../../base/field-layout.ts';
 import { Random } from '../../base/random.ts';
 import { Sampler } from '../../language/model/random/sampler.ts';
 import type { System } from '../../language/model/system.ts';
@@ -37,7 +38,7 @@ export enum Down {
 export class NodeStatus {
   private readonly flags: Uint16Array;
   /** The flags that any node has had so far. Most runs never set most flags, which saves a lookup per node. */
-  private everSet = 0;
+  private everSet: number = unassigned;
   /** Bits of `Down`. */
   readonly downFor: Uint8Array;
   readonly outages: Uint16Array;
@@ -72,6 +73,7 @@ export class NodeStatus {
   readonly queueTail: Int32Array;
 
   constructor(system: System, seed: number) {
+    this.everSet = 0;
     const count = system.nodes.length;
     this.flags = new Uint16Array(count);
     this.downFor = new Uint8Array(count);

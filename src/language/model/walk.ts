@@ -151,7 +151,9 @@ export function walkStatements(
 
 /** Whether the expression or one of its subexpressions satisfies the predicate. */
 export function someExpression(expression: Expression, isSuch: (part: Expression) => boolean): boolean {
-  return isSuch(expression) || childrenOf(expression).some((child) => someExpression(child, isSuch));
+  if (isSuch(expression)) return true;
+  for (const child of childrenOf(expression)) if (someExpression(child, isSuch)) return true;
+  return false;
 }
 
 /** Like `walkStatements`, but also walks each function that is called, directly or not, once. `bodyOf` looks it up by name. */

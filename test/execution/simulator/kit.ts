@@ -323,6 +323,7 @@ export function makeProgram(options: ProgramOptions): Program & { readonly nodes
     makeMessage: (_, fields) => ({ f0: fields[0] }),
     makeOperation: (_, fields) => Object.fromEntries(fields.map((value, index) => [`f${index}`, value])),
     fieldsOfEvent: (_, payload) => Object.values(payload),
+    fieldsOfRecord: () => [],
     fieldsOfOperation: (_, payload) => Object.values(payload),
     fieldsOf: (_, payload) => [(payload as { f0: number }).f0],
     fromValue: (value) => value,

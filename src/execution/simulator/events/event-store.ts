@@ -82,6 +82,11 @@ export class EventStore {
   /** For each group of eight slots, the broadcast that owns it, or null if the slots have cells. */
   private broadcasts: (Broadcast | null)[] = Array.from({ length: 128 >> 3 }, () => null);
 
+  constructor() {
+    // V8 must see `payloads` change before it optimizes code that takes it for a constant.
+    this.renew();
+  }
+
   /** Allocates a slot. Its cells are not cleared. */
   take(): number {
     const slot = this.free;

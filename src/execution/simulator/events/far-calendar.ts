@@ -1,4 +1,5 @@
 import { EventHeap } from '../../../base/event-heap.ts';
+import { double } from '../../../base/field-layout.ts';
 
 /** The number of spans with a list of their own, which together cover 256 times the range of the buckets. Must be a power of two. */
 const spans = 2048;
@@ -14,9 +15,14 @@ export class FarCalendar {
   /** For each span (modulo their number), the first and last event of its list. */
   private readonly ends = new Int32Array(2 * spans).fill(-1);
   /** The length of a span in ns, a power of two. */
-  private span = 1;
-  private perSpan = 1;
+  private span: number = double;
+  private perSpan: number = double;
   private readonly beyond = new EventHeap();
+
+  constructor() {
+    this.span = 1;
+    this.perSpan = 1;
+  }
 
   /** The start of the first span, in ns. */
   get firstStart(): number {

@@ -68,11 +68,11 @@ export class WriteTracker {
     this.guarded(() => {
       for (const node of store.holders(host.instances, host.members, host.members)) {
         if (!host.instances[node]) continue;
-        const state = this.stateOf(node);
+        const { key, value, length } = this.stateOf(node);
         const isPrimary = this.read('primary', node) === true;
-        this.copies.set(node, { ...state, history: this.empty, isOwn: true, isPrimary, promotion: 0, epoch: this.epochOf(node) });
-        this.histories.set(state.key, this.empty);
-        for (const value of store.parts.value ? [state.value] : this.valuesOf(node)) this.initialValues.add(value);
+        this.copies.set(node, { key, value, length, history: this.empty, isOwn: true, isPrimary, promotion: 0, epoch: this.epochOf(node) });
+        this.histories.set(key, this.empty);
+        for (const each of store.parts.value ? [value] : this.valuesOf(node)) this.initialValues.add(each);
       }
     });
   }
@@ -140,7 +140,11 @@ export class WriteTracker {
       if (derived !== null) this.histories.set(state.key, (this.histories.get(state.key) ?? derived) === derived ? derived : this.unknown);
       // The primary of a register may have copied an ambiguous version from a rival, whereas a log shows its entries.
       const isOwn = derived !== null && !this.store.parts.value;
-      Object.assign(copy, state, { history: derived ?? this.unknown, isOwn });
+      copy.key = state.key;
+      copy.value = state.value;
+      copy.length = state.length;
+      copy.history = derived ?? this.unknown;
+      copy.isOwn = isOwn;
       this.seenValues.add(state.value);
     }
     // A member that restarts with a configuration in which it is the primary wasn't chosen by anybody.

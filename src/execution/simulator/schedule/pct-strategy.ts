@@ -1,3 +1,4 @@
+import { double } from '../../../base/field-layout.ts';
 import { grown } from '../../../base/grown.ts';
 import type { Random } from '../../../base/random.ts';
 import { SlotHeap } from './slot-heap.ts';
@@ -21,19 +22,21 @@ export class PctStrategy implements Strategy {
   private readonly heap = new SlotHeap();
   private priorities = new Float64Array(1024);
   /** The priority that the running handler's first message inherits, or 0 once it has been used. */
-  private inherited = 0;
+  private inherited: number = double;
   private clockPriority: number;
   /** The steps of the remaining change points, with the next one last. */
   private readonly points: number[];
   private step = 0;
   /** Each change point assigns a priority below all earlier ones. */
-  private lowest = 1;
+  private lowest: number = double;
 
   /** `depth` d, 1 or more. */
   constructor(
     private readonly random: Random,
     depth: number,
   ) {
+    this.inherited = 0;
+    this.lowest = 1;
     this.clockPriority = this.fresh();
     this.points = Array.from({ length: depth - 1 }, () => drawPoint(random)).sort((a, b) => b - a);
   }

@@ -1,3 +1,4 @@
+import { double } from '../../../base/field-layout.ts';
 import { grown } from '../../../base/grown.ts';
 import type { Random } from '../../../base/random.ts';
 import { EventQueue } from '../events/event-queue.ts';
@@ -38,7 +39,7 @@ enum Held {
  * later.
  */
 export class ScheduledQueue implements PendingEvents {
-  now = 0;
+  now: number = double;
   readonly readsMessages: boolean;
   private readonly clock = new EventQueue();
   private readonly background = new EventQueue();
@@ -46,13 +47,13 @@ export class ScheduledQueue implements PendingEvents {
   private due = Number.POSITIVE_INFINITY;
   private backgroundDue = Number.POSITIVE_INFINITY;
   /** A message that is chosen for an earlier time than this can be delivered immediately, unless there are deadlines. */
-  private horizon = 0;
+  private horizon: number = double;
   /** Whether the clock has anything before the end. */
   private hasClock = false;
   /** The choice that must wait for a background event: a message's slot, or a value of `Held`. */
   private held: number = Held.nothing;
   /** The time of the held choice, in ns. */
-  private heldTime = 0;
+  private heldTime: number = double;
   /** Whether there are neither deadlines nor FIFO links. */
   private readonly isFree: boolean;
   private readonly deadlines = new SlotHeap();
@@ -69,6 +70,9 @@ export class ScheduledQueue implements PendingEvents {
     private readonly jitter: Random,
     private readonly nodes: number,
   ) {
+    this.now = 0;
+    this.horizon = 0;
+    this.heldTime = 0;
     this.isFree = rules.delayBound === Number.POSITIVE_INFINITY && !rules.anyFifo;
     this.readsMessages = strategy.readsMessages || rules.anyFifo;
     this.setDue(this.due, this.backgroundDue);

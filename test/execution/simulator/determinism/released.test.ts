@@ -29,3 +29,14 @@ test.each(Object.entries(golden))('%s of 5fc7739b', (path, expected) => {
   });
   expect(digests).toEqual(Object.entries(expected).map(([name, all]) => [name, all.slice(0, seeds.length)]));
 });
+
+// Above 30 nodes, sets of nodes are bit arrays and the keys of large maps are numbered.
+test('large.dsys has the digests of 0.7', () => {
+  const uri = 'file:///large.dsys';
+  workspace.setText(uri, readFileSync(new URL('large.dsys', import.meta.url), 'utf8'));
+  const digests = workspace.check(uri).systems.map((code) => {
+    const system = expand(code, { isForRuns: true }).system!;
+    return runOnce(system, [compileDeployment(system, 0)], system.scenarios[0]!, 1).digest;
+  });
+  expect(digests).toEqual(['1498ab71a17727cf', 'bc179916a1ac2aff', 'acdc6f4e0a05942d']);
+});
