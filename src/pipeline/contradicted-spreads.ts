@@ -10,10 +10,10 @@ import { spanKey } from '../language/model/span-key.ts';
 
 /** Adds DS5030 for each metric whose measured value is outside the margin of its estimate. */
 export function withContradictedSpreads(runner: SeedRunner, result: ScenarioResult): ScenarioResult {
-  if (result.stopped !== 'no' || result.shown?.error || result.shown?.violations.length) return result;
+  if (result.stopped !== 'no' || result.isPartial || result.shown?.error || result.shown?.violations.length) return result;
   const { system, scenario } = runner.setup;
   // The outcome of a seed keeps only the first metric of each line, so the others need one more run.
-  const repeat = once(() => result.shown && (runner.observed.get(result.shown.seed) ?? runner.run(result.shown.seed, false)));
+  const repeat = once(() => result.shown && (runner.observed.get(result.shown.seed) ?? runner.run(result.shown.seed)));
   const warnings = estimateScenario(system, scenario, new Work(10 * estimateSteps)).flatMap((estimate) => {
     const verdict = result.verdicts.find(({ span }) => spanKey(span) === spanKey(estimate.expectation.span));
     const { expect } = estimate.expectation;

@@ -24,7 +24,7 @@ export function runRecorded(code: SystemCode) {
     const setup = setUp(request, part, prepared);
     if ('findings' in setup) throw new Error(setup.findings[0]?.message);
     const runner = new SeedRunner(setup);
-    const run = runner.run(part.firstSeed, setup.scenario.workloads === 'all')!;
+    const run = runner.run(part.firstSeed, { trace: setup.scenario.workloads === 'all' })!;
     const seeds = [judgedSeed(setup.scenario, { ...run, spread: spreadOf(setup.scenario, run.sample) })];
     return concludeScenario(runner, { seeds, lost: [], cancelled: false, coverage: null, trace: false });
   });

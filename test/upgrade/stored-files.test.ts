@@ -67,6 +67,16 @@ it.each([
   expect(await run(`run ${campaign} --jobs 1`)).toMatchObject({ code: 0, stdout: expect.stringContaining('2 seeds') });
 });
 
+it('finds all trials of a load search in a campaign of c85255be', async () => {
+  const before = read('c85255be-search.campaign');
+  for (const command of ['merge', 'run search.dsys Limit --jobs 1 --campaign']) {
+    const { code, stdout } = await run(`${command} c85255be-search.campaign --format json`);
+    const { holdsUpTo, trials } = (JSON.parse(stdout) as Report).scenarios[0]!.search!;
+    expect([code, holdsUpTo, trials.map(({ rate }) => rate)]).toEqual([0, 220, [67, 170, 220, 250, 280, 450]]);
+  }
+  expect(read('c85255be-search.campaign')).toBe(before);
+});
+
 it("blames the library, not the user's file, if a protocol has changed", async () => {
   const { code, stderr } = await run('run old-retry.dsys Calm --jobs 1 --campaign 5fc7739b-old-retry.campaign');
   expect(code).toBe(3);

@@ -88,9 +88,12 @@ class ChartDrawing {
 
   private drawCurve({ title, points, holdsUpTo }: LoadCurve, thickness: number): Shape[] {
     const ring = { r: 5, fill: this.look.colors.paper, stroke: 'currentColor', 'stroke-width': 4 };
-    const dots = points.map(({ rate, value }, at) => {
-      const attributes = { cx: this.findX(rate), cy: this.findY(value), r: 3, 'data-point': at, ...(rate === holdsUpTo && ring) };
-      return shape('circle', attributes, shape('title', {}, `${title} at ${formatLoad(rate)}: ${this.formatValue(value)}`));
+    const hollow = { fill: this.look.colors.paper, stroke: 'currentColor', 'stroke-width': 1 };
+    const dots = points.map(({ rate, value, isPartial }, at) => {
+      const look = { ...(isPartial && hollow), ...(rate === holdsUpTo && ring) };
+      const attributes = { cx: this.findX(rate), cy: this.findY(value), r: 3, 'data-point': at, ...look };
+      const figure = `${this.formatValue(value)}${isPartial ? ' (partial: the run ended once a goal was lost)' : ''}`;
+      return shape('circle', attributes, shape('title', {}, `${title} at ${formatLoad(rate)}: ${figure}`));
     });
     const held = points.filter(({ rate }) => rate <= (holdsUpTo ?? 0));
     return [

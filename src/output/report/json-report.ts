@@ -174,7 +174,13 @@ export interface LoadSearch {
   readonly limitedBy: readonly ('uplinks' | 'cores')[] | null;
   readonly isUpperBound: boolean;
   readonly utilization: { readonly uplink: number | null; readonly cpu: number | null } | null;
-  readonly trials: readonly { readonly rate: number; readonly result: Result; readonly measured: Verdict['measured'] }[];
+  readonly trials: readonly {
+    readonly rate: number;
+    readonly result: Result;
+    readonly measured: Verdict['measured'];
+    /** Whether the figures cover only the time until an expectation could no longer hold. */
+    readonly isPartial: boolean;
+  }[];
 }
 
 /** The result of a scenario or an exploration. Times are in nanoseconds. */

@@ -175,6 +175,7 @@ function searchOf({ trials, ...found }: LoadSearchReport, { utilization }: Scena
       rate,
       result: resultOfScenario(result),
       measured: result.verdicts.flatMap(({ measured = [] }) => measured),
+      isPartial: result.isPartial === true,
     })),
   };
 }

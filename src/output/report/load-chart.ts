@@ -19,6 +19,7 @@ export function buildLoadChart(
       rate,
       value: findVerdict(result)?.measured?.[0]?.value ?? Number.NaN,
       run: chooseRun(result),
+      ...(result.isPartial && { isPartial: true }),
     }));
     return { title, holdsUpTo, isOpen, limitedBy, points: points.filter(({ value }) => Number.isFinite(value)) };
   });

@@ -8,6 +8,7 @@ import type { WorkerMessage } from './worker-messages.ts';
 export interface BatchChoice {
   /** The variant's name as in `PlannedPart.stored`. */
   readonly variant: string | null;
+  readonly endsWhenLost?: boolean | undefined;
   readonly seeds: readonly number[];
 }
 
@@ -51,8 +52,9 @@ export class BatchTask implements PoolTask<BatchResult | 'refused'> {
   receive(_: Assignment, message: WorkerMessage): void {
     if (message.kind === 'planned') {
       const part = listPossibleParts(message.plan).find(({ stored }) => stored === this.choice.variant);
+      const { seeds, endsWhenLost } = this.choice;
       if (!part) this.end = 'refused';
-      else this.order = { kind: 'run', campaign: this.id, part, seeds: this.choice.seeds };
+      else this.order = { kind: 'run', campaign: this.id, part: { ...part, endsWhenLost }, seeds };
       this.state = 'planned';
     } else if (message.kind === 'outcomes') {
       this.blocks.push(message.block);

@@ -121,7 +121,7 @@ class Batches {
     if (programs.length < (batch.programs?.length ?? 0)) return 'refused';
     const system = await this.systems.of(batch.specification);
     if (!system || (await this.stateOf(batch)) === null) return 'abandoned';
-    const { scenario, variant, coverage, safetyOnly, schedule } = batch;
+    const { scenario, variant, endsWhenLost, coverage, safetyOnly, schedule } = batch;
     const request: RunRequest = {
       ...system,
       ...{ scenarios: [scenario], seed: null, runs: null, trace: false, coverage, safetyOnly, programs },
@@ -135,7 +135,7 @@ class Batches {
     }, askMs);
     this.running += 1;
     try {
-      const result = await this.pool.batch(request, { variant, seeds: batch.all }, { signal: stop.signal, graceMs });
+      const result = await this.pool.batch(request, { variant, endsWhenLost, seeds: batch.all }, { signal: stop.signal, graceMs });
       this.count += 1;
       return result === 'refused' ? result : writeResult(result);
     } finally {

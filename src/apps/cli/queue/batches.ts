@@ -49,6 +49,7 @@ const batch = z.strictObject({
   specification: name,
   scenario: name,
   variant: name.nullable(),
+  endsWhenLost: z.boolean().optional(),
   /** `--schedule`, as `scheduleText` writes it. */
   schedule: name.nullable(),
   /** Only the ids: a worker never runs a program from the queue, but only those that it was started with. */

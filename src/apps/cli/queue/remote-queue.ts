@@ -106,6 +106,7 @@ export class RemoteQueue implements RemoteWorkers {
       specification: this.specificationFor(request.code).hash,
       scenario: part.scenario,
       variant: part.stored,
+      endsWhenLost: part.endsWhenLost,
       schedule: request.schedule ? scheduleText(request.schedule) : null,
       programs: programIds(request.programs),
       coverage: request.coverage ?? false,

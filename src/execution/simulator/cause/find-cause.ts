@@ -109,12 +109,13 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
   };
 }
 
-/** Whether a run that keeps whole values may explain more. */
-export function needsWholeValues({ protocols }: System, { sides, variables, property }: Cause): boolean {
-  const hasParts = protocols
-    .filter(({ invariants }) => invariants.some(({ name }) => name === property))
-    .some(({ state }) => state.some(({ name, type }) => variables.includes(name) && !isPlain(type)));
-  return sides.length === 2 && hasParts;
+/** Whether two nodes may disagree on a collection or record, so that a trace with whole values may explain more. */
+export function needsWholeValues(system: System, violation: Violation): boolean {
+  if (violation.kind !== 'invariant') return false;
+  const nodeNames = system.nodes.map(({ name }) => name);
+  const { variables, witnesses } = brokenProperty(system, nodeNames, violation);
+  const { state = [] } = system.protocols[system.deployments[violation.deployment]?.protocol ?? -1] ?? {};
+  return witnesses.length !== 1 && state.some(({ name, type }) => variables.includes(name) && !isPlain(type));
 }
 
 /** It looks at the first variable whose values differ, or are cut off. */

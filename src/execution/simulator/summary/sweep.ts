@@ -87,7 +87,13 @@ function cellOf(result: ScenarioResult, text: string): SweepRow['cells'][number]
   const kind = resultOfVerdict(verdict, result);
   const [quantity] = verdict.measured ?? [];
   const value = quantity?.value ?? null;
-  if (quantity && value !== null) return { result: kind, text: roundedText(value, quantity.unit, verdict.limit?.value ?? value), value };
+  if (quantity && value !== null) {
+    const figure = roundedText(value, quantity.unit, verdict.limit?.value ?? value);
+    // The rest of the run could still have spoiled a figure that holds so far.
+    return result.isPartial
+      ? { result: kind === 'holds' ? 'not-checked' : kind, text: `${figure} (partial)`, value }
+      : { result: kind, text: figure, value };
+  }
   const { rate } = verdict;
   const fails = rate?.of === 'failures' && rate.seen > 0 ? `fails in ${rate.seen} of ${rate.runs}` : 'fails';
   return { result: kind, text: { holds: 'holds', breaks: fails, 'not-checked': 'not checked' }[kind], value };

@@ -63,6 +63,7 @@ export function kindText(scenario: Scenario, outcome: SeedOutcome, placeOf: (spa
     unmet: unmet.map((key) => placeOf(spanOfKey(key))),
     idle: outcome.idle?.map((key) => placeOf(spanOfKey(key))),
     relays: outcome.relays,
+    isPartial: result.isPartial,
   });
 }
 

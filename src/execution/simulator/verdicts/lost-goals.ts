@@ -1,0 +1,65 @@
+/* Ends a trial of a load search as soon as one of its expectations fails whatever the remaining calls do. */
+import type { Limit } from '../../../base/explanation/run-facts.ts';
+import { statistics } from '../../../language/model/builtins/metrics.ts';
+import type { Metric } from '../../../language/model/metric.ts';
+import type { Call, Calls } from '../clients/calls.ts';
+import type { Kernel } from '../kernel.ts';
+import { limitOf } from '../summary/limit.ts';
+import { isMeasured, sumCalls } from './metrics.ts';
+
+/** Each look reads all calls, so the looks get rarer as the run grows. */
+const minEventsBetweenLooks = 1024;
+const looksPerDoubling = 16;
+
+interface Goal {
+  readonly metric: Extract<Metric, { readonly operation: string }>;
+  readonly limit: Limit;
+}
+
+/** Runs the kernel, and returns whether it has ended the run early. `kernel.end` is then the time of the last event. */
+export function runUntilLost(kernel: Kernel, calls: Calls): boolean {
+  const goals = listGoals(kernel);
+  // A run that breaks a property is shown to the user, so it goes to its end.
+  while (goals.length > 0 && kernel.violations.all.length === 0) {
+    kernel.pauseAt = kernel.steps + Math.max(minEventsBetweenLooks, Math.floor(kernel.steps / looksPerDoubling));
+    kernel.run();
+    if (kernel.error || kernel.steps !== kernel.pauseAt) return false;
+    const isMeasuring = kernel.now > kernel.measureFrom && kernel.violations.all.length === 0;
+    if (!isMeasuring || !goals.some((goal) => isLost(goal, calls))) continue;
+    kernel.end = kernel.now;
+    return true;
+  }
+  kernel.pauseAt = -1;
+  kernel.run();
+  return false;
+}
+
+/** Histories and services are judged on the whole run, so their scenarios have none. */
+function listGoals({ system, scenario, services }: Kernel): Goal[] {
+  if (services !== null || scenario.expectations.some(({ expect }) => expect.kind === 'history')) return [];
+  return scenario.expectations.flatMap((expectation) => {
+    const { metric, limit } = limitOf(system, expectation) ?? {};
+    return metric && limit && 'operation' in metric ? { metric, limit } : [];
+  });
+}
+
+function isLost({ metric, limit }: Goal, calls: Calls): boolean {
+  const { kernel } = calls;
+  const operation = kernel.hosts[metric.deployment]!.program.operations.findIndex(({ name }) => name === metric.operation);
+  const isOwn = (call: Call): boolean => call.deployment === metric.deployment && call.operation === operation;
+  const made = calls.records.filter((call) => isOwn(call) && isMeasured(call, kernel));
+  const most = sumCalls(made) + calls.boundFutureCalls(metric.deployment, operation);
+  if (metric.kind === 'latency' && limit.operator.startsWith('<')) {
+    const { share } = statistics[metric.statistic];
+    const late = sumCalls(made.filter(({ invokedAt, answeredAt }) => answeredAt >= 0 && answeredAt - invokedAt > limit.value));
+    // One call more allows for the rounding of ranks.
+    return share !== null && late > (1 - share) * most + 1;
+  }
+  if (!limit.operator.startsWith('>')) return false;
+  const best = most - sumCalls(made.filter(({ state }) => state === 'given up'));
+  if (metric.kind === 'success') return best < limit.value * most - 1;
+  if (metric.kind !== 'throughput') return false;
+  const countNeeded = (until: number): number => (limit.value * (until - kernel.measureFrom)) / 1e9;
+  // The partial figure must miss the goal too.
+  return best < countNeeded(kernel.end) && sumCalls(made.filter(({ answeredAt }) => answeredAt >= 0)) < countNeeded(kernel.now);
+}
