@@ -30,7 +30,7 @@ const ignoredKeys: ReadonlySet<string> = new Set([
   'settingRanges',
   'inlinedAs',
   'hasPercentSign',
-  'ignoredParts',
+  'unread',
   'nameLines',
 ]);
 

@@ -1,13 +1,16 @@
-import type { DecimalMark } from '../../../base/csv.ts';
+import { isTotal, readNumber, splitUnit } from '../../../base/table.ts';
 import { counted } from '../../../base/units.ts';
+import type { Unread } from '../../../base/unread.ts';
 import { type DemandTable, maxDemands } from '../../model/demands.ts';
+import { PairTable } from '../../model/network/edges.ts';
 import { maxNameLength, plainName } from '../maps/builder.ts';
-import { isAmbiguous, readNumber, readRateUnit, refuseMark, splitUnit } from '../maps/figures.ts';
+import { readRateUnit } from '../maps/figures.ts';
 import { failAtLine, limitCount, MapError } from '../maps/map-error.ts';
 
 export interface DemandReading {
   readonly table: DemandTable;
   readonly lineWithoutUnit: number | undefined;
+  readonly unread: readonly Unread[];
 }
 
 export function limitDemands(count: number): void {
@@ -19,7 +22,8 @@ export const isNothing = (cell: string): boolean => /^[-\u2013\u2014]*$/.test(ce
 
 /** Collects the demands that a reader finds. Throws MapError. */
 export class DemandBuilder {
-  private readonly table: { [Key in keyof DemandTable]: DemandTable[Key][number][] } = {
+  hasUnitColumn = false;
+  private readonly table: { [Key in Exclude<keyof DemandTable, 'times' | 'hasUnitColumn'>]: DemandTable[Key][number][] } = {
     names: [],
     nameLines: [],
     from: [],
@@ -29,10 +33,9 @@ export class DemandBuilder {
   };
   private readonly positions = new Map<string, number>();
   private lineWithoutUnit: number | undefined;
-  /** The marks that some number shows to be decimal. */
-  private readonly marks = new Set<DecimalMark>();
-  /** For each mark, the first number in which it could separate thousands. */
-  private readonly doubts = new Map<DecimalMark, readonly [digits: string, line: number]>();
+  /** For each demand, its line and the number of its time. */
+  private readonly lines: number[] = [];
+  private readonly times: number[] = [];
 
   mention(name: string | undefined, line: number): number {
     if (!name) failAtLine(line, 'lacks the name of a sender or receiver');
@@ -44,13 +47,16 @@ export class DemandBuilder {
     return this.positions.set(name, this.positions.size).size - 1;
   }
 
-  /** @param usual the unit of the cell's heading, in bits per second. */
-  add(from: number, to: number, cell: string, line: number, usual?: number): void {
+  /**
+   * @param usual the unit of a bare number, in bits per second.
+   * @param time equal for the rows of one hour or other period.
+   */
+  add(from: number, to: number, cell: string, line: number, usual?: number, time: number = 0): void {
     if (from === to || isNothing(cell)) return;
     const { table } = this;
     const [digits, suffix] = splitUnit(cell);
     const unit = suffix ? readRateUnit(suffix) : usual;
-    const amount = this.readAmount(digits, line) * (unit ?? 1);
+    const amount = readNumber(digits) * (unit ?? 1);
     if (!Number.isFinite(amount)) {
       const problem = `has \`${plainName(cell.slice(0, 40))}\` from \`${table.names[from]}\` to \`${table.names[to]}\`, which isn't a rate`;
       failAtLine(line, problem, 'Write a number of 0 or more, such as `250` or `2.5Gbps`, or leave it out.');
@@ -61,26 +67,33 @@ export class DemandBuilder {
     table.from.push(from);
     table.to.push(to);
     table.hasUnit.push(unit !== undefined);
+    this.lines.push(line);
+    this.times.push(time);
   }
 
-  /** @param usual the decimal mark if no number shows it. */
-  finish(usual: DecimalMark): DemandReading {
-    const { table, marks, lineWithoutUnit } = this;
+  /** @param unread what the reader of the format itself has left out. */
+  finish(unread: readonly Unread[] = []): DemandReading {
+    const { table, lineWithoutUnit, times } = this;
     if (table.amounts.length === 0)
       throw new MapError('it has no traffic', 'Write rows such as `a,b,5Gbps`, or a matrix with names in its first row and column.');
-    if (marks.size === 0) marks.add(usual);
-    for (const [mark, [digits, line]] of this.doubts) {
-      if (marks.size > 1 || !marks.has(mark)) refuseMark(line, digits);
-    }
-    return { table, lineWithoutUnit };
+    const hasTimes = times.some((time) => time !== times[0]);
+    const extras = { ...(hasTimes && { times }), ...(this.hasUnitColumn && { hasUnitColumn: true as const }) };
+    return { table: { ...table, ...extras }, lineWithoutUnit, unread: [...unread, ...this.listRepeated()] };
   }
 
-  private readAmount(digits: string, line: number): number {
-    if (/^\d+$/.test(digits)) return Number(digits);
-    const [last, other]: [DecimalMark, DecimalMark] = digits.lastIndexOf(',') > digits.lastIndexOf('.') ? [',', '.'] : ['.', ','];
-    if (isAmbiguous(digits)) {
-      if (!this.doubts.has(last)) this.doubts.set(last, [digits, line]);
-    } else if (digits.includes(last)) this.marks.add(digits.indexOf(last) === digits.lastIndexOf(last) ? last : other);
-    return /^\d+\.\d+$/.test(digits) ? Number(digits) : readNumber(digits, last);
+  private listRepeated(): Unread[] {
+    const { names, from, to } = this.table;
+    const endsOf = (row: number): [string, string] => [names[from[row] as number] as string, names[to[row] as number] as string];
+    const lastTimes = new PairTable(names.length, from.length);
+    const rows = [...from.keys()].sort((a, b) => (this.times[a] as number) - (this.times[b] as number));
+    const repeated = rows.filter((row) => {
+      const pair = [from[row] as number, to[row] as number] as const;
+      const isRepeated = lastTimes.get(...pair) === this.times[row];
+      lastTimes.set(...pair, this.times[row] as number);
+      return isRepeated && !endsOf(row).some(isTotal);
+    });
+    const [first] = repeated;
+    if (first === undefined) return [];
+    return [{ kind: 'repeated-pairs', ends: endsOf(first), line: this.lines[first] as number, count: repeated.length }];
   }
 }

@@ -56,7 +56,7 @@ function elaborateTrafficFile(node: Traffic, path: string, { context, scope, fil
   if (text === undefined) return refuse(error === undefined ? `there is no file \`${path}\`` : `\`${path}\` can't be read: ${error}`);
   const reading = readings.get(file, () => readDemands(text, isJson));
   if (reading instanceof MapError) return refuse(`\`${path}\` can't be read: ${reading.message}`, reading.help);
-  const { table, lineWithoutUnit } = reading;
-  if (lineWithoutUnit === undefined || attributes.some(({ name }) => name === 'unit')) return { path, table, attributes, span };
+  const { table, lineWithoutUnit, unread } = reading;
+  if (lineWithoutUnit === undefined || attributes.some(({ name }) => name === 'unit')) return { path, table, unread, attributes, span };
   return refuse(`line ${lineWithoutUnit} of \`${path}\` has a number without a unit`, 'Say what 1 means, as in `with (unit: 1Mbps)`.');
 }
