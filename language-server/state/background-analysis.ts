@@ -217,7 +217,7 @@ export class BackgroundAnalysis {
 
   private async varyValues(uri: string): Promise<void> {
     const report = this.session.report(uri);
-    if (!report.systems.some(needsVariation)) return;
+    if (!report.systems.some((system) => needsVariation(system))) return;
     const varied = await addUnusedValues(report, this.valueAnalyst, { severities: this.session.severitiesOf(uri) });
     if (varied === null || this.session.report(uri) !== report) return;
     this.thorough.add(varied);

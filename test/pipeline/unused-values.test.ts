@@ -12,6 +12,9 @@ import { checkedFile } from '../support/library.ts';
 function strict(text: string) {
   const plain = checkedFile('unused.dsys', text);
   const systems = plain.systems.map((each) => ({ ...each, unused: findUnusedValues(each.code, { effort: thorough }) }));
+  // Varying only the values that can fail `--strict` finds the same gaps.
+  for (const { code, unused } of systems)
+    expect(findUnusedValues(code, { effort: thorough }, true)?.unchecked ?? []).toEqual(unused?.unchecked ?? []);
   const report = reportOf(plain.uri, text, plain.ownFindings, systems);
   const hints = report.findings.filter(({ code }) => code === 'DS2094');
   return {

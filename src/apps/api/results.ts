@@ -19,6 +19,10 @@ export class Results {
     return true;
   }
 
+  get hidesHints(): boolean {
+    return false;
+  }
+
   /** Whether the command runs scenarios or explorations. */
   get scenarioScope(): SummaryOptions['scenarios'] {
     return this.command === 'check' ? 'skipped' : 'run';

@@ -73,6 +73,10 @@ export class Output extends Results {
     return this.has('json') || this.text?.verbose === true;
   }
 
+  override get hidesHints(): boolean {
+    return this.text?.verbose === false && this.reports.length === 0;
+  }
+
   has(wanted: Format): boolean {
     return [this.options, ...this.options.report].some(({ format }) => format === wanted);
   }

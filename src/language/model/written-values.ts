@@ -101,6 +101,11 @@ export function listWrittenValues(code: SystemCode, system: System): WrittenValu
   return values.sort((a, b) => Number(b.described.isDoubtful) - Number(a.described.isDoubtful));
 }
 
+/** Only a value of the infrastructure beyond an everyday size can fail `--strict` by being unused. */
+export function canBeGap({ list, described }: WrittenValue): boolean {
+  return described.isDoubtful && isInfrastructure(list.owner);
+}
+
 export type Replacement = keyof Ends | 'omitted';
 
 export function replaceValues(code: SystemCode, values: readonly WrittenValue[], by: Replacement): SystemCode {

@@ -14,7 +14,7 @@ import { hasSources } from '../../language/model/sources.ts';
 import type { System } from '../../language/model/system.ts';
 import type { AttributeCode, ExplorationCode, ScenarioCode, SystemCode } from '../../language/model/system-code.ts';
 import type { WrittenValue } from '../../language/model/written-values.ts';
-import { isInfrastructure, listWrittenValues, replaceValues } from '../../language/model/written-values.ts';
+import { canBeGap, isInfrastructure, listWrittenValues, replaceValues } from '../../language/model/written-values.ts';
 import type { CheckedSystem } from '../api.ts';
 import { deploymentCards } from '../cards.ts';
 import { type CheckOptions, checkSystem, reportOf } from '../check.ts';
@@ -27,8 +27,15 @@ import { estimateSetup, Variation } from './variation.ts';
 /** The work for one system, in the units of `estimateCheck`. */
 const maxWork = 4_000;
 
-/** Null if there is no verdict that could depend on a value, or if an error could hide its effect. */
-export function findUnusedValues(code: SystemCode, { constants = {}, effort }: CheckOptions): UnusedValues | null {
+/**
+ * Null if there is no verdict that could depend on a value, or if an error could hide its effect.
+ * @param isForGaps whether only `unchecked` matters. The result is then also null if that is empty because all doubtful values count.
+ */
+export function findUnusedValues(
+  code: SystemCode,
+  { constants = {}, effort }: CheckOptions,
+  isForGaps: boolean = false,
+): UnusedValues | null {
   const quick = checkSystem(code, { constants, fixes: false, draws: false });
   const options: CheckOptions = { constants, fixes: false, draws: false, effort: quick.leftOpen ? effort : 1 };
   const checked = checkSystem(code, options);
@@ -36,9 +43,13 @@ export function findUnusedValues(code: SystemCode, { constants = {}, effort }: C
   if (!system || !listStatements(checked).some(({ kind }) => kind === 'holds')) return null;
   const takesLong = observeVerdicts(quick) !== observeVerdicts(checked) || checked.findings.some(isUndecided);
   const trials = maxWork / (estimateCheck(system) + (takesLong ? 1_000 : 0));
-  const verdicts = new Variation(code, (version) => observeVerdicts(checkSystem(version, options)), trials);
-  const { ignored, untried } = verdicts.sortOut(listWrittenValues(code, system));
-  const unused = keepUnsimulated(ignored, code, system, constants);
+  const sortOut = (values: readonly WrittenValue[]): { readonly unused: readonly WrittenValue[]; readonly untried: WrittenValue[] } => {
+    const { ignored, untried } = new Variation(code, (version) => observeVerdicts(checkSystem(version, options)), trials).sortOut(values);
+    return { unused: keepUnsimulated(ignored, code, system, constants), untried };
+  };
+  const written = listWrittenValues(code, system);
+  if (isForGaps && sortOut(written.filter(canBeGap)).unused.length === 0) return null;
+  const { unused, untried } = sortOut(written);
   // An expected or undecided finding can hide another, and an audit or a program brings facts of its own.
   const isCertain =
     !checked.leftOpen && !checked.findings.some(({ expected }) => expected) && !hasSources(system) && externalRuns(code).length === 0;
@@ -109,7 +120,7 @@ function keepUnnamed(unused: readonly WrittenValue[], code: SystemCode, options:
     return notCheckedIn(checked, 'apart').map(({ gap }) => fingerprintOf(gap));
   };
   const without = once(() => observeGaps([]));
-  const doubtful = optional.filter(({ described }) => described.isDoubtful);
+  const doubtful = unused.filter(canBeGap);
   const alike = groupBy(doubtful, ({ word, list }) => (word.everyday === 'uptime' ? list.owner.kind : word));
   return [...alike.values()].filter((same) => observeGaps(same).every((gap) => without().includes(gap))).flat();
 }

@@ -36,6 +36,8 @@ export interface AnalysisRequest {
   readonly constants?: Readonly<Record<string, Value>>;
   /** The factor by which the work limits of searches are multiplied. */
   readonly effort: number;
+  /** For `unused`: whether only the values that fail `--strict` matter. */
+  readonly isForGaps?: boolean;
   /** Restricts the cards to deployments of this protocol. */
   readonly protocol?: string;
   /** For `overview` and `view`: the findings of the whole file, after comments and `dsys.json` have been applied. */
@@ -122,7 +124,7 @@ function perform({ id, request }: WorkerQuestion, answer: (message: WorkerAnswer
     const { code: _code, system: _system, runnable: _runnable, ...check } = checkSystem(code, { constants, effort });
     return { check: { ...check, cards: check.cards.map(withoutNumbers) } };
   }
-  if (kind === 'unused') return { unused: findUnusedValues(code, { constants, effort }) };
+  if (kind === 'unused') return { unused: findUnusedValues(code, { constants, effort }, request.isForGaps) };
   if (kind === 'overview' && request.report) {
     const checked = checkSystem(code, { constants, effort });
     return { overview: advisedOverview({ ...request.report, systems: [checked] }, checked, { constants, effort }) };

@@ -212,7 +212,7 @@ class Analysis {
   /** Checks a file as `dsys check` does. Returns null if the analysis was stopped. */
   private async check(uri: string): Promise<CheckReport | null> {
     const report = await this.checkSystems(uri);
-    return report && this.options.strict ? this.checker.vary(report) : report;
+    return report && this.options.strict ? this.checker.vary(report, false) : report;
   }
 
   private async checkSystems(uri: string): Promise<CheckReport | null> {

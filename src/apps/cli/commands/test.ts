@@ -46,7 +46,7 @@ async function testAll(terminal: Terminal, checker: Checker, options: TestOption
   for (const uri of checker.uris) {
     terminal.progress.update(`checking ${checker.sources.pathOf(uri)}`);
     const begun = process.uptime();
-    const report = options.strict ? await checker.vary(checker.check(uri)) : checker.check(uri);
+    const report = options.strict ? await checker.vary(checker.check(uri), output.hidesHints) : checker.check(uri);
     if (output.has('html')) checks.push(report);
     output.file(checker.fileReport(report, output, begun, (code) => withoutProgram(programs, code)));
     const runnable = report.systems.filter(({ runnable, code }) => runnable && withoutProgram(programs, code).length === 0);
