@@ -71,4 +71,4 @@ report({
   reference: { name: 'by hand', value: reference },
   minRatio: 2.6,
 });
-reportTraced(prepared, { traceEvents: 4_000_000, counted: 'steps' });
+reportTraced(prepared, { traceEvents: 4_000_000, counted: 'steps', share: 0.6 });

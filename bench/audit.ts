@@ -109,4 +109,5 @@ report({
   name: 'dsys audit, a listing of 5,000 pods in 1,667 services, cold, median',
   value: percentile(times, 0.5),
   unit: 's',
+  maxValue: 1.5,
 });

@@ -45,7 +45,7 @@ else {
   report({
     name: '100 blocks on 6,000 nodes',
     ...time,
-    ...(theirs && { reference: { name: 'SimBlock', value: theirs.seconds } }),
+    ...(theirs && { reference: { name: 'SimBlock', value: theirs.seconds }, maxRatio: 0.33 }),
   });
   report({
     name: '  memory',

@@ -8,7 +8,7 @@ import type { Measurement } from './report.ts';
 const root = join(import.meta.dirname, '../..');
 
 /** The median of three runs, compared with release 0.4 if DSYS_BENCH_RELEASE_04 names a built copy. */
-export function againstRelease(name: string, args: readonly string[], expectedStatus: number, maxRatio?: number): Measurement {
+export function againstRelease(name: string, args: readonly string[], expectedStatus: number, maxRatio: number = 0.2): Measurement {
   const released = process.env.DSYS_BENCH_RELEASE_04;
   const reference =
     released === undefined ? undefined : { name: 'release 0.4', value: measureUsage(released, args, expectedStatus).seconds };

@@ -1,4 +1,4 @@
-// `dsys run` on a three-hour drill of examples/disaster-recovery.dsys. Reference: release 0.4.
+// `dsys run` on a three-hour drill of examples/disaster-recovery.dsys. The goal is a fifth of the time of release 0.4.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -21,7 +21,7 @@ for (const { name, text, options, promela, goal } of [
   const { output, seconds } = cpuTimeOf(`"${process.execPath}" "${cli}" explore model.dsys ${options} --jobs 1`, 'model.dsys', text);
   const states = Number(/\(([\d,]+) states/.exec(output)?.[1]?.replaceAll(',', ''));
   const peer = hasSpin ? spin(promela) : undefined;
-  report({ name, value: seconds, unit: 'CPU-s', reference: peer && { name: 'SPIN', value: peer.seconds } });
+  report({ name, value: seconds, unit: 'CPU-s', reference: peer && { name: 'SPIN', value: peer.seconds }, maxRatio: peer && 1 });
   report({ name: `${name}, goal of ${goal} s`, value: seconds, unit: 'CPU-s', ...goalOf(goal) });
   report({ name: `${name}, states`, value: states, unit: 'states', reference: peer && { name: 'SPIN', value: peer.states } });
 }
@@ -57,7 +57,7 @@ function explored(text: string, keepsFirstReductions: boolean): { readonly state
 // Otherwise the first search would also pay for V8's compilation of the explorer.
 explored(raft(3, 3, ''), false);
 for (const { name, text, maxRatio } of [
-  { name: 'Raft, 3 members, 2 timeouts, 1 call', text: raft(3, 2, 'call Submit(command: "a") from client to any(replica)') },
+  { name: 'Raft, 3 members, 2 timeouts, 1 call', text: raft(3, 2, 'call Submit(command: "a") from client to any(replica)'), maxRatio: 1.2 },
   { name: 'two-phase commit, 9 participants', text: twoPhaseCommit(9), maxRatio: 0.5 },
 ]) {
   const [now, earlier] = [explored(text, false), explored(text, true)];

@@ -52,7 +52,7 @@ async function measureEdit(build: string, text: string, edit: Edit): Promise<num
   return percentile(times.flat(), 0.5);
 }
 
-async function reportAgainstRelease(what: string, text: string, edit: Edit, maxRatio?: number): Promise<void> {
+async function reportAgainstRelease(what: string, text: string, edit: Edit, maxRatio: number): Promise<void> {
   const value = await measureEdit(root, text, edit);
   const reference = release === undefined ? undefined : { name: 'release 0.5', value: await measureEdit(release, text, edit) };
   report({ name: `edit of ${what}, median`, value, unit: 'ms', reference, maxRatio: reference && maxRatio });
@@ -61,9 +61,12 @@ async function reportAgainstRelease(what: string, text: string, edit: Edit, maxR
 async function reportGrowth(what: string, edit: Edit): Promise<void> {
   await reportAgainstRelease(`${what}, 30 services`, writeGrowingSystem(30), edit, 0.333);
   const reference = { name: '10 services', value: await measureEdit(root, writeGrowingSystem(10), edit) };
-  for (const services of [100, 300]) {
+  for (const { services, maxRatio } of [
+    { services: 100, maxRatio: 1.2 },
+    { services: 300, maxRatio: 2 },
+  ]) {
     const value = await measureEdit(root, writeGrowingSystem(services), edit);
-    report({ name: `edit of ${what}, ${services} services, median`, value, unit: 'ms', reference });
+    report({ name: `edit of ${what}, ${services} services, median`, value, unit: 'ms', reference, maxRatio });
   }
 }
 
@@ -78,6 +81,6 @@ reportChecks();
 reportChain();
 await reportGrowth('a number', editNumber);
 await reportGrowth('a placement', editPlacement);
-await reportAgainstRelease('a number, sre.dsys', sre, editSreNumber);
+await reportAgainstRelease('a number, sre.dsys', sre, editSreNumber, 0.5);
 await reportAgainstRelease('a comment, 30 services', writeGrowingSystem(30), editComment, 0.1);
 await reportThreads();

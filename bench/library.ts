@@ -53,6 +53,7 @@ report({
   value: percentile(times.types, 0.5),
   unit,
   reference: { name: 'node -e 0', value: percentile(times.empty, 0.5) },
+  maxRatio: 26,
 });
 report({
   name: 'dsys check of it, with lints, cold, median',

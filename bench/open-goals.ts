@@ -42,4 +42,4 @@ for (const [kind, disaster] of Object.entries(disasters)) {
   report({ name: `  ${kind}`, value: open.length, unit: `of ${products.length} products` });
 }
 const share = (100 * total) / (products.length * Object.keys(disasters).length);
-report({ name: 'goals with neither a verdict nor a condition', value: share, unit: '%' });
+report({ name: 'goals with neither a verdict nor a condition', value: share, unit: '%', maxValue: 10 });

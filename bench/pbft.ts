@@ -32,4 +32,4 @@ report({
   reference: { name: 'by hand', value: reference },
   minRatio: 2,
 });
-reportTraced(prepared, { traceEvents: 20_000_000, counted: 'delivered' });
+reportTraced(prepared, { traceEvents: 20_000_000, counted: 'delivered', share: 0.5 });

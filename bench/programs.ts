@@ -33,7 +33,7 @@ function withProgram(text: string, file: string): Prepared {
 }
 
 /** Runs the seeds, and reports the median speed and the growth of memory from the first fifth of them to the last. */
-function measure(name: string, prepared: Prepared, seeds: number, minRatio?: number): void {
+function measure(name: string, prepared: Prepared, seeds: number, minRatio: number): void {
   const runs = Array.from({ length: seeds }, (_, seed) => {
     const started = performance.now();
     simulate(prepared, seed);
@@ -66,4 +66,5 @@ measure(
   'broadcast in Go',
   withProgram(systemOf('import Broadcast as Program from "dsys/maelstrom/broadcast"', broadcasts), broadcast),
   seeds,
+  15,
 );

@@ -58,7 +58,7 @@ function measureCommands(): void {
   cpuSeconds(root, 'init etcd');
   // These fill the release's code caches, so that its single runs don't start cold.
   for (const command of ['check etcd.dsys', 'analyze etcd.dsys', 'run etcd.dsys Calm --runs 1']) cpuSeconds(release, command);
-  compare('check tickets.dsys');
+  compare('check tickets.dsys', { maxRatio: 0.166 });
   compare('analyze tickets.dsys', { maxRatio: 0.166 });
   compare('diff tickets.dsys tickets-pr.dsys');
   compare('test etcd.dsys');
@@ -69,7 +69,7 @@ function measureCommands(): void {
 
   const failing = compare('check broken-chain.dsys', { exitCode: 1 });
   const passing = { name: 'a passing one', value: medianSeconds('check chain.dsys') };
-  report({ name: 'a failing chain of 2,000 services', value: failing, unit: 'CPU-s', reference: passing });
+  report({ name: 'a failing chain of 2,000 services', value: failing, unit: 'CPU-s', reference: passing, maxRatio: 2 });
 }
 
 /** The release needs seconds for an edit, so it gets only a few edits of one system. */
@@ -101,7 +101,7 @@ async function measureEditor(tickets: string, brokenTickets: string): Promise<vo
     report({ name: `edit to complete diagnostics, ${name}, 95th percentile`, value, unit: 'ms' });
   for (const [at, delay] of delays.entries()) reportDelay(names[at], delay);
   reportDelay('slowest system', Math.max(...delays));
-  report({ name: 'peak memory of the language server, all systems', value: peakMegabytes, unit: 'MB' });
+  report({ name: 'peak memory of the language server, all systems', value: peakMegabytes, unit: 'MB', maxValue: 250 });
 }
 
 const files = {

@@ -26,9 +26,9 @@ const texts = systems.map(({ text }) => text);
 const now = await editorSession(root, texts, 21);
 const before = release === undefined ? undefined : await editorSession(release, texts, 21);
 
-function compare(name: string, unit: string, figureOf: (session: EditorSession) => number): void {
+function compare(name: string, unit: string, figureOf: (session: EditorSession) => number, maxRatio?: number): void {
   const reference = before && { name: 'release 0.4', value: figureOf(before) };
-  report({ name, value: figureOf(now), unit, reference });
+  report({ name, value: figureOf(now), unit, reference, maxRatio: reference && maxRatio });
 }
 
 for (const [at, { name }] of systems.entries()) {
@@ -38,4 +38,4 @@ const sumOfMedians = ({ times }: EditorSession): number => times.reduce((sum, ea
 const slowest = ({ times }: EditorSession): number => Math.max(...times.map((each) => percentile(each, 0.95)));
 compare('edit to complete diagnostics, sum of the medians', 'ms', sumOfMedians);
 compare('edit to complete diagnostics, slowest system, 95th percentile', 'ms', slowest);
-compare('peak memory of the language server', 'MB', ({ peakMegabytes }) => peakMegabytes);
+compare('peak memory of the language server', 'MB', ({ peakMegabytes }) => peakMegabytes, 1);

@@ -23,7 +23,7 @@ const systems = realisticSystems(root).map(({ text, broken }) => ({
 
 for (const [key, name, maxRatio] of [
   ['repair', 'dsys check --fix --dry-run', 10],
-  ['failing', 'dsys check of a failing system', undefined],
+  ['failing', 'dsys check of a failing system', 2],
 ] as const) {
   const ratios = systems.map((each) => each[key] / each.passing);
   for (const [rank, share] of [

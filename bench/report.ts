@@ -12,7 +12,7 @@ export interface Measurement {
   readonly maxRatio?: number | undefined;
   readonly minRatio?: number | undefined;
   /** A target on the value itself: only for memory, sizes, counts, and times that are promised to users. */
-  readonly maxValue?: number | undefined;
+  readonly maxValue?: number;
 }
 
 /** Prints a measurement and whether it met its target. scripts/bench.mjs also gets it as a table row, in a format that must stay the same. */

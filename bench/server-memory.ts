@@ -35,7 +35,7 @@ const empty = spawn(process.execPath, ['-e', "console.log('up'); setInterval(() 
 await once(empty.stdout, 'data');
 const reference = { name: 'node with nothing to do', value: megabytesOf(empty) };
 empty.kill();
-report({ name: 'the language server with the whole library open', value, unit: 'MB', reference });
+report({ name: 'the language server with the whole library open', value, unit: 'MB', reference, maxValue: 150 });
 
 /** What a process has in memory now. */
 function megabytesOf({ pid }: ChildProcess): number {

@@ -23,5 +23,5 @@ const edits: Readonly<Record<string, Edit>> = {
 
 for (const [name, edit] of Object.entries(edits)) {
   const { times } = await editorSession('.', [beacon], 15, edit);
-  report({ name: `edit of the ${name}, 10,000 nodes, median`, value: percentile(times.flat(), 0.5), unit: 'ms' });
+  report({ name: `edit of the ${name}, 10,000 nodes, median`, value: percentile(times.flat(), 0.5), unit: 'ms', maxValue: 300 });
 }

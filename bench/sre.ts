@@ -5,4 +5,4 @@ import { report } from './report.ts';
 
 const file = join(import.meta.dirname, '../../test/pipeline/replay/reported/sre.dsys');
 report(againstRelease('dsys check sre.dsys, median', ['check', file], 1, 0.25));
-report(againstRelease('dsys analyze --format html, sre.dsys, median', ['analyze', file, '--format', 'html'], 1, 0.2));
+report(againstRelease('dsys analyze --format html, sre.dsys, median', ['analyze', file, '--format', 'html'], 1));

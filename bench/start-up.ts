@@ -24,7 +24,7 @@ const median = (of: 'node' | 'check'): number =>
     0.5,
   );
 const reference = { name: 'node -e 0', value: median('node') };
-report({ name: 'dsys check, 1,000 lines, cold, median', value: median('check'), unit: 's', reference });
+report({ name: 'dsys check, 1,000 lines, cold, median', value: median('check'), unit: 's', reference, maxRatio: 6.5 });
 
 function compareWithRelease(release: string): void {
   const small = join(folder, 'small.dsys');
@@ -66,7 +66,7 @@ const shared = join(root, 'dist/shared');
 const bundle = readdirSync(shared).find((name) => name.startsWith('dsys-')) ?? '';
 for (const { name, path, limit } of [
   { name: 'extension', path: join(root, 'dist/extension/extension.cjs'), limit: 2 },
-  { name: 'command line, language server and workers', path: join(shared, bundle) },
+  { name: 'command line, language server and workers', path: join(shared, bundle), limit: 4 },
 ]) {
   const megabytes = statSync(path).size / 1e6;
   report({ name: `bundle: ${name}`, value: megabytes, unit: 'MB', maxValue: limit });

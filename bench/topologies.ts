@@ -39,7 +39,7 @@ for (const nodes of [10_000, 100_000]) {
   for (const [title, lines] of Object.entries(goals)) {
     const { seconds, megabytes } = measure('check main.dsys', writeOverlay(nodes, lines));
     const name = `dsys check, ${title} on ${nodes.toLocaleString('en')} nodes`;
-    report({ name, value: seconds, unit: 'CPU-s', maxValue: title === 'one goal' ? nodes / 10_000 : undefined });
+    report({ name, value: seconds, unit: 'CPU-s', maxValue: nodes / 10_000 });
     report({ name: `${name}, memory`, value: megabytes, unit: 'MB', maxValue: 1000 });
   }
 }

@@ -11,15 +11,17 @@ interface Plan {
   readonly traceEvents: number;
   /** What the speed is of. */
   readonly counted: 'steps' | 'delivered';
+  /** Of the speed without a trace, what a run with one must keep. */
+  readonly share: number;
 }
 
 /** Reports how fast a run is with a full trace. A trace makes its rows only when they are read, so reading them is timed too. */
-export function reportTraced(prepared: Prepared, { traceEvents, counted }: Plan): void {
+export function reportTraced(prepared: Prepared, { traceEvents, counted, share }: Plan): void {
   const options = { trace: true, limits: { traceEvents } };
   const without = (): number => simulate(prepared, 1)[counted];
   const { value, reference } = inTurns(rounds, () => readAll(simulate(prepared, 1, options))[counted], without);
   const name = '  with a full trace, and every row read';
-  report({ name, value, unit: 'M/s', reference: { name: 'without', value: reference } });
+  report({ name, value, unit: 'M/s', reference: { name: 'without', value: reference }, minRatio: share });
 }
 
 /** Reads every cell of a run's trace, with all texts spelled out. */

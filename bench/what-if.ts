@@ -56,7 +56,7 @@ try {
         best[click % 6] = Math.min(best[click % 6] as number, (await threadMs()) - started);
       }
       const value = Math.max(...best);
-      report({ name: `click on a ${name}, 200 services, ${rows}, slowest of 6, best of 5`, value, unit: 'ms' });
+      report({ name: `click on a ${name}, 200 services, ${rows}, slowest of 6, best of 5`, value, unit: 'ms', maxValue: 50 });
     }
   }
 } finally {
