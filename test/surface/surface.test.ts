@@ -25,6 +25,11 @@ const exceptions: readonly Exception[] = [
     release: 'c85255be',
     reason: "The `.` that 0.7 added checked untracked files, and those that the hook's `files` and `exclude` leave out.",
   })),
+  {
+    item: 'library products/kafka-producer > product KafkaIdempotentProducer > parameter retry',
+    fact: 'default',
+    reason: 'It stands for TCP, and 200ms stopped a producer behind a link of 100ms. Below that delay, it is still 200ms.',
+  },
 ];
 
 const record = new URL('../released/surface.txt', import.meta.url);
