@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { defaultSteps } from '../../../src/execution/prover/result.ts';
 import { libraryUri } from '../../../src/language/frontend/library.ts';
 import { suggestLemmas } from '../../../src/pipeline/suggest-lemmas.ts';
-import { benchmark, lemmasFor, library, proved, uri, z3 } from './support.ts';
+import { benchmark, lemmasFor, library, proved, uri } from './support.ts';
+import { z3 } from './z3.ts';
 
 const libraryFiles = library.list().map((path) => ({ uri: libraryUri(path), text: library.read(path) ?? '' }));
 const benchmarks = ['toy-consensus', 'ring-election', 'lock-server'];

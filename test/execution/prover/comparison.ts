@@ -10,7 +10,8 @@ import type { System } from '../../../src/language/model/system.ts';
 import type { SystemCode } from '../../../src/language/model/system-code.ts';
 import { triggerName } from '../../../src/language/model/trigger-names.ts';
 import type { Type } from '../../../src/language/model/types.ts';
-import { checked, z3 } from './support.ts';
+import { checked } from './support.ts';
+import { z3 } from './z3.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: parsed canonical texts, whose shape the type beside them gives
 type Plain = any;

@@ -9,7 +9,8 @@ import { libraryPath } from '../../../src/language/frontend/library.ts';
 import type { LemmasCode } from '../../../src/language/model/lemmas.ts';
 import { guideAround } from '../../support/manual.ts';
 import { plantedBugs } from '../../support/planted.ts';
-import { checked, deployments, lemmasFor, library, libraryProofs, z3 } from './support.ts';
+import { checked, deployments, lemmasFor, library, libraryProofs } from './support.ts';
+import { z3 } from './z3.ts';
 
 const path = new URL('../../../proofs/record.json', import.meta.url);
 const record = (): RecordedProof[] => JSON.parse(readFileSync(path, 'utf8'));

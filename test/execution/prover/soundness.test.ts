@@ -5,7 +5,8 @@ import { testByRuns } from '../../../src/execution/prover/test-runs.ts';
 import { TransitionSystem } from '../../../src/execution/prover/transition-system.ts';
 import type { LemmasCode } from '../../../src/language/model/lemmas.ts';
 import { checked as checkedSystem } from '../explorer/kit.ts';
-import { benchmark, checked, election, electionLemmas, errorsOf, proved, z3 } from './support.ts';
+import { benchmark, checked, election, electionLemmas, errorsOf, proved } from './support.ts';
+import { z3 } from './z3.ts';
 
 const small = (members: string, invariant = 'true', lemmas = '') => `
 protocol P {

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { defaultSteps } from '../../../src/execution/prover/result.ts';
 import { suggestLemmas } from '../../../src/pipeline/suggest-lemmas.ts';
-import { election, uri, z3 } from './support.ts';
+import { election, uri } from './support.ts';
+import { z3 } from './z3.ts';
 
 const commit = (isReadyFirst: boolean) => `
 protocol Commit {

@@ -1,14 +1,12 @@
 import { readFileSync } from 'node:fs';
-import { once } from '../../../src/base/once.ts';
 import { type ProveOptions, prove } from '../../../src/execution/prover/prove.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import type { LemmasCode } from '../../../src/language/model/lemmas.ts';
-import { loadZ3 } from '../../../src/pipeline/workers/z3.ts';
+import { z3 } from './z3.ts';
 
 export const uri = 'file:///proof.dsys';
 export const library = nodeLibrary(import.meta.url);
-export const z3 = once(() => loadZ3([import.meta.url]));
 export const libraryProofs = readFileSync(new URL('../../../proofs/library.dsys', import.meta.url), 'utf8');
 
 /** `replaced` has other texts for library files, by their URIs. */

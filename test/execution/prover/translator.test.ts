@@ -8,7 +8,8 @@ import { Untranslatable } from '../../../src/execution/prover/frame.ts';
 import { TransitionSystem } from '../../../src/execution/prover/transition-system.ts';
 import type { LemmasCode } from '../../../src/language/model/lemmas.ts';
 import { compare } from './comparison.ts';
-import { checked, deployments, lemmasFor, library, systemFor, z3 } from './support.ts';
+import { checked, deployments, lemmasFor, library, systemFor } from './support.ts';
+import { z3 } from './z3.ts';
 
 const everything = `
 protocol P(limit: Int = 2, flag: Bool = true) {
