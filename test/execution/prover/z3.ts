@@ -8,7 +8,6 @@ import { expect, onTestFinished } from 'vitest';
 import { once } from '../../../src/base/once.ts';
 import type { Solver } from '../../../src/execution/prover/solver.ts';
 import { loadZ3 } from '../../../src/pipeline/workers/z3.ts';
-import { isSample } from '../../support/tries.ts';
 import { type Answers, RecordedSolver } from './recorded-solver.ts';
 
 export const realZ3 = once(() => loadZ3([import.meta.url]));
@@ -18,13 +17,16 @@ const setup = ['pipeline/workers/z3-version', 'pipeline/workers/z3', 'pipeline/w
   .map((path) => readFileSync(new URL(`../../../src/${path}.ts`, import.meta.url), 'utf8').replaceAll('\r', ''))
   .join('');
 
+/** Importing `isSample` would add every user of this file to the soak. */
+const mode = process.env.SAMPLE ? 'trust' : 'verify';
+
 const solvers = new Map<string, RecordedSolver>();
 
 /** The solver of the running test's file. */
 export async function z3(): Promise<Solver> {
   const name = basename(expect.getState().testPath as string, '.test.ts');
   const path = new URL(`answers/${name}.json`, import.meta.url);
-  const solver = solvers.get(name) ?? new RecordedSolver(await realZ3(), setup, readAnswers(path), isSample ? 'trust' : 'verify');
+  const solver = solvers.get(name) ?? new RecordedSolver(await realZ3(), setup, readAnswers(path), mode);
   solvers.set(name, solver);
   if (process.env.UPDATE) onTestFinished(() => writeAnswers(path, solver.asked));
   return solver;
