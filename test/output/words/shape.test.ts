@@ -1,4 +1,4 @@
-// Every harm in the shipped files and in generated systems follows the rules of rules.ts.
+// Every harm in the shipped files and in generated systems follows the rules of rules.ts, and its picture agrees with it.
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -16,6 +16,7 @@ import { listFiles, readWithErrors, shippedFiles } from '../../support/shipped-h
 import { casesOf, scaleToSample } from '../../support/tries.ts';
 import { textOf } from '../../systems/print.ts';
 import { drafts } from '../../systems/systems.ts';
+import { listContradictions } from '../diagram/contradictions.ts';
 import { judgeFinding, listWords, readProse } from './rules.ts';
 
 const root = new URL('../../../', import.meta.url);
@@ -91,7 +92,7 @@ function judgeFixes(path: string, report: CheckReport): string[] {
 
 function judge(path: string, text: string): string[] {
   const report = checkedFile(path, text);
-  const complaints = judgeWords(report);
+  const complaints = [...judgeWords(report), ...listContradictions(report)];
   if (listHarms(report).length > 0) complaints.push(...judgeRenamed(path, report), ...judgeFixes(path, report));
   return [...new Set(complaints)];
 }

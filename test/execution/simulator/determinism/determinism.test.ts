@@ -8,16 +8,14 @@
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { compileDeployment } from '../../../../src/compiler/compile.ts';
 import { runOnce } from '../../../../src/execution/simulator/run-once.ts';
-import { nodeLibrary } from '../../../../src/language/frontend/node-library.ts';
-import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import { expand } from '../../../../src/language/model/expand/expand.ts';
-import type { Scenario } from '../../../../src/language/model/scenario.ts';
 import { Package } from '../../../apps/cli/dsys.ts';
+import { uncheckedSystems } from '../../../support/library.ts';
 import { isSoak, someOf, tries } from '../../../support/tries.ts';
 
 /** Digests of seeds 1 and 2 by scenario. */
@@ -37,18 +35,19 @@ const seeds = [1, 2];
 /** What CI runs from the command line: some examples, and everything.dsys. */
 const some = [...someOf(files.slice(0, -1), 4).filter((_, at) => at % 4 === 0), ...files.slice(-1)];
 
-function inThisProcess(file: string, trace: boolean, of = seeds, isWanted = (_: Scenario) => true): Digests {
-  const workspace = new Workspace({ readText: (uri) => readFileSync(fileURLToPath(uri), 'utf8'), library: nodeLibrary(import.meta.url) });
-  const { systems } = workspace.check(pathToFileURL(join(root, file)).href);
+/** Checks and compiles a file once, for any number of runs. */
+function prepare(file: string) {
+  const systems = uncheckedSystems(file).flatMap((code) => expand(code, { isForRuns: true }).system ?? []);
+  return systems.flatMap((system) => {
+    const programs = system.scenarios.length > 0 ? system.deployments.map(({ index }) => compileDeployment(system, index)) : [];
+    return system.scenarios.map((scenario) => ({ system, programs, scenario }));
+  });
+}
+
+function digestsOf(prepared: ReturnType<typeof prepare>, trace: boolean, of = seeds): Digests {
   const digests: Record<string, string[]> = {};
-  for (const code of systems) {
-    const { system } = expand(code, { isForRuns: true });
-    if (!system) continue;
-    const wanted = system.scenarios.filter(isWanted);
-    const programs = wanted.length > 0 ? system.deployments.map(({ index }) => compileDeployment(system, index)) : [];
-    for (const scenario of wanted)
-      digests[`${system.name}.${scenario.name}`] = of.map((seed) => runOnce(system, programs, scenario, seed, { trace }).digest);
-  }
+  for (const { system, programs, scenario } of prepared)
+    digests[`${system.name}.${scenario.name}`] = of.map((seed) => runOnce(system, programs, scenario, seed, { trace }).digest);
   return digests;
 }
 
@@ -94,7 +93,7 @@ async function everyScenario(executable: string): Promise<readonly Report[]> {
 }
 
 if (process.env.UPDATE) {
-  const written = Object.fromEntries(files.map((file) => [file, inThisProcess(file, false)]));
+  const written = Object.fromEntries(files.map((file) => [file, digestsOf(prepare(file), false)]));
   writeFileSync(goldenPath, `${JSON.stringify(written, null, 2)}\n`);
 }
 
@@ -104,10 +103,11 @@ describe.skipIf(process.env.UPDATE)('the same digests come', () => {
     const expected = Object.fromEntries(
       Object.entries(golden[file] ?? {}).map(([name, digests]) => [name, digests.slice(0, first.length)]),
     );
+    const prepared = prepare(file);
     // examples.test.ts compares the other runs without a trace.
-    const isLeft = ({ vary }: Scenario): boolean => isSoak || Boolean(vary) || !file.startsWith('examples/');
-    expect(expected).toMatchObject(inThisProcess(file, false, first, isLeft));
-    expect(inThisProcess(file, true, first)).toEqual(expected);
+    const left = prepared.filter(({ scenario }) => isSoak || scenario.vary || !file.startsWith('examples/'));
+    expect(expected).toMatchObject(digestsOf(left, false, first));
+    expect(digestsOf(prepared, true, first)).toEqual(expected);
   });
 
   it.each(executables)('in workers of another process, where every scenario shows what it expects: %s', async (executable) => {
