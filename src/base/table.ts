@@ -127,8 +127,11 @@ export class Table<Own extends Layout = Layout> {
   }
 }
 
+const totalWords = ['(grand |sub)?totals?', 'sum', 'summe', 'gesamt', '合计', '总计', '合計', 'итого'];
+const totalPattern = new RegExp(`^(${totalWords.join('|')}):?$`, 'i');
+
 /** Whether a name is that of a spreadsheet's row or column of sums. */
-export const isTotal = (name: string): boolean => /^((grand |sub)?totals?|sum|summe|gesamt|合计|总计|合計|итого):?$/i.test(name);
+export const isTotal = (name: string): boolean => totalPattern.test(name);
 
 /** `10 Gbps` is `10` and `Gbps`. */
 export function splitUnit(text: string): [digits: string, unit: string] {
