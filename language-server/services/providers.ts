@@ -148,7 +148,7 @@ function codeActionProvider(shared: SharedServices): CodeActionProvider {
     const isAsked = context?.triggerKind !== CodeActionTriggerKind.Automatic;
     if (manifests.has(uri)) return manifests.codeActions(uri, range, isAsked);
     if (isAsked) findFixesAt(session, uri, range);
-    if (isAsked && lacksFix(session, uri, range)) await analysis.waitForCheck(uri, fixesPatienceMs);
+    if (isAsked && lacksFix(session, uri, range)) await analysis.waitForFixes(uri, fixesPatienceMs);
     const fixes = codeActions(session, uri, range);
     const acceptances = riskActions(session, uri, range);
     // Fixes for findings take priority and are returned without waiting for a quorum search.

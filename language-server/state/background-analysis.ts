@@ -42,6 +42,8 @@ type CardKind = Extract<AnalysisRequest['kind'], 'cards' | 'explored'>;
 
 const isUnfinished = ({ leftOpen, lacksFixes = false }: CheckedSystem): boolean => leftOpen || lacksFixes;
 
+const defersFixes = ({ findings }: CheckReport): boolean => findings.some(({ isFixDeferred }) => isFixDeferred);
+
 const contentOf = (code: SystemCode, kind: CardKind): string => `${kind} ${fingerprintOf(code)}`;
 
 /**
@@ -76,6 +78,8 @@ export class BackgroundAnalysis {
   private reportInProgress: CheckReport | null = null;
   /** Reports in which nothing is left to search for. */
   private readonly thorough = new WeakSet<CheckReport>();
+  /** The versions of files for which the user has asked for a fix. */
+  private readonly requested = new WeakSet<object>();
   private readonly byContent = new Map<string, readonly DeploymentCard[]>();
   private readonly cardWaiters = new Waiters();
   private readonly checkWaiters = new Waiters();
@@ -123,9 +127,12 @@ export class BackgroundAnalysis {
     return this.cards(uri);
   }
 
-  /** Waits up to `atMostMs` for the thorough check to finish what the quick check left open, such as fixes. */
-  async waitForCheck(uri: string, atMostMs: number): Promise<void> {
-    if (!this.isLeftOpen(this.session.report(uri))) return;
+  /** Lifts the budget for fixes, and waits up to `atMostMs` for the thorough check to finish what was left open. */
+  async waitForFixes(uri: string, atMostMs: number): Promise<void> {
+    const report = this.session.report(uri);
+    this.requested.add(this.session.file(uri));
+    if (defersFixes(report)) this.thorough.delete(report);
+    if (!this.isLeftOpen(report)) return;
     this.checkWork.hurry(uri);
     await this.checkWaiters.wait(uri, atMostMs);
   }
@@ -196,11 +203,12 @@ export class BackgroundAnalysis {
   private async checkThoroughly(uri: string): Promise<void> {
     const report = this.session.report(uri);
     const file = this.session.file(uri);
+    const isFixRequested = this.requested.has(file);
     const systems = await this.client.progress(`dsys: checking ${uri.split('/').at(-1)} thoroughly`, async () => {
       const checked: CheckedSystem[] = [];
       for (const system of report.systems) {
         const answer = isUnfinished(system)
-          ? await this.checkAnalyst.ask({ kind: 'check', code: system.code, effort: thoroughEffort })
+          ? await this.checkAnalyst.ask({ kind: 'check', code: system.code, effort: thoroughEffort, isFixRequested })
           : null;
         if (answer?.kind === 'stopped' && answer.why === 'cancelled') return null;
         checked.push(answer?.kind === 'done' && answer.check !== null ? { ...system, ...answer.check, lacksFixes: false } : system);
@@ -209,6 +217,8 @@ export class BackgroundAnalysis {
     });
     if (systems === null || this.session.file(uri) !== file) return;
     const better = reportOf(uri, report.text, report.ownFindings, systems, this.session.severitiesOf(uri));
+    // The user has asked for a fix meanwhile.
+    if (defersFixes(better) && this.requested.has(file)) return this.checkThoroughly(uri);
     this.thorough.add(better);
     this.session.improve(uri, better);
     this.client.publish(uri);

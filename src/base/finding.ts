@@ -133,6 +133,8 @@ export interface Finding {
   /** Set on a finding about a harm: how a run shows it. */
   readonly replay?: Replay;
   readonly fixes?: readonly Fix[];
+  /** Set if it has no `fixes` and the budget for them has run out, so that a requested search may still find one. */
+  readonly isFixDeferred?: true;
   /** The deployment that it is about: its `as` name, or else the name of its protocol. */
   readonly deployment?: string;
   /** The service that it is about. */

@@ -25,10 +25,12 @@ export class Cancelled extends Error {
 export class Work {
   private left: number;
   private untilPoll = 0;
+  private pollInterval = 0;
 
+  /** @param shouldStop is told the steps since its last call. */
   constructor(
     readonly limit = 20_000_000,
-    private readonly shouldStop?: () => boolean,
+    private readonly shouldStop?: (steps: number) => boolean,
   ) {
     this.left = limit;
   }
@@ -65,8 +67,9 @@ export class Work {
     if (this.left < 0) throw new OutOfWork('the search hit its work limit');
     this.untilPoll -= steps;
     if (this.untilPoll < 0) {
-      this.untilPoll = 50_000;
-      if (this.shouldStop?.()) throw new Cancelled();
+      const sincePoll = this.pollInterval - this.untilPoll;
+      this.untilPoll = this.pollInterval = 50_000;
+      if (this.shouldStop?.(sincePoll)) throw new Cancelled();
     }
   }
 }

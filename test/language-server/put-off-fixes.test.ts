@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type CodeAction, CodeActionTriggerKind } from 'vscode-languageserver-protocol';
 import { LspClient } from '../support/lsp-client.ts';
+import { isSample } from '../support/tries.ts';
 
 /** Many errors in a large system are told without their fixes at first. */
 
@@ -25,8 +26,8 @@ protocol Keep {
 `;
 const place = { line: 5, character: 7 };
 
-async function titles(uri: string, triggerKind: CodeActionTriggerKind): Promise<string[]> {
-  const params = { textDocument: { uri }, range: { start: place, end: place }, context: { diagnostics: [], triggerKind } };
+async function titles(uri: string, triggerKind: CodeActionTriggerKind, at = place): Promise<string[]> {
+  const params = { textDocument: { uri }, range: { start: at, end: at }, context: { diagnostics: [], triggerKind } };
   const actions = await client.request<CodeAction[]>('textDocument/codeAction', params);
   return actions.map(({ title }) => title);
 }
@@ -58,4 +59,22 @@ test('a large system has the same errors at once, and a menu that is asked for w
   expect(large.flat().join()).not.toContain('Raise `keeper`');
   // On a busy machine the first menu may end before the search does.
   await expect.poll(() => titles(uri, CodeActionTriggerKind.Invoked), { timeout: 20_000 }).toContain('Raise `keeper` from 3 to 5 nodes');
+});
+
+test.skipIf(isSample)('a fix beyond the shared budget waits until it is asked for', { timeout: 300_000 }, async () => {
+  const uri = 'file:///fixes/ring.dsys';
+  const ring = `system Ring {
+  node pop[60] (forwards: true)
+  link ring(pop) with (bandwidth: 1Gbps, latency: 1ms)
+  traffic pop -> pop with (rate: 10Gbps)
+  faults Two { cut 2 of pop }
+  requires link_utilization <= 80%
+}`;
+  await client.open(uri, ring);
+  const position = { line: 5, character: 14 };
+  const hover = async () => JSON.stringify(await client.request('textDocument/hover', { textDocument: { uri }, position }));
+  await expect.poll(hover, { timeout: 60_000 }).toContain('dsys check --fix');
+  const menu = async (triggerKind: CodeActionTriggerKind) => (await titles(uri, triggerKind, position)).join();
+  expect(await menu(CodeActionTriggerKind.Automatic)).not.toContain('Raise 60 links');
+  await expect.poll(() => menu(CodeActionTriggerKind.Invoked), { timeout: 200_000 }).toContain('Raise 60 links');
 });

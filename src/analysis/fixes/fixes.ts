@@ -2,13 +2,15 @@ import { lastWhere } from '../../base/bisect.ts';
 import type { Finding, Fix, TextEdit } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { formatRatio } from '../../base/units.ts';
-import { ifDecided, OutOfWork, Work } from '../../base/work.ts';
+import { Cancelled, ifDecided, OutOfWork, Work } from '../../base/work.ts';
 import type { Sharding } from '../../language/model/shards/sharding.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { minPlottedNodes, percolateRoughly } from '../../theory/graphs/profile.ts';
+import { Facts } from '../facts/facts.ts';
 import { uncapitalised } from '../wording/words.ts';
 import { type Expand, type FixCandidate, systemWith } from './candidates.ts';
+import type { FixBudget } from './fix-budget.ts';
 import { type HarmCheck, maxTrialWork } from './harm.ts';
 import { lowersCount, priceOf } from './prices.ts';
 import { finished, type Steps, searchStep } from './search-step.ts';
@@ -47,6 +49,9 @@ const maxCandidates = 10_000;
 /** The work budget while the user types, counted as nodes and links summed over all tried systems. */
 const maxVisited = 5_000;
 
+/** What a trial costs the shared budget for each node and link, besides its long queries. */
+const stepsPerVisit = 100;
+
 /** With fewer trials than this per finding, a fix would rarely be found. */
 const minTrialsPerFinding = 3;
 
@@ -75,15 +80,30 @@ export class FixTrials {
     private readonly expand: Expand,
     readonly effort: number,
     readonly harm: HarmCheck,
+    readonly shared: FixBudget,
     private readonly results: Map<Fix, System> = new Map(),
     private readonly tried: Map<string, System | null> = new Map(),
     private readonly budgets: Map<string, FixTrials> = new Map(),
   ) {}
 
-  /** The copy with this budget. Each group of findings has its own, so that one can't use up that of another. */
+  /** The copy with this budget. Each group of findings has its own number of trials, and all pay the `shared` budget too. */
   withBudget(name: string): FixTrials {
-    const { code, system, expand, effort, harm, results, tried, budgets } = this;
-    return getOrInsert(budgets, name, () => new FixTrials(code, system, expand, effort, harm, results, tried, budgets));
+    const { code, system, expand, effort, harm, shared, results, tried, budgets } = this;
+    return getOrInsert(budgets, name, () => new FixTrials(code, system, expand, effort, harm, shared, results, tried, budgets));
+  }
+
+  /** The same facts about the original system or a tried one, whose queries are charged to the shared budget. */
+  meter({ system: original, deployment, model, options }: Facts, system: System = original): Facts {
+    const faults = system === original ? model : (system.faultModels.find(({ name }) => name === model?.name) ?? null);
+    const members = system === original ? deployment : system.deployments[deployment.index]!;
+    return new Facts(system, members, faults, { ...options, shouldStop: this.shared.shouldStop });
+  }
+
+  /** Null if a search is undecided, or needs more than its share of the budget. */
+  attempt<T>(search: () => T): T | null {
+    const result = this.shared.attempt(() => ifDecided(search));
+    this.exhausted ||= result === undefined;
+    return result ?? null;
   }
 
   /** The system after a fix that this instance or one of its copies has found. */
@@ -212,7 +232,7 @@ export class FixTrials {
       const tried = this.try(all[at] as FixCandidate);
       return tried !== null && !isFixed(tried);
     };
-    const least = (ifDecided(() => lastWhere(-1, all.length - 1, isTooSmall)) ?? all.length) + 1;
+    const least = (this.attempt(() => lastWhere(-1, all.length - 1, isTooSmall)) ?? all.length) + 1;
     return { ...direction, candidates: all.slice(least, least + 1) };
   }
 
@@ -249,7 +269,7 @@ export class FixTrials {
       yield;
       return round.find(works) ?? null;
     };
-    return ifDecided(() => finished(searchStep([{ rounds: rounds(), near: monotone ? smallest : Infinity }], bestOf)));
+    return this.attempt(() => finished(searchStep([{ rounds: rounds(), near: monotone ? smallest : Infinity }], bestOf)));
   }
 
   /** The system with the candidate applied, or null if it fails to expand. Throws `OutOfWork` once the budget is spent. */
@@ -266,6 +286,7 @@ export class FixTrials {
       throw tooMany;
     }
     this.visited += work * this.size;
+    if (this.shared.shouldStop(stepsPerVisit * work * this.size)) throw new Cancelled();
   }
 
   private get size(): number {

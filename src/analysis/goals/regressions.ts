@@ -1,7 +1,7 @@
 import { outcomesOf } from '../../base/outcomes.ts';
 import { inBoth, sides, type Versions } from '../../base/versions.ts';
 import { listOwnServices } from '../../language/model/service.ts';
-import type { Assessment } from '../engine/index.ts';
+import type { Assessment, Engine } from '../engine/index.ts';
 import { HarmCheck } from '../fixes/harm.ts';
 import { isExcused } from '../needs/judged-by-goals.ts';
 import { componentOf } from '../needs/service-graph.ts';
@@ -92,6 +92,7 @@ function pairUp<Item>({ old, now }: Versions<readonly Item[]>): Versions<Item>[]
 }
 
 /** The rules for all fixes of the system of a scorecard. */
-export function harmCheckFor(old: Scorecard): HarmCheck {
-  return new HarmCheck(old.engine, (tried) => !findRegressions({ old, now: new Scorecard(tried, old.acceptances) }).next().done);
+export function harmCheckFor(old: Scorecard, shouldStop: (() => boolean) | undefined = old.engine.options.shouldStop): HarmCheck {
+  const hasRegressions = (tried: Engine): boolean => !findRegressions({ old, now: new Scorecard(tried, old.acceptances) }).next().done;
+  return new HarmCheck(old.engine, hasRegressions, shouldStop);
 }

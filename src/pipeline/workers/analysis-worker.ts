@@ -36,6 +36,8 @@ export interface AnalysisRequest {
   readonly constants?: Readonly<Record<string, Value>>;
   /** The factor by which the work limits of searches are multiplied. */
   readonly effort: number;
+  /** For `check`: as in `CheckOptions`. */
+  readonly isFixRequested?: boolean;
   /** Restricts the cards to deployments of this protocol. */
   readonly protocol?: string;
   /** For `overview` and `view`: the findings of the whole file, after comments and `dsys.json` have been applied. */
@@ -117,9 +119,9 @@ function withoutNumbers(card: Card): Card {
 
 /** Performs a request. Cards aren't part of the result, but are sent one by one. */
 function perform({ id, request }: WorkerQuestion, answer: (message: WorkerAnswer) => void): Partial<AnalysisResult> {
-  const { kind, code, constants, effort, protocol } = request;
+  const { kind, code, constants, effort, protocol, isFixRequested } = request;
   if (kind === 'check') {
-    const { code: _code, system: _system, runnable: _runnable, ...check } = checkSystem(code, { constants, effort });
+    const { code: _code, system: _system, runnable: _runnable, ...check } = checkSystem(code, { constants, effort, isFixRequested });
     return { check: { ...check, cards: check.cards.map(withoutNumbers) } };
   }
   if (kind === 'unused') return { unused: findUnusedValues(code, { constants, effort }) };

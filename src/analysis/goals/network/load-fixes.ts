@@ -4,7 +4,7 @@ import { ifDecided } from '../../../base/work.ts';
 import { nameLink } from '../../../language/model/network/link-names.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { System } from '../../../language/model/system.ts';
-import { Facts } from '../../facts/facts.ts';
+import type { Facts } from '../../facts/facts.ts';
 import { findBusyLines } from '../../facts/link-utilization.ts';
 import { searchLostRoute } from '../../facts/load-searches.ts';
 import type { FixCandidate } from '../../fixes/candidates.ts';
@@ -30,20 +30,20 @@ export interface LoadCase {
 export function findLoadFixes(trials: FixTrials, card: Scorecard): Fix[] {
   const { code, system } = trials;
   const cases = listCases(card);
-  const needs = listNeeds(cases);
-  if (needs.length === 0 || system.network.complete) return [];
+  const needs = system.network.complete ? null : trials.attempt(() => listNeeds(trials, cases));
+  if (!needs?.length) return [];
   const directions: FixDirection[] = [
     { candidates: raiseBandwidths(code, system, needs), monotone: false },
     ...listRelayDirections(system),
     { candidates: listMoreCopies(code, system, needs), monotone: true },
     { candidates: cases.flatMap(({ load }) => (load.isOver ? listOtherDucts(system, load) : [])), monotone: false },
   ];
-  const fixes = trials.find(directions, (tried) => measureAfter(cases, tried) !== null);
+  const fixes = trials.find(directions, (tried) => measureAfter(trials, cases, tried) !== null);
   const priceOf = (fix: Fix): number => (fix.edits.length > 0 ? sumBandwidth(trials.systemAfter(fix)!) : Number.MAX_VALUE);
   return fixes
     .sort((a, b) => priceOf(a) - priceOf(b))
     .map((fix, at) => {
-      const utilization = fix.edits.length > 0 && measureAfter(cases, trials.systemAfter(fix)!);
+      const utilization = fix.edits.length > 0 && measureAfter(trials, cases, trials.systemAfter(fix)!);
       const title = utilization ? `${fix.title}, which leaves the busiest link at ${formatShare(utilization)}` : fix.title;
       return { title, edits: fix.edits, ...(at === 0 && fix.edits.length > 0 && { preferred: true }) };
     });
@@ -57,8 +57,8 @@ export function findRouteFixes(trials: FixTrials, violation: NetworkViolation): 
     ...relayDirections(trials.code, trials.system, facts.deployment, facts.model),
   ];
   return trials.find(directions, (tried) => {
-    const model = tried.faultModels.find(({ name }) => name === facts.model?.name) ?? null;
-    return ifDecided(() => searchLostRoute(tried, model, facts.work()) === null) === true;
+    const after = trials.meter(facts, tried);
+    return ifDecided(() => searchLostRoute(tried, after.model, after.work()) === null) === true;
   });
 }
 
@@ -71,9 +71,9 @@ function listCases(card: Scorecard): LoadCase[] {
   });
 }
 
-function listNeeds(cases: readonly LoadCase[]): LinkNeed[] {
+function listNeeds(trials: FixTrials, cases: readonly LoadCase[]): LinkNeed[] {
   return cases.flatMap(({ facts, load }) => {
-    const lines = load.isOver ? findBusyLines(facts, { count: Infinity, floor: findFloor(load) }).lines : [];
+    const lines = load.isOver ? findBusyLines(trials.meter(facts), { count: Infinity, floor: findFloor(load) }).lines : [];
     return lines
       .filter(({ kind, utilization }) => kind === 'link' && exceedsLimit(load, utilization))
       .map(({ gauge, utilization, sent }) => ({
@@ -84,12 +84,10 @@ function listNeeds(cases: readonly LoadCase[]): LinkNeed[] {
 }
 
 /** The highest utilization in another version, or null unless it is within every limit. */
-function measureAfter(cases: readonly LoadCase[], tried: System): number | null {
+function measureAfter(trials: FixTrials, cases: readonly LoadCase[], tried: System): number | null {
   let highest = 0;
   for (const { facts, load } of cases) {
-    const model = tried.faultModels.find(({ name }) => name === facts.model?.name) ?? null;
-    const after = new Facts(tried, tried.deployments[facts.deployment.index]!, model, facts.options);
-    const { lines, doubt } = findBusyLines(after, { count: 1, floor: 0 });
+    const { lines, doubt } = findBusyLines(trials.meter(facts, tried), { count: 1, floor: 0 });
     const utilization = lines[0]?.utilization ?? 0;
     if (doubt || exceedsLimit(load, utilization)) return null;
     highest = Math.max(highest, utilization);

@@ -1,6 +1,7 @@
 /* Every search for a fix ends after a number of steps. */
 import { expect, test } from 'vitest';
 import type { FixCandidate } from '../../../../src/analysis/fixes/candidates.ts';
+import { FixBudget } from '../../../../src/analysis/fixes/fix-budget.ts';
 import { FixTrials } from '../../../../src/analysis/fixes/fixes.ts';
 import type { HarmCheck } from '../../../../src/analysis/fixes/harm.ts';
 import { Work } from '../../../../src/base/work.ts';
@@ -11,7 +12,7 @@ import { faults, range, sketch, strike } from '../systems.ts';
 
 function createTrials(): FixTrials {
   const system = sketch({ nodes: 3 });
-  return new FixTrials({} as SystemCode, system, () => system, 1, {} as HarmCheck);
+  return new FixTrials({} as SystemCode, system, () => system, 1, {} as HarmCheck, new FixBudget(Infinity));
 }
 
 test.each([8, 12, 20, 100])('%i nodes with one link are joined by the fewest links without a search', (nodes) => {
@@ -39,6 +40,18 @@ test.each([true, false])('a direction without an end is given up (monotone: %s)'
     throw new Error('it was followed to its end');
   }
   expect(createTrials().find([{ candidates: repeat(), monotone }], () => false)).toEqual([]);
+});
+
+test('searches share one budget, and a hard one leaves some of it to the next', () => {
+  const budget = new FixBudget(1e6);
+  const works = range(30).map(() => new Work(1e9, budget.shouldStop));
+  const spendAll = (work: Work) => () => {
+    for (;;) work.spend(100);
+  };
+  expect([budget.attempt(spendAll(works[0]!)), budget.hasRunOut]).toEqual([undefined, true]);
+  expect(budget.attempt(() => works[1]!.spend(100_000) ?? 'found')).toBe('found');
+  for (const work of works.slice(2)) budget.attempt(spendAll(work));
+  expect(works.reduce((sum, { spent }) => sum + spent, 0)).toBeLessThan(1.1e6);
 });
 
 test('a search that only expands systems pays for them', () => {
