@@ -8,6 +8,6 @@ export interface Monitor {
   readonly signal: AbortSignal;
   /** Reports a problem that doesn't end the operation. */
   complain(text: string): void;
-  /** Yields to the event loop, and returns whether the signal was aborted. */
+  /** Yields to the event loop, and returns whether the signal was aborted. Until `signal` is read again, SIGTERM kills the process. */
   isInterrupted(): Promise<boolean>;
 }

@@ -20,7 +20,7 @@ export interface Terminal extends Omit<ProcessTerminal, 'progress' | 'close'> {
 export class ProcessTerminal {
   readonly progress = new ProgressLine(process.stderr);
   private readonly interrupted = new AbortController();
-  private readonly onInterrupt = (): void => this.interrupt();
+  private readonly onInterrupt = (name: NodeJS.Signals): void => this.interrupt(name);
 
   constructor() {
     // Every pending scenario adds a listener, so a large number doesn't indicate a leak.
@@ -46,20 +46,26 @@ export class ProcessTerminal {
     process.stderr.write(printable(text));
   }
 
-  /** A signal that Ctrl-C aborts. Once it has been requested, the first Ctrl-C no longer kills the process, but a second one does. */
+  /**
+   * A signal that Ctrl-C and SIGTERM abort, with their name as its reason. Once it has been requested, the first of them no longer
+   * kills the process, but a second one does.
+   */
   get signal(): AbortSignal {
-    if (process.listenerCount('SIGINT', this.onInterrupt) === 0 && !this.interrupted.signal.aborted) {
-      process.on('SIGINT', this.onInterrupt);
-      process.on('SIGTERM', this.onInterrupt);
-    }
+    this.listen('SIGINT');
+    this.listen('SIGTERM');
     return this.interrupted.signal;
   }
 
-  /** Yields to the event loop so that a pending Ctrl-C is handled, and returns whether there was one. */
+  /**
+   * Yields to the event loop so that a pending signal is handled, and returns whether there was one. Call it before long synchronous
+   * work, during which no handler can run: SIGTERM then kills the process, until `signal` is requested again.
+   */
   async isInterrupted(): Promise<boolean> {
-    const { signal } = this;
-    await new Promise((resolve) => setImmediate(resolve));
-    return signal.aborted;
+    this.listen('SIGINT');
+    // Only between two turns is the event loop sure to poll for signals.
+    await new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
+    process.off('SIGTERM', this.onInterrupt);
+    return this.interrupted.signal.aborted;
   }
 
   /** The width of stdout in columns, or undefined if it is not a terminal. */
@@ -78,11 +84,15 @@ export class ProcessTerminal {
     process.off('SIGTERM', this.onInterrupt);
   }
 
-  private interrupt(): void {
+  private listen(name: NodeJS.Signals): void {
+    if (process.listenerCount(name, this.onInterrupt) === 0 && !this.interrupted.signal.aborted) process.on(name, this.onInterrupt);
+  }
+
+  private interrupt(name: NodeJS.Signals): void {
     process.off('SIGINT', this.onInterrupt);
     process.off('SIGTERM', this.onInterrupt);
     if (process.stderr.isTTY) writeSync(2, '\n');
-    this.interrupted.abort();
+    this.interrupted.abort(name);
   }
 }
 

@@ -27,7 +27,7 @@ import { Halt, type WorkerMessage } from './worker-messages.ts';
 
 export interface PoolHooks extends CampaignHooks {
   readonly signal?: AbortSignal;
-  /** How long running seeds may continue after cancellation. The default is 0. */
+  /** How long running seeds may continue after cancellation. The default is 0, and SIGTERM leaves them no time. */
   readonly graceMs?: number;
 }
 
@@ -157,8 +157,9 @@ export class SimulationPool {
       const onAbort = (): void => {
         task.cancel();
         this.halt(task, Halt.afterSeed);
-        timers.push(setTimeout(() => this.halt(task, Halt.atOnce), graceMs));
-        timers.push(setTimeout(() => this.abandon(task), graceMs + haltTimeoutMs));
+        const waitMs = signal?.reason === 'SIGTERM' ? 0 : graceMs;
+        timers.push(setTimeout(() => this.halt(task, Halt.atOnce), waitMs));
+        timers.push(setTimeout(() => this.abandon(task), waitMs + haltTimeoutMs));
         this.dispatch();
       };
       const settle = (act: () => void): void => {

@@ -20,6 +20,8 @@ export interface RunSettings {
   readonly started?: (kill: (signal: NodeJS.Signals) => void) => void;
   /** Ctrl-C once this is printed, after as long again: whatever the machine's speed, the process has gone on by then. */
   readonly stopBehind?: string;
+  /** What `stopBehind` sends instead of Ctrl-C. */
+  readonly signal?: NodeJS.Signals;
 }
 
 /**
@@ -56,7 +58,7 @@ export class Package {
       const heard = (): void => {
         if (isStopping || settings.stopBehind === undefined || !(stdout + stderr).includes(settings.stopBehind)) return;
         isStopping = true;
-        setTimeout(() => child.kill('SIGINT'), Date.now() - begun);
+        setTimeout(() => child.kill(settings.signal ?? 'SIGINT'), Date.now() - begun);
       };
       child.stdout.setEncoding('utf8').on('data', (text: string) => {
         stdout += text;

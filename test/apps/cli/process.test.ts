@@ -403,6 +403,32 @@ describe('exit codes', () => {
     expect(outcome.stdout).toContain('Stopped: the output is incomplete.');
   });
 
+  it.skipIf(process.platform === 'win32')('3 after SIGTERM too, and a campaign is saved and unlocked', async () => {
+    const args = ['run', 'bank.dsys', 'Endless', '--campaign', 'ended.campaign'];
+    const { code, stderr } = await dsys.run(args, { cwd, stopBehind: 'error[', signal: 'SIGTERM' });
+    expect([code, stderr]).toEqual([3, expect.stringContaining('to resume, run the same command again')]);
+    expect(existsSync(join(cwd, 'ended.campaign.lock'))).toBe(false);
+  });
+
+  it.skipIf(process.platform === 'win32').each(['check', 'check --fix', 'analyze', 'test'])(
+    'none if SIGTERM comes in the middle of a long check: %s',
+    async (command) => {
+      const ring = `system Ring {
+  node pop[300] (forwards: true)
+  link ring(pop) with (bandwidth: 1Gbps, latency: 1ms)
+  traffic pop -> pop with (rate: 100Gbps)
+  faults Two { cut 2 of pop }
+}`;
+      const folder = folderWith({
+        'a.dsys': 'system A { node a  faults F { crash 1 of a }  service First { needs atleast(1, a) } }',
+        'b.dsys': ring,
+      });
+      const { code } = await dsys.run([...command.split(' '), 'a.dsys', 'b.dsys'], { cwd: folder, stopBehind: 'First', signal: 'SIGTERM' });
+      expect([code, readFileSync(join(folder, 'b.dsys'), 'utf8')]).toEqual([null, ring]);
+      rmSync(folder, { recursive: true });
+    },
+  );
+
   it('3 when the user stops a long analysis, with the cards before it', async () => {
     const outcome = await dsys.run(['analyze', 'small.dsys', 'mesh.dsys', '--verbose', '--effort', '1000000'], {
       cwd,

@@ -190,6 +190,21 @@ describe.skipIf(!hasRedis)('seeds in a queue', () => {
     expect(worker.said).not.toContain(password);
   });
 
+  it('are handed back by a worker that gets SIGTERM, and the campaign stays the same', async () => {
+    const long = (name: string) => ['run', 'systems/ring.dsys', 'Long', '--system', 'Ring', '--format', 'json', '--campaign', name];
+    await run(long('local.campaign'));
+    const first = await startWorker();
+    const ended = once(first, 'exit');
+    const second = ended.then(() => startWorker());
+    const { code } = await run([...long('handed.campaign'), '--queue', server.url], {
+      started: () => void onceSaved('handed.campaign', 1).then(() => first.kill('SIGTERM')),
+    });
+    expect([code, await ended]).toEqual([0, [0, null]]);
+    expect(readFileSync(join(folder, 'handed.campaign')).equals(readFileSync(join(folder, 'local.campaign')))).toBe(true);
+    (await second).kill('SIGTERM');
+    await once(await second, 'exit');
+  });
+
   it('survive a killed worker, a frozen one, a server that loses everything, and a stop', async () => {
     const long = (name: string) => ['run', 'systems/ring.dsys', 'Long', '--system', 'Ring', '--format', 'json', '--campaign', name];
     const whole = await run(long('whole.campaign'));

@@ -24,7 +24,7 @@ export function runCommand(args: readonly string[], signal: AbortSignal, input =
     killSignal: 'SIGKILL',
   });
   running.add(child);
-  const limit = setTimeout(() => child.kill('SIGTERM'), limitSeconds * 1_000).unref();
+  const limit = setTimeout(() => child.kill('SIGINT'), limitSeconds * 1_000).unref();
   let output = '';
   let errors = '';
   child.stdout?.setEncoding('utf8').on('data', (text: string) => {

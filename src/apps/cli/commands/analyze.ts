@@ -97,7 +97,6 @@ class Analysis {
     // Start the worker first, so that it loads while the files are parsed.
     if (!this.isQuick || isDetailed(options)) this.client.start();
     this.constants = checker.override(options.set);
-    terminal.signal.addEventListener('abort', () => this.client.cancel());
   }
 
   /** Whether the check and the overview have the work limits of `dsys check`. A worker would then double their cost. */
@@ -107,6 +106,7 @@ class Analysis {
 
   async file(uri: string, wanted: ReadonlySet<SystemCode>): Promise<void> {
     const { terminal, checker, options } = this;
+    await this.noteInterrupt();
     if (this.stopped !== 'no') return;
     const isText = options.format === 'text';
     const isPicture = options.format === 'html' || options.format === 'svg';
@@ -141,7 +141,11 @@ class Analysis {
       checker,
       findings.filter((finding) => !isInOverview(finding)),
     );
-    if (this.stopped === 'no' && (await terminal.isInterrupted())) this.stopped = 'cancelled';
+    await this.noteInterrupt();
+  }
+
+  private async noteInterrupt(): Promise<void> {
+    if (this.stopped === 'no' && (await this.terminal.isInterrupted())) this.stopped = 'cancelled';
   }
 
   private async addSystems({ systems, ...report }: CheckReport, wanted: ReadonlySet<SystemCode>): Promise<void> {
@@ -233,6 +237,9 @@ class Analysis {
     { take, report }: { readonly take?: OnCard; readonly report?: AnalysisRequest['report'] } = {},
   ): Promise<AnalysisResult | null> {
     const { terminal, constants, options } = this;
+    const { signal } = terminal;
+    const cancel = (): void => this.client.cancel();
+    signal.addEventListener('abort', cancel);
     const progress = setInterval(() => terminal.progress.update(`analyzing ${code.name}`), INTERVAL_MS);
     try {
       const mostOverviews = options.format === 'text' && !options.verbose ? maxOverviews : undefined;
@@ -252,10 +259,11 @@ class Analysis {
         take,
       );
       if (answer.kind === 'stopped') this.stopped = answer.why === 'memory' ? 'limit' : 'cancelled';
-      else if (terminal.signal.aborted) this.stopped = 'cancelled';
+      await this.noteInterrupt();
       return answer.kind === 'done' ? answer : null;
     } finally {
       clearInterval(progress);
+      signal.removeEventListener('abort', cancel);
     }
   }
 }

@@ -9,7 +9,7 @@ import { SourceLocator } from '../../../output/report/sources.ts';
 import { thorough } from '../../../pipeline/api.ts';
 import { errorsIn, expansionOf } from '../../../pipeline/check.ts';
 import { Checker } from '../../api/checker.ts';
-import { ExitCode, UsageError } from '../../api/exit-code.ts';
+import { ExitCode, Stopped, UsageError } from '../../api/exit-code.ts';
 import { collectFiles, displayPath, isInput } from '../../api/files.ts';
 import type { CommonOptions, FixOptions } from '../options.ts';
 import { rewrite } from '../rewrite.ts';
@@ -33,7 +33,7 @@ export async function fix(terminal: Terminal, paths: readonly string[], options:
   const unwritten: string[] = [];
   let isSound = true;
   for (const [uri, text] of checker.stored) {
-    const repair = await checker.repair(uri, terminal);
+    const repair = (await (uri !== checker.uris[0] && terminal.isInterrupted())) ? null : await checker.repair(uri, terminal);
     if (repair === null) {
       terminal.complain(`dsys: interrupted; ${displayPath(uri)} is unchanged\n`);
       process.exitCode = ExitCode.stopped;
@@ -42,6 +42,8 @@ export async function fix(terminal: Terminal, paths: readonly string[], options:
     const errors = checker.languageErrorsOf(uri);
     isSound &&= errors === 0 && repair.systems.every(({ outcome }) => outcome === 'sound');
     try {
+      // Requesting the signal keeps SIGTERM from killing the process in the middle of the write.
+      void terminal.signal;
       if (!dryRun && repair.text !== text) rewrite(fileURLToPath(uri), text, repair.text);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
@@ -56,6 +58,7 @@ export async function fix(terminal: Terminal, paths: readonly string[], options:
     if (dryRun) terminal.print(lineDiff(displayPath(uri), text, repair.text));
   }
   if (unwritten.length > 0) throw new UsageError(unwritten.join('; '));
+  if (await terminal.isInterrupted()) throw new Stopped();
   if (!dryRun) return check(terminal, paths, options);
   const remaining = isSound ? checker.uris.flatMap((uri) => checker.check(uri, thorough, false).findings) : [];
   const passes = isSound && errorsIn(remaining) === 0;

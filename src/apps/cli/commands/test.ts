@@ -39,6 +39,8 @@ async function testAll(terminal: Terminal, checker: Checker, options: TestOption
     const { htmlOf, testedSystems } = await import('../html-report.ts');
     const { recordRuns } = await import('../played-runs.ts');
     const played = await recordRuns(terminal, await openPool(), report.scenarios, checks, { constants, programs });
+    // The views take long, and SIGTERM mustn't wait for them.
+    await terminal.isInterrupted();
     const systems = testedSystems(report, checks).map((system) => ({ ...system, played }));
     return htmlOf(systems, places, 'test', failureOf(report));
   });

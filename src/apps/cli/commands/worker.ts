@@ -90,10 +90,15 @@ export async function worker(
   };
   // The heartbeat needs a timeout, because commands hang while the server is unreachable.
   while (!(await isAborted(signal, heartbeatMs))) await within(heartbeatMs, showing().catch(server.reportRefusal));
-  terminal.complain('dsys: finishing the batches that are running\n');
+  const isUrgent = signal.reason === 'SIGTERM';
+  terminal.complain(`dsys: ${isUrgent ? 'handing back' : 'finishing'} the batches that are running\n`);
   shares.leave();
   await within(leaveMs, taking.pause(true));
-  while (batches.running > 0) await new Promise((resolve) => setTimeout(resolve, pollMs));
+  while (batches.running.size > 0) {
+    // A stopped batch returns the seeds that it has, and its controller queues the others again.
+    if (isUrgent) for (const stop of batches.running) stop.abort(signal.reason);
+    await new Promise((resolve) => setTimeout(resolve, pollMs));
+  }
   await within(
     leaveMs,
     taking.close().then(() => leave(client, member)),
@@ -107,7 +112,7 @@ export async function worker(
 
 class Batches {
   count = 0;
-  running = 0;
+  readonly running = new Set<AbortController>();
   constructor(
     private readonly client: Redis,
     private readonly pool: SimulationPool,
@@ -133,13 +138,13 @@ class Batches {
       const state = await this.stateOf(batch).catch(() => 'running');
       if (state !== 'running') stop.abort();
     }, askMs);
-    this.running += 1;
+    this.running.add(stop);
     try {
       const result = await this.pool.batch(request, { variant, endsWhenLost, seeds: batch.all }, { signal: stop.signal, graceMs });
       this.count += 1;
       return result === 'refused' ? result : writeResult(result);
     } finally {
-      this.running -= 1;
+      this.running.delete(stop);
       clearInterval(asking);
     }
   }
