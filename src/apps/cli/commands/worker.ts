@@ -95,7 +95,6 @@ export async function worker(
   shares.leave();
   await within(leaveMs, taking.pause(true));
   while (batches.running.size > 0) {
-    // A stopped batch returns the seeds that it has, and its controller queues the others again.
     if (isUrgent) for (const stop of batches.running) stop.abort(signal.reason);
     await new Promise((resolve) => setTimeout(resolve, pollMs));
   }
@@ -141,6 +140,8 @@ class Batches {
     this.running.add(stop);
     try {
       const result = await this.pool.batch(request, { variant, endsWhenLost, seeds: batch.all }, { signal: stop.signal, graceMs });
+      // The controller would take a part of a batch for the whole, but queues an abandoned one again.
+      if (stop.signal.reason === 'SIGTERM') return 'abandoned';
       this.count += 1;
       return result === 'refused' ? result : writeResult(result);
     } finally {
