@@ -22,6 +22,7 @@ export async function repair(
   const pool = new SimulationPool(host.simulation, defaultLimits.memoryMb, 1);
   const abort = new AbortController();
   const cancelling = token.onCancellationRequested(() => abort.abort());
+  const isWanted = (): boolean => !token.isCancellationRequested && workspace.text(uri) === text;
   try {
     const found = await reporting(connection, workDoneToken, 'Searching for a repair', false, (say) =>
       findRepair(
@@ -31,12 +32,12 @@ export async function repair(
           async proceed(progress) {
             say(describeProgress(progress));
             await new Promise((resolve) => setTimeout(resolve));
-            return !token.isCancellationRequested && workspace.text(uri) === text;
+            return isWanted();
           },
         },
       ),
     );
-    if (found === null) return null;
+    if (!isWanted()) return null;
     const sizes = found.systems.filter(({ outcome }) => outcome === 'repaired' || outcome === 'partial').map(sizeText);
     return { ...found, lines: found.systems.flatMap((system) => repairLines(system, false)), sizes };
   } finally {

@@ -17,6 +17,8 @@ export interface SystemRepair {
    * - `partial`: the changes remove some errors, and `others` is about the rest.
    */
   readonly outcome: 'sound' | 'repaired' | 'proposed' | 'impossible' | 'unfinished' | 'partial';
+  /** Set if it is `unfinished` because the user has stopped the search. */
+  readonly isInterrupted?: true;
   readonly changes: readonly RepairChange[];
   readonly proposals: readonly Proposal[];
   readonly addedNodes: number;

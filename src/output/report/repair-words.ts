@@ -39,6 +39,7 @@ function describePart(repair: SystemRepair, name: string, isApplied: boolean): s
     case 'proposed':
       return [`${capitalised(name)} needs something that only you can confirm, so it is unchanged. This meets its goals:`, ...steps];
     case 'unfinished':
+      if (repair.isInterrupted) return [`The search for a repair of ${name} was interrupted. This remains:`, ...remaining];
       return [`The search for a repair of ${name} ran out of steps after ${trials} versions. It couldn't remove:`, ...remaining];
     case 'impossible':
       if (unmet.length === 0) return [`${name} can't be repaired until the errors in its declarations are fixed.`];

@@ -12,8 +12,8 @@ export function createRepair(system: string, outcome: SystemRepair['outcome']): 
 /** The repair of a system from those of its parts. Failures stay apart unless they have the same kind of reason. */
 export function joinRepairs(parts: readonly SystemRepair[]): SystemRepair {
   const sorted = parts.toSorted((a, b) => order.indexOf(a.outcome) - order.indexOf(b.outcome));
-  const alike = groupBy(sorted, ({ outcome, conflict, obstacles = [], replays = [] }) =>
-    JSON.stringify([outcome, conflict, obstacles.length > 0, replays.some((each) => each.outcome === 'harm')]),
+  const alike = groupBy(sorted, ({ outcome, isInterrupted, conflict, obstacles = [], replays = [] }) =>
+    JSON.stringify([outcome, isInterrupted, conflict, obstacles.length > 0, replays.some((each) => each.outcome === 'harm')]),
   );
   const [first, ...rest] = [...alike.values()].map((same) => same.reduce(addRepairs)) as [SystemRepair, ...SystemRepair[]];
   const others = rest.filter(({ outcome }) => outcome !== 'sound');

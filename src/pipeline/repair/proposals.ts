@@ -24,8 +24,11 @@ export interface Addition {
 const mostNewZones = 3;
 
 /** The preferred quick fixes of the errors. They also know changes that are no decisions, such as links. */
-export function listQuickFixes({ checked: { code } }: Version): { readonly error: Finding; readonly fix: Fix }[] {
-  const { findings } = checkSystem(code, { shouldStop: () => false, effort: code.networkGoals ? thorough : 1, isFixRequested: true });
+export function listQuickFixes(
+  { checked: { code } }: Version,
+  shouldStop: () => boolean = () => false,
+): { readonly error: Finding; readonly fix: Fix }[] {
+  const { findings } = checkSystem(code, { shouldStop, effort: code.networkGoals ? thorough : 1, isFixRequested: true });
   const errors = findings.filter(({ severity, expected, service }) => severity === 'error' && !expected && service === undefined);
   const all = errors.flatMap((error) => (error.fixes ?? []).map((fix) => ({ error, fix })));
   return all.filter(({ fix }) => fix.preferred && fix.edits.every(({ span }) => span.uri === code.uri));

@@ -1,6 +1,7 @@
 import { overlap, withEdits } from '../../base/edits.ts';
-import type { Severities, TextEdit } from '../../base/finding.ts';
+import type { Finding, Severities, TextEdit } from '../../base/finding.ts';
 import type { Repair, SystemRepair } from '../../base/repair.ts';
+import { Cancelled } from '../../base/work.ts';
 import type { Workspace } from '../../language/frontend/workspace.ts';
 import { getDeclaredName } from '../../language/model/alternative.ts';
 import type { RunReport, RunRequest } from '../api.ts';
@@ -29,22 +30,33 @@ export interface RepairRequest {
 export interface RepairHost {
   run(request: RunRequest): Promise<RunReport>;
   /** Called between two steps. It returns whether to go on. */
-  proceed(progress: { readonly versions: number; readonly runs: number }): Promise<boolean>;
+  proceed(progress: RepairProgress): Promise<boolean>;
+  /** Called many times during a long step. */
+  onWork?(progress: RepairProgress): void;
 }
 
-/** Null if the host has ended it. */
-export async function findRepair(request: RepairRequest, host: RepairHost): Promise<Repair | null> {
-  const steps = repairOf(request);
+export interface RepairProgress {
+  readonly versions: number;
+  readonly runs: number;
+}
+
+/** If the host ends it, the result has the repairs that were confirmed by then. */
+export async function findRepair(request: RepairRequest, host: RepairHost): Promise<Repair> {
   const progress = { versions: 0, runs: 0 };
-  for (let step = steps.next(); ; step = steps.next()) {
+  let isStopped = false;
+  const steps = repairOf(request, () => {
+    host.onWork?.(progress);
+    return isStopped;
+  });
+  for (let step = steps.next(); ; step = isStopped ? steps.throw(new Cancelled()) : steps.next()) {
     if (step.done) return step.value;
     if (step.value) step.value.receive(await host.run(step.value.request));
     progress[step.value ? 'runs' : 'versions']++;
-    if (!(await host.proceed(progress))) return null;
+    isStopped = !(await host.proceed(progress));
   }
 }
 
-export function* repairOf(request: RepairRequest): RepairSteps<Repair> {
+export function* repairOf(request: RepairRequest, isStopped?: () => boolean): RepairSteps<Repair> {
   const { uri, severities } = request;
   const workspace = request.workspace.fork();
   const own = `${uri}~start`;
@@ -53,7 +65,7 @@ export function* repairOf(request: RepairRequest): RepairSteps<Repair> {
   const systems: SystemRepair[] = [];
   let { text } = request;
   for (const { name, alternative } of errorsIn(file.findings) > 0 ? [] : file.systems) {
-    const subject = { workspace, uri: own, text, name, severities };
+    const subject = { workspace, uri: own, text, name, severities, isStopped };
     const first = yield* repairSystem(subject, new Set());
     const shared = findSharedConstants(uri, subject, first.text, request.listNeighbors);
     const found = shared.size > 0 ? yield* repairSystem(subject, shared) : first;
@@ -79,6 +91,25 @@ function* repairSystem(subject: Subject, shared: ReadonlySet<string>): RepairSte
   const start = versionOf(subject);
   if (start === null) return { text, repairs: [createRepair(name, 'impossible')] };
   if (problemsOf(start).length === 0) return { text, repairs: [createRepair(name, 'sound')] };
+  const repaired = yield* unlessStopped(subject, repairProblems(subject, start, shared));
+  return repaired ?? { text, repairs: [describeInterrupted(name, problemsOf(start))] };
+}
+
+/** Null if the search is stopped before these steps end. */
+function* unlessStopped<Result>({ isStopped }: Subject, steps: RepairSteps<Result>): RepairSteps<Result | null> {
+  try {
+    return isStopped?.() ? null : yield* steps;
+  } catch (error) {
+    if (error instanceof Cancelled) return null;
+    throw error;
+  }
+}
+
+function describeInterrupted(system: string, problems: readonly Finding[]): SystemRepair {
+  return { ...createRepair(system, 'unfinished'), isInterrupted: true, unmet: problems.map(({ message }) => message) };
+}
+
+function* repairProblems(subject: Subject, start: Version, shared: ReadonlySet<string>): RepairSteps<Repaired> {
   const linked = yield* addLinks(subject, start);
   if (linked) {
     const rest = yield* repairSystem({ ...subject, text: linked.text }, shared);
@@ -87,7 +118,7 @@ function* repairSystem(subject: Subject, shared: ReadonlySet<string>): RepairSte
   const divided = yield* repairParts(subject, start, shared);
   if (divided) return divided;
   const { repairs, edits } = yield* new PartRepairer(subject, start, shared).run();
-  return { repairs, text: withEdits(text, edits) };
+  return { repairs, text: withEdits(subject.text, edits) };
 }
 
 /** Null unless the parts turn out to be independent: each has the errors that it has in the whole, and their repairs work together. */
@@ -101,7 +132,8 @@ function* repairParts(subject: Subject, start: Version, shared: ReadonlySet<stri
     if (version === null || !problems.every((problem) => hasProblem(version, problem))) return null;
     const own = new Set(problems.map(keyOf));
     const ofOthers = problemsOf(version).filter((problem) => !own.has(keyOf(problem)));
-    const found = yield* new PartRepairer(...tolerate(part, version, ofOthers), shared).run();
+    const steps = new PartRepairer(...tolerate(part, version, ofOthers), shared).run();
+    const found = (yield* unlessStopped(subject, steps)) ?? { repairs: [describeInterrupted(subject.name, problems)], edits: [] };
     repairs.push(...found.repairs);
     edits.push(...found.edits.map(placeInWhole));
     if (found.repairs.some(({ outcome }) => outcome !== 'repaired')) for (const key of own) left.add(key);

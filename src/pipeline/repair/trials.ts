@@ -24,6 +24,8 @@ import { listEdits } from './write-edits.ts';
 
 /** One system in one text. */
 export interface Subject {
+  /** Whether the user has stopped the search. It is also called during the long search for links. */
+  readonly isStopped?: (() => boolean) | undefined;
   readonly workspace: Workspace;
   readonly uri: string;
   readonly text: string;

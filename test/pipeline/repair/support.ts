@@ -8,11 +8,11 @@ import { checkFile } from '../../../src/pipeline/check.ts';
 import { repairOf } from '../../../src/pipeline/repair/repair.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
 
-const workspace = new Workspace({
+export const workspace = new Workspace({
   readText: () => undefined,
   library: nodeLibrary(new URL('../../../package.json', import.meta.url).pathname),
 });
-const uri = 'file:///repair.dsys';
+export const uri = 'file:///repair.dsys';
 
 export const reported = (name: string) => readFileSync(new URL(`reported/${name}.dsys`, import.meta.url), 'utf8');
 

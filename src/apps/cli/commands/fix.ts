@@ -33,12 +33,8 @@ export async function fix(terminal: Terminal, paths: readonly string[], options:
   const unwritten: string[] = [];
   let isSound = true;
   for (const [uri, text] of checker.stored) {
-    const repair = (await (uri !== checker.uris[0] && terminal.isInterrupted())) ? null : await checker.repair(uri, terminal);
-    if (repair === null) {
-      terminal.complain(`dsys: interrupted; ${displayPath(uri)} is unchanged\n`);
-      process.exitCode = ExitCode.stopped;
-      return;
-    }
+    if (uri !== checker.uris[0] && (await terminal.isInterrupted())) break;
+    const repair = await checker.repair(uri, terminal);
     const errors = checker.languageErrorsOf(uri);
     isSound &&= errors === 0 && repair.systems.every(({ outcome }) => outcome === 'sound');
     try {
