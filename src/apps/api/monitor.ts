@@ -10,4 +10,6 @@ export interface Monitor {
   complain(text: string): void;
   /** Yields to the event loop, and returns whether the signal was aborted. Until `signal` is read again, SIGTERM kills the process. */
   isInterrupted(): Promise<boolean>;
+  /** Runs long synchronous work, and throws Cancelled if it is interrupted meanwhile. */
+  interruptibly?<T>(work: () => T): T;
 }

@@ -26,6 +26,7 @@ export async function repairFile(request: RepairRequest, named: readonly string[
       {
         run: (run) => pool.run(run, { signal: monitor.signal }),
         onWork: show,
+        interruptibly: monitor.interruptibly?.bind(monitor),
         async proceed(progress) {
           show(progress);
           return !(await monitor.isInterrupted());

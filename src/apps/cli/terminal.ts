@@ -1,6 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import { writeSync } from 'node:fs';
+import { runInNewContext } from 'node:vm';
 import { printable } from '../../base/printable.ts';
+import { Cancelled } from '../../base/work.ts';
 import { coloured, plain, type Style } from '../../output/report/style.ts';
 import { ExitCode } from '../api/exit-code.ts';
 import { reason } from '../api/reason.ts';
@@ -66,6 +68,17 @@ export class ProcessTerminal {
     await new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
     process.off('SIGTERM', this.onInterrupt);
     return this.interrupted.signal.aborted;
+  }
+
+  /** Runs synchronous work that Ctrl-C ends at once, without its `finally` blocks. It then throws Cancelled. */
+  interruptibly<T>(work: () => T): T {
+    try {
+      return runInNewContext('work()', { work }, { breakOnSigint: true, displayErrors: false }) as T;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_INTERRUPTED') throw error;
+      this.interrupt('SIGINT');
+      throw new Cancelled();
+    }
   }
 
   /** The width of stdout in columns, or undefined if it is not a terminal. */

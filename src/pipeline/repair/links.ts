@@ -12,7 +12,7 @@ import { fitIntoFile } from './write-edits.ts';
 /** Applies the first quick fix that only changes the network, since no search does better than the theory behind it. */
 export function* addLinks(subject: Subject, start: Version): RepairSteps<Repaired | null> {
   if (start.system.network.complete) return null;
-  for (const { error, fix } of [...listRevivals(start), ...listQuickFixes(start, subject.isStopped)]) {
+  for (const { error, fix } of [...listRevivals(start), ...listQuickFixes(start, subject.stopper)]) {
     const text = withEdits(
       subject.text,
       fix.edits.map((edit) => fitIntoFile(subject.text, edit)),

@@ -10,8 +10,8 @@ import type { NodeGroup, System, Zone } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { thorough } from '../api.ts';
 import { checkSystem } from '../check.ts';
-import type { Version } from './trials.ts';
-import { hasProblem, type Trials } from './trials.ts';
+import type { Stopper, Version } from './trials.ts';
+import { hasProblem, type Subject, type Trials } from './trials.ts';
 
 /* What a repair can't apply, because only the user knows whether it can be had: further zones, or another assumption. */
 
@@ -24,18 +24,16 @@ export interface Addition {
 const mostNewZones = 3;
 
 /** The preferred quick fixes of the errors. They also know changes that are no decisions, such as links. */
-export function listQuickFixes(
-  { checked: { code } }: Version,
-  shouldStop: () => boolean = () => false,
-): { readonly error: Finding; readonly fix: Fix }[] {
-  const { findings } = checkSystem(code, { shouldStop, effort: code.networkGoals ? thorough : 1, isFixRequested: true });
+export function listQuickFixes({ checked: { code } }: Version, stopper?: Stopper): { readonly error: Finding; readonly fix: Fix }[] {
+  const options = { shouldStop: () => stopper?.isStopped() ?? false, effort: code.networkGoals ? thorough : 1, isFixRequested: true };
+  const { findings } = stopper ? stopper.interruptibly(() => checkSystem(code, options)) : checkSystem(code, options);
   const errors = findings.filter(({ severity, expected, service }) => severity === 'error' && !expected && service === undefined);
   const all = errors.flatMap((error) => (error.fixes ?? []).map((fix) => ({ error, fix })));
   return all.filter(({ fix }) => fix.preferred && fix.edits.every(({ span }) => span.uri === code.uri));
 }
 
-export function fixAdditions(text: string, version: Version): Addition[] {
-  const fixes = listQuickFixes(version).flatMap(({ error, fix }) => (error.requirementIndex === undefined ? [] : fix));
+export function fixAdditions({ text, stopper }: Subject, version: Version): Addition[] {
+  const fixes = listQuickFixes(version, stopper).flatMap(({ error, fix }) => (error.requirementIndex === undefined ? [] : fix));
   return fixes.map(({ title, edits }) => ({ proposals: [{ kind: 'fix', title, lines: [] }], text: withEdits(text, edits) }));
 }
 

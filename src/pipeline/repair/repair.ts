@@ -13,7 +13,7 @@ import { createRepair, joinRepairs, type Repaired } from './outcomes.ts';
 import { PartRepairer } from './part-repair.ts';
 import { divideSystem } from './parts.ts';
 import { problemsOf } from './search.ts';
-import { hasProblem, keyOf, type Subject, Trials, tolerate, type Version, versionOf } from './trials.ts';
+import { hasProblem, keyOf, type Stopper, type Subject, Trials, tolerate, type Version, versionOf } from './trials.ts';
 
 /* Finds the smallest set of changes after which a file's systems meet all their goals. `README.md` has the design. */
 
@@ -33,6 +33,7 @@ export interface RepairHost {
   proceed(progress: RepairProgress): Promise<boolean>;
   /** Called many times during a long step. */
   onWork?(progress: RepairProgress): void;
+  readonly interruptibly?: Stopper['interruptibly'] | undefined;
 }
 
 export interface RepairProgress {
@@ -44,9 +45,19 @@ export interface RepairProgress {
 export async function findRepair(request: RepairRequest, host: RepairHost): Promise<Repair> {
   const progress = { versions: 0, runs: 0 };
   let isStopped = false;
-  const steps = repairOf(request, () => {
-    host.onWork?.(progress);
-    return isStopped;
+  const steps = repairOf(request, {
+    isStopped() {
+      host.onWork?.(progress);
+      return isStopped;
+    },
+    interruptibly(work) {
+      try {
+        return host.interruptibly ? host.interruptibly(work) : work();
+      } catch (error) {
+        isStopped = error instanceof Cancelled;
+        throw error;
+      }
+    },
   });
   for (let step = steps.next(); ; step = isStopped ? steps.throw(new Cancelled()) : steps.next()) {
     if (step.done) return step.value;
@@ -56,7 +67,7 @@ export async function findRepair(request: RepairRequest, host: RepairHost): Prom
   }
 }
 
-export function* repairOf(request: RepairRequest, isStopped?: () => boolean): RepairSteps<Repair> {
+export function* repairOf(request: RepairRequest, stopper?: Stopper): RepairSteps<Repair> {
   const { uri, severities } = request;
   const workspace = request.workspace.fork();
   const own = `${uri}~start`;
@@ -65,7 +76,7 @@ export function* repairOf(request: RepairRequest, isStopped?: () => boolean): Re
   const systems: SystemRepair[] = [];
   let { text } = request;
   for (const { name, alternative } of errorsIn(file.findings) > 0 ? [] : file.systems) {
-    const subject = { workspace, uri: own, text, name, severities, isStopped };
+    const subject = { workspace, uri: own, text, name, severities, stopper };
     const first = yield* repairSystem(subject, new Set());
     const shared = findSharedConstants(uri, subject, first.text, request.listNeighbors);
     const found = shared.size > 0 ? yield* repairSystem(subject, shared) : first;
@@ -96,9 +107,9 @@ function* repairSystem(subject: Subject, shared: ReadonlySet<string>): RepairSte
 }
 
 /** Null if the search is stopped before these steps end. */
-function* unlessStopped<Result>({ isStopped }: Subject, steps: RepairSteps<Result>): RepairSteps<Result | null> {
+function* unlessStopped<Result>({ stopper }: Subject, steps: RepairSteps<Result>): RepairSteps<Result | null> {
   try {
-    return isStopped?.() ? null : yield* steps;
+    return stopper?.isStopped() ? null : yield* steps;
   } catch (error) {
     if (error instanceof Cancelled) return null;
     throw error;

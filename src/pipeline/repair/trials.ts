@@ -23,9 +23,16 @@ import { listEdits } from './write-edits.ts';
 /* Judges versions of a file by the ordinary check, so a repair can't mean anything but "`check` passes". */
 
 /** One system in one text. */
+/** How the user can stop a search. */
+export interface Stopper {
+  /** It is also polled during the long search for quick fixes. */
+  isStopped(): boolean;
+  /** Runs that search. Throws Cancelled. */
+  interruptibly<T>(work: () => T): T;
+}
+
 export interface Subject {
-  /** Whether the user has stopped the search. It is also called during the long search for links. */
-  readonly isStopped?: (() => boolean) | undefined;
+  readonly stopper?: Stopper | undefined;
   readonly workspace: Workspace;
   readonly uri: string;
   readonly text: string;

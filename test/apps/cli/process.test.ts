@@ -396,6 +396,13 @@ describe('the trace of a long run', () => {
   });
 });
 
+const ring = (nodes: number): string => `system Ring {
+  node pop[${nodes}] (forwards: true)
+  link ring(pop) with (bandwidth: 1Gbps, latency: 1ms)
+  traffic pop -> pop with (rate: 100Gbps)
+  faults Two { cut 2 of pop }
+}`;
+
 describe('exit codes', () => {
   it('3 when the user stops it, with what there is', async () => {
     const outcome = await dsys.run(['run', 'bank.dsys', 'Endless'], { cwd, stopBehind: 'error[' });
@@ -413,21 +420,25 @@ describe('exit codes', () => {
   it.skipIf(process.platform === 'win32').each(['check', 'check --fix', 'analyze', 'test'])(
     'none if SIGTERM comes in the middle of a long check: %s',
     async (command) => {
-      const ring = `system Ring {
-  node pop[300] (forwards: true)
-  link ring(pop) with (bandwidth: 1Gbps, latency: 1ms)
-  traffic pop -> pop with (rate: 100Gbps)
-  faults Two { cut 2 of pop }
-}`;
       const folder = folderWith({
         'a.dsys': 'system A { node a  faults F { crash 1 of a }  service First { needs atleast(1, a) } }',
-        'b.dsys': ring,
+        'b.dsys': ring(300),
       });
       const { code } = await dsys.run([...command.split(' '), 'a.dsys', 'b.dsys'], { cwd: folder, stopBehind: 'First', signal: 'SIGTERM' });
-      expect([code, readFileSync(join(folder, 'b.dsys'), 'utf8')]).toEqual([null, ring]);
+      expect([code, readFileSync(join(folder, 'b.dsys'), 'utf8')]).toEqual([null, ring(300)]);
       rmSync(folder, { recursive: true });
     },
   );
+
+  it.skipIf(process.platform === 'win32')('3 when the user stops a long search for links, with the repairs before it', async () => {
+    const small = 'system A { node a  faults F { crash 1 of a }  service First { needs atleast(1, a) } }\n';
+    const folder = folderWith({ 'a.dsys': small, 'b.dsys': `${small}${ring(60)}` });
+    const { code, stdout } = await dsys.run(['check', '--fix', 'a.dsys', 'b.dsys'], { cwd: folder, stopBehind: 'First' });
+    expect([code, stdout]).toEqual([3, expect.stringContaining('was interrupted')]);
+    expect(readFileSync(join(folder, 'a.dsys'), 'utf8')).toContain('node a[2]');
+    expect(readFileSync(join(folder, 'b.dsys'), 'utf8')).toContain(ring(60));
+    rmSync(folder, { recursive: true });
+  });
 
   it('3 when the user stops a long analysis, with the cards before it', async () => {
     const outcome = await dsys.run(['analyze', 'small.dsys', 'mesh.dsys', '--verbose', '--effort', '1000000'], {
