@@ -12,6 +12,7 @@ import { fitIntoFile } from './write-edits.ts';
 /** Applies the first quick fix that only changes the network, since no search does better than the theory behind it. */
 export function* addLinks(subject: Subject, start: Version): RepairSteps<Repaired | null> {
   if (start.system.network.complete) return null;
+  yield;
   for (const { error, fix } of [...listRevivals(start), ...listQuickFixes(start, subject.stopper)]) {
     const text = withEdits(
       subject.text,

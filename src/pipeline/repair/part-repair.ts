@@ -136,6 +136,7 @@ export class PartRepairer {
       if (withZones) return withZones;
     }
     const tried = new Set(failed.trials.all.map((trial) => trial.text));
+    yield;
     const fixes = uniqueBy(fixAdditions(this.subject, start), (each) => each.text).filter((each) => !tried.has(each.text));
     for (const addition of [obstacles.some(isRare) ? ofObstacles : null, ...fixes, acceptLostWrites(failed.trials)]) {
       const proposed = yield* this.propose(addition);

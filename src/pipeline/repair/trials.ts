@@ -27,7 +27,7 @@ import { listEdits } from './write-edits.ts';
 export interface Stopper {
   /** It is also polled during the long search for quick fixes. */
   isStopped(): boolean;
-  /** Runs that search. Throws Cancelled. */
+  /** Runs that search. Yield just before it, or an interrupt that is still pending gets lost. Throws Cancelled. */
   interruptibly<T>(work: () => T): T;
 }
 
