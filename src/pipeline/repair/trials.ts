@@ -22,8 +22,17 @@ import { listEdits } from './write-edits.ts';
 
 /* Judges versions of a file by the ordinary check, so a repair can't mean anything but "`check` passes". */
 
+/** How the user can stop a search. */
+export interface Stopper {
+  /** It is also polled during the long search for quick fixes. */
+  isStopped(): boolean;
+  /** Runs that search. Yield just before it, or an interrupt that is still pending gets lost. Throws Cancelled. */
+  interruptibly<T>(work: () => T): T;
+}
+
 /** One system in one text. */
 export interface Subject {
+  readonly stopper?: Stopper | undefined;
   readonly workspace: Workspace;
   readonly uri: string;
   readonly text: string;

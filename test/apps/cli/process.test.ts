@@ -396,11 +396,48 @@ describe('the trace of a long run', () => {
   });
 });
 
+const ring = (nodes: number): string => `system Ring {
+  node pop[${nodes}] (forwards: true)
+  link ring(pop) with (bandwidth: 1Gbps, latency: 1ms)
+  traffic pop -> pop with (rate: 100Gbps)
+  faults Two { cut 2 of pop }
+}`;
+
 describe('exit codes', () => {
   it('3 when the user stops it, with what there is', async () => {
     const outcome = await dsys.run(['run', 'bank.dsys', 'Endless'], { cwd, stopBehind: 'error[' });
     expect(outcome.code).toBe(3);
     expect(outcome.stdout).toContain('Stopped: the output is incomplete.');
+  });
+
+  it.skipIf(process.platform === 'win32')('3 after SIGTERM too, and a campaign is saved and unlocked', async () => {
+    const args = ['run', 'bank.dsys', 'Endless', '--campaign', 'ended.campaign'];
+    const { code, stderr } = await dsys.run(args, { cwd, stopBehind: 'error[', signal: 'SIGTERM' });
+    expect([code, stderr]).toEqual([3, expect.stringContaining('to resume, run the same command again')]);
+    expect(existsSync(join(cwd, 'ended.campaign.lock'))).toBe(false);
+  });
+
+  it.skipIf(process.platform === 'win32').each(['check', 'check --fix', 'analyze', 'test'])(
+    'none if SIGTERM comes in the middle of a long check: %s',
+    async (command) => {
+      const folder = folderWith({
+        'a.dsys': 'system A { node a  faults F { crash 1 of a }  service First { needs atleast(1, a) } }',
+        'b.dsys': ring(300),
+      });
+      const { code } = await dsys.run([...command.split(' '), 'a.dsys', 'b.dsys'], { cwd: folder, stopBehind: 'First', signal: 'SIGTERM' });
+      expect([code, readFileSync(join(folder, 'b.dsys'), 'utf8')]).toEqual([null, ring(300)]);
+      rmSync(folder, { recursive: true });
+    },
+  );
+
+  it.skipIf(process.platform === 'win32')('3 when the user stops a long search for links, with the repairs before it', async () => {
+    const small = 'system A { node a  faults F { crash 1 of a }  service First { needs atleast(1, a) } }\n';
+    const folder = folderWith({ 'a.dsys': small, 'b.dsys': `${small}${ring(60)}` });
+    const { code, stdout } = await dsys.run(['check', '--fix', 'a.dsys', 'b.dsys'], { cwd: folder, stopBehind: 'First' });
+    expect([code, stdout]).toEqual([3, expect.stringContaining('was interrupted')]);
+    expect(readFileSync(join(folder, 'a.dsys'), 'utf8')).toContain('node a[2]');
+    expect(readFileSync(join(folder, 'b.dsys'), 'utf8')).toContain(ring(60));
+    rmSync(folder, { recursive: true });
   });
 
   it('3 when the user stops a long analysis, with the cards before it', async () => {
