@@ -62,9 +62,10 @@ function generateSystem(number, { Dice, draw, textOf, runnableTextOf }) {
 }
 
 /** A system depends only on its number, however many are generated. */
-function seededRandom(seed) {
-  let drawn = 0;
+function seededRandom(seed, start = 0) {
+  let drawn = start;
   return {
+    clone: () => seededRandom(seed, drawn),
     nextInt(least, most) {
       drawn += 1;
       const bits = createHash('sha256').update(`${seed} ${drawn}`).digest().readUIntBE(0, 6);
