@@ -64,7 +64,7 @@ function listUnread(genesis: Json, kind: string): Unread[] {
   return unread;
 }
 
-/** After `IbftExtraData` of Besu's `ibftlegacy`: the free text stands before a list of the validators, a seal, and more seals. */
+/** After `IbftExtraData` of Besu's `ibftlegacy`: the free text comes before a list of the validators, a seal, and more seals. */
 function refuseIbft1(extraData: Json): void {
   if (typeof extraData.value !== 'string') return;
   const [whole, rest] = splitRlp(extraData.value.replace(/^0x/i, '').slice(vanityDigits)) ?? [];

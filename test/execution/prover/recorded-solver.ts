@@ -9,7 +9,7 @@ export type Mode = 'trust' | 'verify';
 
 /** Answers from a record where it can. The solver gets the commands that it has missed only when it is needed. */
 export class RecordedSolver implements Solver {
-  /** What has been asked, whoever answered it. */
+  /** All queries so far, with the answers of the record or the solver. */
   readonly asked: Answers = new Map();
   private key = '';
   private missed: { readonly key: string; readonly commands: string }[] = [];

@@ -45,7 +45,7 @@ export function keepRows(network: Network, isKept: (row: number) => boolean): Ne
   };
 }
 
-/** A listed network among only these nodes, which are numbered anew. */
+/** A listed network among only these nodes, which are numbered again. */
 export function keepNodes(network: Network, nodes: readonly number[]): Network {
   const positions = new Map(nodes.map((node, position) => [node, position]));
   const kept = keepRows(network, (row) => positions.has(network.from[row]!) && positions.has(network.to[row]!));
