@@ -408,7 +408,7 @@ describe('imports point down the architecture', () => {
 
   it('views and replays read no goals from the model', () => {
     const reading =
-      /\bgoals\??\.(availability|downtime)|\b(loadGoals|partitionGoals)\b|\b(goalUnder|hasGoal)\(|filter\(hasGoal|\bservices?\b\S*(\.|\(\{ [\w, ]*)(survives|goals)\b/;
+      /\bpartitionGoals\b|\b(goalUnder|hasGoal|listGoals|listLoadGoals|findDowntimeLimit)\(|filter\(hasGoal|\bservices?\b\S*(\.|\(\{ [\w, ]*)(survives|goals)\b/;
     const files = ['src/analysis/views', 'src/analysis/replay', 'src/pipeline/replay'].flatMap(sources);
     expect(files.filter((file) => reading.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
   });

@@ -1,7 +1,8 @@
 import { outcomeNames } from '../../src/base/outcomes.ts';
 import { budgetEntries } from '../../src/language/model/builtins/budgets.ts';
 import { faultActionWords } from '../../src/language/model/builtins/fault-actions.ts';
-import { corruptAction, needWords, partitionGoal, serviceGoals } from '../../src/language/model/builtins/services.ts';
+import { metrics, yearlyMetrics } from '../../src/language/model/builtins/metrics.ts';
+import { corruptAction, needWords, partitionGoal } from '../../src/language/model/builtins/services.ts';
 import { snippetOf } from './snippets.ts';
 
 /** A keyword that begins a declaration or statement, with its description and its snippet. */
@@ -231,8 +232,8 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
       'The fault models that the service must survive, with its RTO and RPO. Under others, it may stop.',
       'survives ${1:Faults} with (rto: ${2:5min}, rpo: ${0:0s})',
     ),
-    word('requires availability', serviceGoals.availability.summary, 'requires availability >= ${0:99.99%}'),
-    word('requires downtime', serviceGoals.downtime.summary, 'requires downtime <= ${0:1min}'),
+    word('requires availability', yearlyMetrics.availability.summary, 'requires availability >= ${0:99.99%}'),
+    word('requires downtime', metrics.downtime.summary, 'requires downtime <= ${0:1min}'),
     word('requires serves', partitionGoal.summary, 'requires serves [${0}] when cut off'),
   ],
   dependencies: [

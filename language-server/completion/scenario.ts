@@ -2,7 +2,9 @@ import { type CompletionItem, CompletionItemKind, InsertTextFormat } from 'vscod
 import { contains } from '../../src/base/source.ts';
 import type { Declaration } from '../../src/language/frontend/elaborate/context.ts';
 import { type ExpectationWord, expectationWord, expectationWords } from '../../src/language/frontend/elaborate/metrics.ts';
+import { isNetworkName } from '../../src/language/frontend/elaborate/network-goals.ts';
 import { isCriterion } from '../../src/language/model/builtins/criteria.ts';
+import { metricTable, statistics } from '../../src/language/model/builtins/metrics.ts';
 import { declarationItem } from './arguments.ts';
 import type { CompletionContext } from './context.ts';
 import { beginnings, faultActions, type KeywordEntry } from './keywords.ts';
@@ -88,13 +90,24 @@ export interface Expected {
   readonly orExpression: boolean;
 }
 
-/** The completions inside an `expect` of a scenario or exploration. Null elsewhere. */
+const asksForOneRun = (name: string): boolean => name === 'violated' || name === 'reachable';
+
+/** Explorations have no metrics, and no run measures a year. */
+const wordsIn: Partial<Record<CompletionContext['block'], (name: string) => boolean>> = {
+  system: (name) => !asksForOneRun(name),
+  service: (name) => !asksForOneRun(name),
+  scenario: (name) => name !== 'availability',
+  exploration: (name) => asksForOneRun(name) || isCriterion(name),
+};
+
+/** The completions inside an `expect` line, or a `requires` line of a system or service. Null elsewhere. */
 export function expectedItems(context: CompletionContext, names: NamesAt): Expected | null {
   const { block, statement, parentheses, previousWord } = context;
-  if ((block !== 'scenario' && block !== 'exploration') || statement !== 'expect') return null;
-  // Explorations have no metrics.
-  const isSaid = (name: string): boolean => block === 'scenario' || name === 'violated' || name === 'reachable' || isCriterion(name);
-  const words = expectationWords().filter(({ declaration }) => isSaid(declaration.name));
+  const isGoal = block === 'system' || block === 'service';
+  if (statement !== (isGoal ? 'requires' : 'expect') || !wordsIn[block]) return null;
+  if (previousWord === 'on' || previousWord === 'serves') return null;
+  const words = expectationWords().filter(({ declaration }) => wordsIn[block]?.(declaration.name));
+  if (isGoal && !parentheses) return previousWord === 'requires' || previousWord === 'and' ? listGoalItems(words, context, names) : null;
   if (parentheses) {
     const word = words.find(({ declaration }) => declaration.name === parentheses.callee);
     // A condition is completed like any other expression.
@@ -118,6 +131,22 @@ export function expectedItems(context: CompletionContext, names: NamesAt): Expec
   return { items, orExpression: true };
 }
 
+/** The figures of the network come with the other names. In a service, its own metrics need no argument. */
+function listGoalItems(words: readonly ExpectationWord[], { block }: CompletionContext, names: NamesAt): Expected {
+  const offered = words.filter(({ isMany, declaration }) => !isMany && !isNetworkName(declaration.name));
+  if (block === 'system') return { items: offered.map((each) => wordItem(each, names)), orExpression: true };
+  const items = offered.flatMap(({ declaration }): CompletionItem | [] => {
+    const isStatistic = Object.hasOwn(statistics, declaration.name);
+    const entry = metricTable.get(isStatistic ? 'latency' : declaration.name);
+    if (!entry?.subjects?.includes('service')) return [];
+    const label = isStatistic ? `${declaration.name}(latency)` : declaration.name;
+    const operator = entry.limit === 'lower' || entry.unit === 'rate' ? '>=' : '<=';
+    const sortText = entry.limit && declaration.name !== 'max' ? fit.expected : fit.suitable;
+    return { ...declarationItem(declaration, CompletionItemKind.Property), label, insertText: `${label} ${operator} `, sortText };
+  });
+  return { items, orExpression: false };
+}
+
 /** The metrics that yield a series of values, which a statistic reduces to one number. */
 function ofMany(words: readonly ExpectationWord[]): ExpectationWord[] {
   return words.filter(({ isMany }) => isMany);
@@ -137,13 +166,13 @@ function wordItem(word: ExpectationWord, names: NamesAt): CompletionItem {
   };
 }
 
-const alsoOfServices = ['downtime', 'success', 'throughput', 'latency'];
-
 function subjectsOf({ declaration, of }: ExpectationWord, names: NamesAt): Declaration[] {
+  const kinds = metricTable.get(declaration.name)?.subjects;
+  if (!kinds) return subjects(of, names);
   return [
-    ...(alsoOfServices.includes(declaration.name) ? subjects('Service', names) : []),
-    ...subjects(of, names),
-    ...(declaration.name === 'downtime' ? names.deployments() : []),
+    ...(kinds.includes('service') ? subjects('Service', names) : []),
+    ...(kinds.includes('operation') ? subjects('Operation', names) : []),
+    ...(declaration.name === 'downtime' || declaration.name === 'lost_data' ? names.deployments() : []),
   ];
 }
 

@@ -1,15 +1,7 @@
 import { type CompletionItem, CompletionItemKind, InsertTextFormat } from 'vscode-languageserver';
 import { type Declaration, wordDeclaration } from '../../src/language/frontend/elaborate/context.ts';
 import { generators } from '../../src/language/model/builtins/generators.ts';
-import {
-  failoverArguments,
-  graceArguments,
-  loadGoals,
-  needWords,
-  serviceGoals,
-  servingArguments,
-  servingKey,
-} from '../../src/language/model/builtins/services.ts';
+import { failoverArguments, graceArguments, needWords, servingArguments, servingKey } from '../../src/language/model/builtins/services.ts';
 import { touches } from '../host/convert.ts';
 import { declarationItem, namedItem } from './arguments.ts';
 import type { CompletionContext } from './context.ts';
@@ -30,7 +22,7 @@ const keyItems: readonly CompletionItem[] = [
   { label: 'uniform_key', detail: generators.uniform_key.summary, insertText: 'uniform_key(${1:100000})' },
 ].map((item) => ({ ...item, kind: CompletionItemKind.Function, insertTextFormat: InsertTextFormat.Snippet }));
 
-/** The goals after `requires`, and the names that services, standbys, backups and their faults can refer to. Null elsewhere. */
+/** The names that services, standbys, backups and their faults can refer to. Null elsewhere. */
 export function serviceItems(
   { statement, block, atBeginning, parentheses }: CompletionContext,
   { parts }: NextTokens,
@@ -38,13 +30,6 @@ export function serviceItems(
   deployments: readonly CompletionItem[],
   offset: number,
 ): CompletionItem[] | null {
-  if (parts.has('Goal.measure')) {
-    const { latency, ...shares } = loadGoals;
-    return Object.entries({ ...serviceGoals, 'p99(latency)': latency, 'mean(latency)': latency, ...shares }).map(([name, goal]) => ({
-      ...declarationItem(wordDeclaration(name, goal), CompletionItemKind.Property),
-      insertText: `${name} ${goal.operator} `,
-    }));
-  }
   const groups = (): CompletionItem[] => variables(at.ofSystem('group'));
   const declaredBy = (word: string): CompletionItem[] =>
     at

@@ -169,7 +169,7 @@ export class FailureScenarios {
   private async runInCopy(params: RunParams, code: SystemCode, scenario: WrittenScenario, run: Run): Promise<RunResult> {
     const { session } = this;
     const text = withScenario(session.workspace.text(params.uri) ?? '', code, scenario);
-    const result = await runEditedCopy(session, { ...params, maxEvents: limitEvents(scenario) }, text, run);
+    const result = await runEditedCopy(session, { ...params, maxEvents: limitEvents(scenario), skipsGoals: true }, text, run);
     return { ...result, summary: dropScenarioName(result.summary), limitNote: scenario.limitNote, isGenerated: true };
   }
 }

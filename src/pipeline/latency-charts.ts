@@ -2,6 +2,7 @@ import { Engine } from '../analysis/engine/index.ts';
 import { loadedServices } from '../analysis/goals/load/figures.ts';
 import { type LatencyCurve, latencyCurvesOf } from '../analysis/views/overview/load.ts';
 import { ifDecided } from '../base/work.ts';
+import { listGoals } from '../language/model/service-goal.ts';
 import type { System } from '../language/model/system.ts';
 
 /** The curves of one service. */
@@ -18,9 +19,9 @@ export function latencyChartsOf(system: System, effort: number): LatencyChart[] 
   const engine = new Engine(system, { effort });
   return loadedServices(system).flatMap((index): LatencyChart | [] => {
     const curves = ifDecided(() => latencyCurvesOf(engine, index)) ?? [];
-    const { name = '', loadGoals } = system.services[index] ?? {};
+    const { name = '', goals = [] } = system.services[index] ?? {};
     const calls = (system.traffic ?? []).filter(({ callee }) => callee.kind === 'service' && callee.service === index);
-    const goal = loadGoals?.find(({ measure }) => measure === 'p99')?.limit ?? null;
+    const goal = listGoals({ goals }, 'p99').find(({ faultModels }) => !faultModels)?.limit ?? null;
     return curves.length === 0 ? [] : { service: name, rate: calls.reduce((sum, { rate }) => sum + rate, 0), goal, curves };
   });
 }

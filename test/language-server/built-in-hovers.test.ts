@@ -6,7 +6,7 @@ import { hover } from '../../language-server/features/hover.ts';
 import type { BackgroundAnalysis } from '../../language-server/state/background-analysis.ts';
 import { genericTypeNames, simpleTypeNames } from '../../src/language/frontend/types/type.ts';
 import { domainAttributes } from '../../src/language/model/builtins/attributes.ts';
-import { networkMetrics, reachable, spreadMetrics } from '../../src/language/model/builtins/metrics.ts';
+import { networkMetrics, reachable, spreadMetrics, yearlyMetrics } from '../../src/language/model/builtins/metrics.ts';
 import * as services from '../../src/language/model/builtins/services.ts';
 import { timingEntries } from '../../src/language/model/builtins/timing.ts';
 import { sections } from '../support/reference-page.ts';
@@ -85,7 +85,7 @@ const all: typeof sections = [
   { title: 'Attributes of domains', words: valueEntries(domainAttributes) },
   { title: 'Expectations: others', words: { ...networkMetrics, ...spreadMetrics, reachable } },
   { title: 'Fault actions of services', words: { corrupt: services.corruptAction } },
-  { title: 'Goals', words: { ...services.serviceGoals, ...services.loadGoals, serves: services.partitionGoal } },
+  { title: 'Goals', words: { ...yearlyMetrics, serves: services.partitionGoal } },
   {
     title: 'Arguments of needs',
     words: valueEntries({ ...services.servingArguments, ...services.graceArguments, ...services.failoverArguments }),

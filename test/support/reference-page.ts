@@ -46,6 +46,7 @@ import {
   serviceMetrics,
   statistics,
   violated,
+  yearlyMetrics,
 } from '../../src/language/model/builtins/metrics.ts';
 import { deploymentNames, memberNames, type NameEntry } from '../../src/language/model/builtins/names.ts';
 import { pauseAttributes } from '../../src/language/model/builtins/pauses.ts';
@@ -142,8 +143,8 @@ export const sections: readonly Section[] = [
   {
     title: 'Expectations: metrics',
     about:
-      'An `expect` compares these with numbers, alone or in a calculation. It must hold in every run. A comparison fails if there was nothing to measure.',
-    words: { ...eventMetrics, ...operationMetrics, ...failoverMetrics, ...serviceMetrics, ...runMetrics },
+      '`requires` and `expect` compare these with numbers, alone or in a calculation. In runs, a comparison must hold every time, and fails if there was nothing to measure. A service or operation can be [left out](systems.md#goals).',
+    words: { ...eventMetrics, ...operationMetrics, ...failoverMetrics, ...serviceMetrics, ...yearlyMetrics, ...runMetrics },
   },
   {
     title: 'Expectations: durations',

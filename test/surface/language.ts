@@ -11,12 +11,12 @@ import { generators } from '../../src/language/model/builtins/generators.ts';
 import { linkShapeWords } from '../../src/language/model/builtins/link-shapes.ts';
 import { messageAttributes, operationAttributes, scalingAttributes } from '../../src/language/model/builtins/load-attributes.ts';
 import { methods, recordMethods } from '../../src/language/model/builtins/methods.ts';
-import { metrics, reachable, runMetrics, statistics, violated } from '../../src/language/model/builtins/metrics.ts';
+import { metrics, metricTable, reachable, runMetrics, statistics, violated } from '../../src/language/model/builtins/metrics.ts';
 import { byzantineMembers, givenNames } from '../../src/language/model/builtins/names.ts';
 import { pauseAttributes } from '../../src/language/model/builtins/pauses.ts';
 import { questions } from '../../src/language/model/builtins/questions.ts';
 import { scheduleWords } from '../../src/language/model/builtins/schedules.ts';
-import { externalAttributes, serviceGoals } from '../../src/language/model/builtins/services.ts';
+import { externalAttributes } from '../../src/language/model/builtins/services.ts';
 import { shardAttributes } from '../../src/language/model/builtins/shards.ts';
 import { stepAttributes, stepKinds } from '../../src/language/model/builtins/steps.ts';
 import { storesAttributes } from '../../src/language/model/builtins/stores.ts';
@@ -73,7 +73,10 @@ export function recordLanguage(recorder: Recorder): void {
   language.addAll('behavior', Object.keys(behaviors));
   language.addAll('problem', Object.keys(problems));
   language.addAll('outcome', outcomeNames);
-  language.addAll('service goal', Object.keys(serviceGoals));
+  language.addAll(
+    'service goal',
+    [...metricTable].flatMap(([name, { limit }]) => (limit ? name : [])),
+  );
   language.addAll('step', Object.keys(stepKinds));
   language.addAll('step attribute', Object.keys(stepAttributes));
   language.addAll('stores attribute', Object.keys(storesAttributes));

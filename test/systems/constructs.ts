@@ -8,6 +8,7 @@ import type { Element } from '../../src/language/frontend/syntax/grammar.ts';
 import * as attributes from '../../src/language/model/builtins/attributes.ts';
 import { distributionFunctions, quorumFunctions } from '../../src/language/model/builtins/functions.ts';
 import { linkShapes } from '../../src/language/model/builtins/link-shapes.ts';
+import { metricTable } from '../../src/language/model/builtins/metrics.ts';
 import * as services from '../../src/language/model/builtins/services.ts';
 import { trafficAttributes, trafficFileAttributes } from '../../src/language/model/builtins/traffic-attributes.ts';
 import { networkFigures } from '../../src/language/model/network-goal.ts';
@@ -89,10 +90,10 @@ export function constructsOfBuiltIns(): string[] {
   return [
     ...Object.entries(tables).flatMap(([owner, table]) => Object.keys(table).map((name) => `${owner}(${name})`)),
     ...Object.keys(functions).map((name) => `${name}()`),
-    ...Object.keys(services.serviceGoals).map((name) => `Goal.measure=${name}`),
+    ...[...metricTable].flatMap(([name, { limit }]) => (limit ? `NameUse.name=${name}` : [])),
     ...networkFigures.map((name) => `NameUse.name=${name}`),
     ...['hubs()', 'links()', 'NameUse.name=link_utilization'],
-    ...['Goal.sample=latency', 'Goal.measure=utilization', 'Goal.measure=success', 'serving(key)'],
+    'serving(key)',
     ...Object.keys(attributes.timingModels).map((name) => `Timing.model=${name}`),
   ];
 }

@@ -5,8 +5,8 @@ import { ifDecided, OutOfWork } from '../../base/work.ts';
 import type { Requirement, Risk } from '../../language/model/code.ts';
 import type { LinkId } from '../../language/model/network/link-id.ts';
 import type { RecoveryGoal } from '../../language/model/service.ts';
+import type { LoadGoal, LoadMetric } from '../../language/model/service-goal.ts';
 import type { FaultModel } from '../../language/model/system.ts';
-import type { LoadGoal } from '../../language/model/traffic.ts';
 import type { FaultSet } from '../../theory/quorums/fault-sets.ts';
 import { noFaults } from '../../theory/quorums/fault-sets.ts';
 import type { Facts } from '../facts/facts.ts';
@@ -389,9 +389,9 @@ export interface ServiceLoad {
   /** With empty caches. Null if no cache is on its way. */
   cold(): LoadSample | null;
   /** The worst moment at which requests get through. Null if there is none. */
-  worst(measure: LoadGoal<number>['measure']): LoadMiss | null;
+  worst(measure: LoadMetric): LoadMiss | null;
   /** The time in which a need is out is a matter for the other goals. An overload counts, however it ends. */
-  verdictOn(goal: LoadGoal<number>): Verdict<LoadMiss, LoadGap>;
+  verdictOn(goal: LoadGoal): Verdict<LoadMiss, LoadGap>;
   /** For each of its sources, what the worst lasting state in which it serves risks. */
   risks(): LoadRisk[];
   coldRisk(): LoadRisk | null;

@@ -3,9 +3,9 @@ import { once } from '../../base/once.ts';
 import { isClose } from '../../base/traffic.ts';
 import { breaksWith, leaveOpen, type Verdict, verdictOn } from '../../base/verdict.ts';
 import { slowsRequests } from '../../language/model/budget.ts';
+import type { LoadGoal } from '../../language/model/service-goal.ts';
+import { isLatency, type LoadMetric } from '../../language/model/service-goal.ts';
 import type { FaultModel } from '../../language/model/system.ts';
-import type { LoadGoal } from '../../language/model/traffic.ts';
-import { isLatency } from '../../language/model/traffic.ts';
 import { noFaults } from '../../theory/quorums/fault-sets.ts';
 import { figureOf, isFragile, isWithinError, unluckyFactorOf } from '../needs/load-figures.ts';
 import type { ServiceGraph, Source } from '../services/graph.ts';
@@ -79,13 +79,13 @@ export class LoadQueries implements ServiceLoad {
     return cachesOn(this.graph, cold.hops.of(this.service) ?? []).length > 0 ? this.sampleOf(cold) : null;
   }
 
-  worst(measure: LoadGoal<number>['measure']): LoadMiss | null {
+  worst(measure: LoadMetric): LoadMiss | null {
     return this.findWorst([...this.judged(), ...this.listDetours(measure)], measure);
   }
 
   private readonly rerouted = once((): readonly LoadSample[] => this.detours?.listSamples(this.service) ?? []);
 
-  private listDetours(measure: LoadGoal<number>['measure']): readonly LoadSample[] {
+  private listDetours(measure: LoadMetric): readonly LoadSample[] {
     return measure === 'utilization' ? [] : this.rerouted();
   }
 
@@ -101,7 +101,7 @@ export class LoadQueries implements ServiceLoad {
   }
 
   /** Whether a goal is missed if the slowest routes come together with the other faults. */
-  private mayMissOnDetours(measure: LoadGoal<number>['measure'], limit: number): boolean {
+  private mayMissOnDetours(measure: LoadMetric, limit: number): boolean {
     const { detours } = this;
     if (!detours) return false;
     if (this.judged().some(({ hops }) => detours.mayHoldWorkers(hops))) return true;
@@ -120,7 +120,7 @@ export class LoadQueries implements ServiceLoad {
     this.judged().map((sample) => ({ ...sample, hops: sample.retries.keepArriving(sample.hops) })),
   );
 
-  private findWorst(serving: readonly LoadSample[], measure: LoadGoal<number>['measure']): LoadMiss | null {
+  private findWorst(serving: readonly LoadSample[], measure: LoadMetric): LoadMiss | null {
     const figuresOf = (samples: readonly LoadSample[], of: typeof measure): LoadMiss[] =>
       samples
         .map((sample) => ({ sample, ...figureOf(this.graph, this.service, sample.hops, of) }))
@@ -133,7 +133,7 @@ export class LoadQueries implements ServiceLoad {
       : null;
   }
 
-  verdictOn({ measure, limit }: LoadGoal<number>): Verdict<LoadMiss, LoadGap> {
+  verdictOn({ measure, limit }: LoadGoal): Verdict<LoadMiss, LoadGap> {
     const worst = this.worst(measure);
     if (worst === null) return leaveOpen({ kind: 'unserved' });
     const margin = this.findMargin(worst, measure, limit);
@@ -162,7 +162,7 @@ export class LoadQueries implements ServiceLoad {
   }
 
   /** Why a figure decides nothing. Null if it does. */
-  private findMargin(figure: LoadMiss, measure: LoadGoal<number>['measure'], limit: number): 'close' | 'arrivals' | null {
+  private findMargin(figure: LoadMiss, measure: LoadMetric, limit: number): 'close' | 'arrivals' | null {
     const { value, isEstimate, sample } = figure;
     if (isEstimate && (isClose(value, limit) || isWithinError(figure, limit))) return 'close';
     if (value > limit) return this.needsRandomArrivals(figure, measure, limit) ? 'arrivals' : null;
@@ -216,14 +216,14 @@ export class LoadQueries implements ServiceLoad {
   }
 
   /** Whether only the queues miss the goal, although some calls come at even intervals and so wait less than computed. */
-  private needsRandomArrivals({ sample }: LoadMiss, measure: LoadGoal<number>['measure'], limit: number): boolean {
+  private needsRandomArrivals({ sample }: LoadMiss, measure: LoadMetric, limit: number): boolean {
     const { graph } = this;
     if (measure === 'utilization' || !graph.traffic?.sources.some(({ arrival }) => arrival === 'constant')) return false;
     return figureOf(graph, this.service, sample.hops, measure, 0).value <= limit;
   }
 
   /** Whether a hash that puts more keys on one shard would miss the goal. */
-  private isUnlucky({ sample }: LoadMiss, measure: LoadGoal<number>['measure'], limit: number): boolean {
+  private isUnlucky({ sample }: LoadMiss, measure: LoadMetric, limit: number): boolean {
     const factor = unluckyFactorOf(this.graph, sample.hops);
     return factor > 1 && figureOf(this.graph, this.service, sample.hops, measure, factor).value > limit;
   }

@@ -2,6 +2,8 @@ import type { Finding } from '../../base/finding.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { isLoss, type OutcomeName } from '../../base/outcomes.ts';
 import { ifDecided } from '../../base/work.ts';
+import type { Service } from '../../language/model/service.ts';
+import { findDowntimeLimit } from '../../language/model/service-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import { componentAt } from '../services/graph.ts';
 import { findIndispensable, reliedOnBy } from '../services/stores.ts';
@@ -24,7 +26,7 @@ export function judgedByGoals(system: System): ReadonlySet<string> {
     const hasOwnGoal = (component: number): boolean =>
       !owners.includes(component) &&
       componentAt(graph, component).kind === 'service' &&
-      (!indispensable.has(component) || Boolean(system.services[component]?.goals.downtime));
+      (!indispensable.has(component) || findDowntimeLimit(system.services[component] as Service, undefined) !== null);
     const others = reliedOnBy(
       graph,
       [...graph.components.keys()].filter((component) => !reached.has(component) || hasOwnGoal(component)),

@@ -1,7 +1,6 @@
 import { hottestShare, unluckyShare } from '../../base/traffic.ts';
 import { statistics } from '../../language/model/builtins/metrics.ts';
-import type { LoadGoal } from '../../language/model/traffic.ts';
-import { isLatency } from '../../language/model/traffic.ts';
+import { isLatency, type LoadMetric } from '../../language/model/service-goal.ts';
 import { chanceBeyond, percentileOf } from '../../theory/probability/delays.ts';
 import type { ServiceGraph } from '../services/graph.ts';
 import type { Hop } from '../services/traffic/hops.ts';
@@ -27,13 +26,7 @@ export function isWithinError({ value, error }: LoadFigure, limit: number): bool
 }
 
 /** @param factor on all traffic. */
-export function figureOf(
-  graph: ServiceGraph,
-  service: number,
-  hops: readonly Hop[],
-  measure: LoadGoal<number>['measure'],
-  factor: number = 1,
-): LoadFigure {
+export function figureOf(graph: ServiceGraph, service: number, hops: readonly Hop[], measure: LoadMetric, factor: number = 1): LoadFigure {
   const hasEstimates = (): boolean =>
     [...visitsOf(graph, hops).values()].some(
       ({ station }) => station.pool.keys || station.hasRetries || station.loads?.some(({ error }) => error > 1),
@@ -95,13 +88,7 @@ const tailMargins = { usual: 1.25, heavy: 10 };
 const heavyVariation = 4;
 
 /** Whether a nearby percentile misses a limit that the estimate meets. */
-export function isFragile(
-  graph: ServiceGraph,
-  service: number,
-  hops: readonly Hop[],
-  measure: LoadGoal<number>['measure'],
-  limit: number,
-): boolean {
+export function isFragile(graph: ServiceGraph, service: number, hops: readonly Hop[], measure: LoadMetric, limit: number): boolean {
   const share = isLatency(measure) ? statistics[measure].share : null;
   if (share === null || share === 1) return false;
   const { delay, variation } = latencyOf(graph, hops, listClients(graph, service));

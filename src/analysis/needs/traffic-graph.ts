@@ -2,6 +2,7 @@ import type { Distribution } from '../../base/distribution.ts';
 import { numbered } from '../../base/numbered.ts';
 import { once } from '../../base/once.ts';
 import { capacityOf, workersOf } from '../../language/model/capacity.ts';
+import { hasLoadGoals } from '../../language/model/service-goal.ts';
 import { listPools } from '../../language/model/service-rates.ts';
 import type { LinkAttributes, Network, NodeAttributes, System } from '../../language/model/system.ts';
 import { Paths } from '../../theory/paths/paths.ts';
@@ -24,7 +25,7 @@ export function servingFigures(
 /** Null if no requests flow along the needs, and no goal asks about load. */
 export function trafficOf(system: System): Traffic | null {
   const { traffic = [], services } = system;
-  if (traffic.length === 0 && !system.inWhole?.hasTraffic && !services.some(({ loadGoals }) => loadGoals)) return null;
+  if (traffic.length === 0 && !system.inWhole?.hasTraffic && !services.some(hasLoadGoals)) return null;
   return {
     sources: traffic.map((source) => {
       const { callee } = source;

@@ -1,12 +1,10 @@
 import type { LoadDoubt } from '../../base/traffic.ts';
 import { formatLatency, formatShare, roundTo } from '../../base/units.ts';
-import type { LoadGoal } from '../../language/model/traffic.ts';
+import type { LoadMetric } from '../../language/model/service-goal.ts';
 import { phraseServers } from '../../output/words/load-facts.ts';
 import type { ServiceGraph } from '../services/graph.ts';
 import type { Station } from '../services/traffic/hops.ts';
 import { nameServers } from '../services/traffic/jam-facts.ts';
-
-type Measure = LoadGoal<number>['measure'];
 
 /** "2.4×" */
 export function headroomText(factor: number): string {
@@ -15,18 +13,18 @@ export function headroomText(factor: number): string {
 }
 
 /** "p99 latency" */
-export function goalName(measure: Measure): string {
+export function goalName(measure: LoadMetric): string {
   if (measure === 'failures') return 'success';
   return measure === 'utilization' ? measure : `${measure} latency`;
 }
 
-export function limitText(measure: Measure, value: number): string {
+export function limitText(measure: LoadMetric, value: number): string {
   if (measure === 'failures') return `${roundTo(100 - roundTo(100 * value, 3), 12)}%`;
   return measure === 'utilization' ? formatShare(value) : formatLatency(value);
 }
 
 /** "about 58 ms" */
-export function figureText(measure: Measure, { value, isEstimate }: { readonly value: number; readonly isEstimate: boolean }): string {
+export function figureText(measure: LoadMetric, { value, isEstimate }: { readonly value: number; readonly isEstimate: boolean }): string {
   return `${isEstimate && value < Infinity ? 'about ' : ''}${limitText(measure, value)}`;
 }
 

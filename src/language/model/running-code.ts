@@ -1,7 +1,8 @@
 import { isSpan, type Span } from '../../base/source.ts';
-import type { ScalingDeclaration, ShardingCode } from './code.ts';
+import type { Expression, ScalingDeclaration, ShardingCode } from './code.ts';
+import { type Goal, listLoadGoals } from './service-goal.ts';
 import { spanKey } from './span-key.ts';
-import type { SystemCode } from './system-code.ts';
+import type { ServiceCode, SystemCode } from './system-code.ts';
 import { withoutUnsetSettings } from './unset-settings.ts';
 
 /** Fields that cannot affect a run: locations, documentation, source text, and declarations that only the static checks read. */
@@ -44,6 +45,17 @@ function coefficientsOf({ serial, crosstalk, span }: ScalingDeclaration): Partia
   return serial === null && crosstalk === null ? null : { serial, crosstalk, span };
 }
 
+/** A service as stored digests have it: two goals have fields of their own, and those for load follow in a list. */
+function toStoredService(service: ServiceCode): object {
+  const find = (name: Goal['measure']): Omit<Goal<Expression>, 'measure'> | null => {
+    const goal = service.goals.find(({ measure }) => measure === name);
+    return goal ? { limit: goal.limit, span: goal.span } : null;
+  };
+  const loadGoals = listLoadGoals(service);
+  const stored = { goals: { availability: find('availability'), downtime: find('downtime') }, ...(loadGoals.length > 0 && { loadGoals }) };
+  return Object.fromEntries(Object.entries(service).flatMap((field) => (field[0] === 'goals' ? Object.entries(stored) : [field])));
+}
+
 /** Lists that stored campaigns may predate. They count only if they aren't empty. */
 const laterLists: ReadonlySet<string> = new Set(['domains', 'zoneLatencies', 'services', 'dependencies']);
 
@@ -76,7 +88,7 @@ export class RunningCode {
       this.places.push(value);
       return undefined;
     };
-    const running = JSON.stringify(withoutUnsetSettings(code), canonical);
+    const running = JSON.stringify({ ...withoutUnsetSettings(code), services: code.services.map(toStoredService) }, canonical);
     // Only `lost_writes` and the downtime of a service read the `stores` lines, and only the latter reads requirements.
     const stores = countsLostWrites || measuresService ? code.protocols.map((protocol) => protocol.stores) : null;
     const requirements = measuresService

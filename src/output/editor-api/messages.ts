@@ -108,6 +108,8 @@ export interface RunParams {
   /** Further lines of the scenario, for this run only. */
   readonly lines?: readonly string[];
   readonly workDoneToken?: string | number;
+  /** Whether the `requires` lines that only runs judge are left out, as for the replay of a finding. */
+  readonly skipsGoals?: boolean;
 }
 
 /** Verdicts over all seeds, and the whole trace of the one seed to show. */

@@ -98,7 +98,7 @@ class TestComparison {
     const repairs = actions.added.filter(({ action }) => faultActionWords[action.kind].ends !== undefined);
     const calls = fitted({ old: old.calls, now: now.calls }, (before, after) => this.isSame(before, after));
     return [
-      ...[...unmet].map((text) => `\`expect ${onOneLine(text)}\` was weakened or deleted`),
+      ...[...unmet].map((text) => `\`${onOneLine(text)}\` was weakened or deleted`),
       ...[...actions.deleted, ...calls.deleted].map(({ span }) => `${this.source('old', span)} was changed or deleted`),
       ...(actions.deleted.length > 0 ? [] : repairs).map(({ span }) => `${this.source('now', span)} ends a fault`),
       ...this.attributeLosses(test),
@@ -151,7 +151,8 @@ class TestComparison {
   }
 
   private demandsOf(side: Side, expectations: readonly Expectation[]): Demand[] {
-    return expectations.flatMap(({ text, expect }) => {
+    return expectations.flatMap(({ text: condition, expect, isGoal }) => {
+      const text = `${isGoal ? 'requires' : 'expect'} ${condition}`;
       const whole = (content: unknown): Demand => ({ text, content, bound: 0, isStrict: false });
       if (expect.kind === 'history')
         return [whole({ ...expect, specification: this.match.systems[side].specifications[expect.specification]?.operations })];

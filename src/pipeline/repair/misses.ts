@@ -1,6 +1,7 @@
 import { measureRecoveryUnder } from '../../analysis/goals/recovery/figures.ts';
 import type { Finding } from '../../base/finding.ts';
 import { ifDecided } from '../../base/work.ts';
+import { findDowntimeLimit } from '../../language/model/service-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import { getEngine, modelOf } from './suspects.ts';
 import type { Version } from './trials.ts';
@@ -43,7 +44,7 @@ function listMisses(system: System, error: Finding): Map<string, Miss> {
   const figures = ifDecided(() => measureRecoveryUnder(getEngine(system), service, [model])) ?? [];
   return new Map(
     figures.flatMap(({ kind, part, value, limit: stated }): [string, Miss][] => {
-      const limit = stated ?? (kind === 'loss' ? null : service.goals.downtime?.limit) ?? Infinity;
+      const limit = stated ?? (kind === 'loss' ? null : findDowntimeLimit(service, model.name)) ?? Infinity;
       return value > limit ? [[part, { value, limit }]] : [];
     }),
   );

@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { goalKinds } from '../../../src/analysis/goals/index.ts';
-import { serviceGoals } from '../../../src/language/model/builtins/services.ts';
+import { metricTable } from '../../../src/language/model/builtins/metrics.ts';
 import { worstCases } from '../../../src/pipeline/replay/replays.ts';
 import { linesOf } from '../../pipeline/diff/compare.ts';
 import { repaired } from '../../pipeline/repair/support.ts';
@@ -13,11 +13,11 @@ import { budgetGoal, budgetSyntax } from './toy-goal/index.ts';
 const kinds = goalKinds.service as unknown[];
 beforeAll(() => {
   kinds.push(budgetGoal);
-  Object.assign(serviceGoals, { budget: budgetSyntax });
+  metricTable.set('budget', budgetSyntax);
 });
 afterAll(() => {
   kinds.pop();
-  Reflect.deleteProperty(serviceGoals, 'budget');
+  metricTable.delete('budget');
 });
 
 const shop = (budget: number, size: number, rest = 'faults F { crash 1 of etcd }') => `import Etcd from "dsys/products"

@@ -172,7 +172,7 @@ function trialOf(
     needs: [{ kind: 'deployment', deployment: change.run }],
     prefers: [],
     startsAfter: [],
-    goals: { availability: null, downtime: null },
+    goals: [],
     external: null,
   };
   const system = { ...built, services: [...built.services, itself] };

@@ -3,7 +3,8 @@ import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
 import type { Replay } from '../../../base/replay.ts';
 import { formatRatio, formatSpacedTime, formatUptime } from '../../../base/units.ts';
-import type { Goal, Service } from '../../../language/model/service.ts';
+import type { Service } from '../../../language/model/service.ts';
+import type { Goal } from '../../../language/model/service-goal.ts';
 import { tell } from '../../../output/words/findings.ts';
 import { listNames } from '../../../output/words/grammar.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
@@ -36,7 +37,7 @@ export function availabilityFinding(
   { graph }: Engine,
   causes: readonly YearlyCause[],
   service: Service,
-  { limit, span }: Goal<number>,
+  { limit, span }: Goal,
   down: Interval,
   isComplete: boolean,
 ): Finding {

@@ -2,7 +2,8 @@ import { type GapId, gapId } from '../../../base/gap-names.ts';
 import { formatRatio, listed } from '../../../base/units.ts';
 import { gapsOf } from '../../../base/verdict.ts';
 import { ifDecided } from '../../../base/work.ts';
-import type { Goal, Service } from '../../../language/model/service.ts';
+import type { Service } from '../../../language/model/service.ts';
+import { type Goal, listGoals } from '../../../language/model/service-goal.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
 import { YearlyDowntime } from '../../engine/index.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
@@ -21,7 +22,7 @@ import { type Availability, type AvailabilityGap, allowedDowntime, availabilityO
 import { omissionText, yearlyCauses } from './words.ts';
 
 interface AvailabilityScore extends ScoreKey, Availability {
-  readonly goal: Goal<number>;
+  readonly goal: Goal;
 }
 
 const noun = 'availability goal';
@@ -31,8 +32,9 @@ export const availabilityGoal: GoalKind<Service, AvailabilityScore> = {
   noun,
   listLimits,
 
-  score(card, { index, goals: { availability: goal } }) {
-    return goal ? [{ faults: null, part: '', goal, ...availabilityOf(card.engine, card.use(YearlyDowntime), index, goal.limit) }] : [];
+  score(card, service) {
+    const judge = (goal: Goal): Availability => availabilityOf(card.engine, card.use(YearlyDowntime), service.index, goal.limit);
+    return listGoals(service, 'availability').map((goal) => ({ faults: null, part: '', goal, ...judge(goal) }));
   },
 
   explain(sheet, service, [score]) {
@@ -59,8 +61,8 @@ export const availabilityGoal: GoalKind<Service, AvailabilityScore> = {
   },
 };
 
-function listLimits(_: Scorecard, { goals: { availability } }: Service): Figure[] {
-  return availability ? [{ faults: null, part: '', value: 1 - availability.limit }] : [];
+function listLimits(_: Scorecard, service: Service): Figure[] {
+  return listGoals(service, 'availability').map(({ limit }) => ({ faults: null, part: '', value: 1 - limit }));
 }
 
 function explainMiss({ card, report, remarks }: Sheet, service: Service, { goal, down, isComplete }: AvailabilityScore): void {

@@ -1,6 +1,7 @@
 import type { ForbiddingFigure } from '../../../base/repair.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { Service } from '../../../language/model/service.ts';
+import { listGoals } from '../../../language/model/service-goal.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
 import type { Engine } from '../../engine/index.ts';
 import { YearlyDowntime } from '../../engine/index.ts';
@@ -12,7 +13,7 @@ import { scopeOf } from '../../services/timeline/scope.ts';
 
 /** What keeps a service down for longer than its goal allows, whatever its own nodes do. */
 export function findAvailabilityObstacles(engine: Engine, service: Service): ForbiddingFigure[] {
-  const goal = service.goals.availability?.limit;
+  const goal = listGoals(service, 'availability')[0]?.limit;
   if (goal === undefined || !engine.outageOf({}).isUp(service.index)) return [];
   const ofThirdParties = listWeakThirdParties(engine, service, goal);
   return ofThirdParties.length > 0 ? ofThirdParties : (ifDecided(() => listFixedFailovers(engine, service, goal)) ?? []);

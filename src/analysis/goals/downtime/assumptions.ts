@@ -1,5 +1,6 @@
 import { formatDuration, listed } from '../../../base/units.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
+import { listGoals } from '../../../language/model/service-goal.ts';
 import type { System } from '../../../language/model/system.ts';
 import { pausesOf } from '../../facts/pauses.ts';
 import type { CaveatReporter } from '../../scorecard/caveats.ts';
@@ -13,7 +14,8 @@ export function reportGoalAssumptions(system: System, graph: ServiceGraph, perfe
     const names = perfect.toSorted((a, b) => a - b).map((domain) => graph.domains[domain]?.name ?? '');
     assumed(`${listed(names)} never ${fail} as a whole, because ${they} no \`mtbf\` and \`mttr\``);
   }
-  if (listRunning(system).length > 0 && system.services.some(({ goals }) => goals.downtime !== null)) {
+  const limited = system.services.filter((service) => listGoals(service, 'downtime').length > 0);
+  if (listRunning(system).length > 0 && limited.length > 0) {
     assumed('each failover ends before the next failure or restart');
     const rotating = listRunning(system)
       .filter((each) => pausesOf(system, each).pauses.some(({ shares }) => shares))
@@ -21,7 +23,7 @@ export function reportGoalAssumptions(system: System, graph: ServiceGraph, perfe
     if (rotating.length > 0) assumed(`the order in which the members of ${listed(rotating)} take turns is unrelated to which of them fail`);
   }
   if (system.services.every(({ external }) => external === null)) return;
-  const awaited = new Set(system.services.flatMap(({ index, goals }) => (goals.downtime === null ? [] : awaitedBy(graph, index))));
+  const awaited = new Set(limited.flatMap(({ index }) => awaitedBy(graph, index)));
   const externals = system.services.flatMap(({ index, name, external }) => {
     if (external === null || !awaited.has(index)) return [];
     return [`\`${name}\`${external.mttr === null ? '' : ` (${formatDuration(external.mttr)} each)`}`];

@@ -2,7 +2,8 @@ import type { Explanation } from '../../../base/explanation/explanation.ts';
 import type { Trigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
 import { listed } from '../../../base/units.ts';
-import type { Goal, Service } from '../../../language/model/service.ts';
+import type { Service } from '../../../language/model/service.ts';
+import type { Goal } from '../../../language/model/service-goal.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { tell } from '../../../output/words/findings.ts';
@@ -20,14 +21,16 @@ import { openEnded } from '../../services/timeline/incident.ts';
 import { criticalPath, waitsToStart } from '../../services/timeline/steps.ts';
 import { nameOf } from '../../wording/service-words.ts';
 import { finiteOnes } from '../../wording/words.ts';
+import { noteStrictLimit } from '../limits.ts';
 import { breachWitness, disruptionCause } from '../staying-up/findings.ts';
 import { sequenceWitness } from '../staying-up/sequence-findings.ts';
 
 type Account = Pick<Explanation, 'trigger' | 'facts' | 'asides'> & Pick<Finding, 'why' | 'help' | 'notes' | 'witness' | 'sharedCause'>;
 
 /** DS3904: one outage can last longer than the downtime goal. */
-export function downtimeFinding(engine: Engine, service: Service, goal: Goal<number>, model: FaultModel | null, outage: Overrun): Finding {
+export function downtimeFinding(engine: Engine, service: Service, goal: Goal, model: FaultModel | null, outage: Overrun): Finding {
   const { trigger, facts, asides, ...details } = explain(engine, service.index, goal.limit, model, outage);
+  const notes = [...noteStrictLimit(goal, outage.length), ...(details.notes ?? [])];
   const takes = outage.length < openEnded ? outage.length : Infinity;
   return {
     code: 'DS3904',
@@ -37,6 +40,7 @@ export function downtimeFinding(engine: Engine, service: Service, goal: Goal<num
     ...(model && { faultModel: model.name }),
     numbers: finiteOnes({ downtime: outage.length, goal: goal.limit }),
     ...details,
+    ...(notes.length > 0 && { notes }),
     ...tell({
       subject: nameComponent(engine, service.index),
       outcome: { kind: 'missed-goal', goals: ['downtime'] },

@@ -1,19 +1,20 @@
 import { formatDuration, listed } from '../../../base/units.ts';
 import { addGaps, gapsOf, harmsOf } from '../../../base/verdict.ts';
 import { zonesPhrase } from '../../../language/model/domains.ts';
-import type { Goal, Service } from '../../../language/model/service.ts';
+import type { Service } from '../../../language/model/service.ts';
+import { covers, type Goal, listGoals } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { type Assessment, type Overrun, witnessOf } from '../../engine/index.ts';
 import { leastDifference } from '../../scorecard/compare.ts';
 import { describeLimit, type GoalKind } from '../../scorecard/goal-kind.ts';
-import { combineScores, type Figure, type Score, type Scorecard } from '../../scorecard/scorecard.ts';
+import { combineScores, type Score, type Scorecard } from '../../scorecard/scorecard.ts';
 import type { Sheet } from '../../scorecard/sheet.ts';
 import { awaitedBy } from '../../services/graph.ts';
 import { downText, pauseText } from '../../wording/recovery-words.ts';
+import { describeFaults, type GoalLimit, listGoalLimits } from '../limits.ts';
 import { recoveryGoal } from '../recovery/index.ts';
 import { restartGoal } from '../restart/index.ts';
-import { findBriefStop, listCases } from '../staying-up/cases.ts';
-import { stayingUpGoal } from '../staying-up/index.ts';
+import { findBriefStop, listCasesOf } from '../staying-up/cases.ts';
 import { Stops } from '../staying-up/stops.ts';
 import { riskedStopsOf } from '../staying-up/words.ts';
 import { toMissedCase } from '../staying-up/worst-outage.ts';
@@ -24,6 +25,7 @@ import { type DowntimeGap, DowntimeGoals, type DowntimeVerdict } from './verdict
 
 interface OutageScore extends Score {
   readonly part: 'outages';
+  readonly goal: Goal;
   readonly verdict: DowntimeVerdict;
   readonly assessment: Assessment;
 }
@@ -31,6 +33,7 @@ interface OutageScore extends Score {
 /** The whole goal, with what can break it apart from the fault models. */
 interface TotalScore extends Score {
   readonly part: 'total';
+  readonly goal: Goal;
   readonly beyond: readonly DowntimeGap[];
   /** Whether only the outages that a claim can name may exceed the goal. */
   readonly isNearlyMet: boolean;
@@ -44,45 +47,35 @@ export const downtimeGoal: GoalKind<Service, OutageScore | TotalScore> = {
   listLimits,
 
   score(card, service) {
-    const limit = service.goals.downtime?.limit;
-    if (limit === undefined) return [];
-    const goals = card.use(DowntimeGoals);
-    const outages = card
-      .get(stayingUpGoal, service)
-      .map(({ faults, assessment }): OutageScore => ({ faults, part: 'outages', assessment, verdict: goals.under(assessment, limit) }));
-    const inModels = combineScores([...card.get(restartGoal, service), ...outages, ...listRecoveryTimes(card, service)]);
-    if (inModels === null) return [];
-    const beyond = goals.beyond(service.index, limit, listCases(card, service), inModels, card.acceptances);
-    const isNearlyMet = inModels.kind === 'holds' && beyond.every(({ kind }) => kind === 'risks' || kind === 'zones');
-    return [...outages, { faults: null, part: 'total', verdict: addGaps(inModels, beyond), beyond, isNearlyMet }];
+    return listGoals(service, 'downtime').flatMap((goal) => scoreGoal(card, service, goal));
   },
 
   explain(sheet, service, scores) {
     const { card, remarks } = sheet;
-    const goal = service.goals.downtime as Goal<number>;
     for (const score of scores) {
       for (const gap of score.part === 'total' ? score.beyond : gapsOf(score.verdict)) {
         if (gap.kind === 'zones') remarks.openZones.push(...gap.zones);
         else remarks.gaps.push(describeDowntimeGap(card.engine, gap));
       }
-      if (score.part === 'outages') explainOutages(sheet, service, goal, score);
-      else if (score.isNearlyMet) remarks.claims.push(describeClaim(card, service, goal.limit, score.beyond));
+      if (score.part === 'outages') explainOutages(sheet, service, score);
+      else if (score.isNearlyMet) remarks.claims.push(describeClaim(card, service, score));
     }
   },
 
   measure(card, service) {
-    const misses = card.get(downtimeGoal, service).flatMap((score) => (score.part === 'outages' ? harmsOf(score.verdict) : []));
-    const common = { part: 'downtime', limit: service.goals.downtime?.limit, noise: leastDifference.pause };
-    return misses.map(({ model, outage }) => ({ ...common, faults: model, value: outage.length }));
+    const common = { part: 'downtime', noise: leastDifference.pause };
+    return listMisses(card, service).map(({ model, outage, limit }) => ({ ...common, faults: model, value: outage.length, limit }));
   },
 
   describeChanges(comparison) {
-    return comparison.findLaxerLimits(listLimits).map((limit) => describeLimit(noun, limit, formatDuration));
+    const laxer = comparison.findLaxerLimits(listLimits).filter(({ old }) => !old.isInherited);
+    return laxer.map((limit) => describeLimit(`${noun}${describeFaults(limit.old)}`, limit, formatDuration));
   },
 
   findMissedCell(card, service, model, part) {
-    if (listOverruns(card, service, model).length === 0) return null;
-    const { limit } = service.goals.downtime as Goal<number>;
+    const limits = listMisses(card, service).flatMap((miss) => (miss.model === model ? miss.limit : []));
+    if (limits.length === 0) return null;
+    const limit = Math.min(...limits);
     const assessment = card.engine.assess(service.index, part);
     const { least, time, witness } = assessment.pause;
     if (assessment.stop === null && least > limit)
@@ -98,19 +91,34 @@ export const downtimeGoal: GoalKind<Service, OutageScore | TotalScore> = {
   },
 
   listWorstCases(card, service, model) {
-    return listOverruns(card, service, model).map((outage) => toMissedCase(outageReplay(card.system, service, model, outage)));
+    const misses = listMisses(card, service).filter((miss) => miss.model === model);
+    return misses.map(({ outage, limit }) => toMissedCase(outageReplay(card.system, service, model, outage, limit)));
   },
 };
 
-function listOverruns(card: Scorecard, service: Service, model: FaultModel): Overrun[] {
-  const misses = card
-    .get(downtimeGoal, service)
-    .flatMap((score) => (score.part === 'outages' && score.faults === model ? harmsOf(score.verdict) : []));
-  return misses.map(({ outage }) => outage);
+function scoreGoal(card: Scorecard, service: Service, goal: Goal): (OutageScore | TotalScore)[] {
+  const goals = card.use(DowntimeGoals);
+  const cases = listCasesOf(card, service, goal);
+  const isCovered = ({ faults }: Score): boolean => faults === null || covers(goal, faults.name);
+  const recoveries = listRecoveryTimes(card, service).filter(isCovered);
+  const outages = cases
+    .filter(({ faults }) => !recoveries.some((score) => score.faults === faults))
+    .map((each): OutageScore => ({ faults: each.faults, part: 'outages', goal, assessment: each, verdict: goals.under(each, goal.limit) }));
+  const inModels = combineScores([...card.get(restartGoal, service).filter(isCovered), ...outages, ...recoveries]);
+  if (inModels === null) return [];
+  const beyond = goals.beyond(service.index, goal, cases, inModels, card.acceptances);
+  const isNearlyMet = inModels.kind === 'holds' && beyond.every(({ kind }) => kind === 'risks' || kind === 'zones');
+  return [...outages, { faults: null, part: 'total', goal, verdict: addGaps(inModels, beyond), beyond, isNearlyMet }];
 }
 
-function listLimits(_: Scorecard, { goals: { downtime } }: Service): Figure[] {
-  return downtime ? [{ faults: null, part: '', value: downtime.limit }] : [];
+function listMisses(card: Scorecard, service: Service): { model: FaultModel | null; outage: Overrun; limit: number }[] {
+  return card
+    .get(downtimeGoal, service)
+    .flatMap((score) => (score.part === 'outages' ? harmsOf(score.verdict).map((miss) => ({ ...miss, limit: score.goal.limit })) : []));
+}
+
+function listLimits({ system }: Scorecard, service: Service): GoalLimit[] {
+  return listGoalLimits(system, listGoals(service, 'downtime'));
 }
 
 /** The part of each `survives` line that is about time. */
@@ -120,10 +128,11 @@ function listRecoveryTimes(card: Scorecard, service: Service): Score[] {
     .filter(({ part, assessment }) => part === (assessment.recovery?.loss.kind === 'holds' ? 'line' : 'rto'));
 }
 
-function explainOutages({ card, report, remarks, assumed }: Sheet, service: Service, goal: Goal<number>, score: OutageScore): void {
+function explainOutages({ card, report, remarks, assumed }: Sheet, service: Service, score: OutageScore): void {
+  const { goal } = score;
   const stops = report.use(Stops);
   for (const { model, outage } of harmsOf(score.verdict)) {
-    const replay = outageReplay(card.system, service, model, outage);
+    const replay = outageReplay(card.system, service, model, outage, goal.limit);
     const finding = { ...downtimeFinding(card.engine, service, goal, model, outage), replay };
     remarks.findings.push(finding);
     if (outage.cause.kind === 'timeline' && endsByFailover(outage.cause.course)) continue;
@@ -135,17 +144,18 @@ function explainOutages({ card, report, remarks, assumed }: Sheet, service: Serv
   if (stop || findBriefStop(card, service) !== undefined) assumed('no further failure prolongs an outage');
 }
 
-function describeClaim(card: Scorecard, service: Service, limit: number, gaps: readonly DowntimeGap[]): string {
+function describeClaim(card: Scorecard, service: Service, { goal, beyond: gaps }: TotalScore): string {
+  const { limit, faultModels } = goal;
   const { system, graph } = card.engine;
   const slow = system.services.filter(({ external }) => external !== null && (external.mttr ?? Infinity) > limit);
-  const awaited = slow.length === 0 ? [] : awaitedBy(graph, service.index);
+  const awaited = slow.length === 0 || faultModels ? [] : awaitedBy(graph, service.index);
   const externals = slow.filter(({ index }) => awaited.includes(index)).map(({ name }) => name);
   const exceptions = [
     ...(externals.length > 0 ? [`outages of ${listed(externals)}`] : []),
     ...gaps.flatMap((gap) => (gap.kind === 'zones' ? `outages of ${zonesPhrase(system, gap.zones)}` : [])),
     ...gaps.flatMap((gap) => (gap.kind === 'risks' ? `${riskedStopsOf} ${listed(gap.deployments)}` : [])),
   ];
-  const required = listCases(card, service).flatMap(({ faults }) => faults?.name ?? []);
+  const required = listCasesOf(card, service, goal).flatMap(({ faults }) => faults?.name ?? []);
   const scope = required.length < system.faultModels.length ? ` under ${listed(required)}` : '';
   const except = exceptions.length > 0 ? ` (except from ${exceptions.join(', and from ')})` : '';
   return `recovers within its goal of ${formatDuration(limit)}${scope}${except}`;

@@ -5,9 +5,9 @@ import type { Overrun } from '../../engine/index.ts';
 import { describeJams, measureDowntime, replayOfCause } from '../../replay/replays.ts';
 import { WitnessFaults } from '../../replay/witness-faults.ts';
 
-export function outageReplay(system: System, service: Service, model: FaultModel | null, outage: Overrun): Replay {
+export function outageReplay(system: System, service: Service, model: FaultModel | null, outage: Overrun, limit: number): Replay {
   const measure = {
-    ...measureDowntime({ kind: 'service', name: service.name }, outage.length, service.goals.downtime?.limit),
+    ...measureDowntime({ kind: 'service', name: service.name }, outage.length, limit),
     ...describeJams(system, service.index, 'course' in outage.cause ? outage.cause.course : null),
   };
   return { faults: faultsOfOutage(system, service.index, model, outage), measure, faultModel: model?.name ?? null };

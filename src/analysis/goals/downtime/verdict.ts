@@ -1,5 +1,6 @@
 import { breaksWith, leaveOpen, type Verdict } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
+import { covers, type Goal } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Acceptance } from '../../../language/model/system-code.ts';
 import { type Assessment, type Engine, type OutageDoubt, OutageLengths, type Overrun } from '../../engine/index.ts';
@@ -45,24 +46,26 @@ export class DowntimeGoals {
   }
 
   /**
-   * What can break the goal apart from the faults of the models.
+   * What can break the goal apart from the faults of the models. After `under`, no other faults count.
    * @param inModels the verdict under those faults. A goal that is already open or missed gets fewer further gaps.
    */
   beyond(
     service: number,
-    limit: number,
+    goal: Goal,
     assessments: readonly Assessment[],
     inModels: Verdict<unknown, unknown>,
     acceptances: readonly Acceptance[],
   ): DowntimeGap[] {
     const { uncounted } = this;
-    const deployments = inModels.kind === 'breaks' ? [] : uncounted.riskyBehind(service, modelsOf(this.engine.system));
-    const zones = uncounted.sparedZones(service);
+    const models = modelsOf(this.engine.system).filter((model) => covers(goal, model?.name));
+    const deployments = inModels.kind === 'breaks' ? [] : uncounted.riskyBehind(service, models);
+    const zones = goal.faultModels ? [] : uncounted.sparedZones(service);
     const gaps: DowntimeGap[] = [];
     if (deployments.length > 0) gaps.push({ kind: 'risks', deployments });
     if (zones.length > 0) gaps.push({ kind: 'zones', zones });
     if (inModels.kind !== 'holds') return gaps;
-    const slow = uncounted.slowExternals(service, limit).filter(({ name }) => !acceptances.some((line) => acceptsOutagesOf(line, name)));
+    const awaited = goal.faultModels ? [] : uncounted.slowExternals(service, goal.limit);
+    const slow = awaited.filter(({ name }) => !acceptances.some((line) => acceptsOutagesOf(line, name)));
     const externals = slow.map((external): DowntimeGap => ({ kind: 'external', external }));
     const hasTimedStop = assessments.some(({ stop, briefStop }) => stop ?? briefStop);
     return [...externals, ...(hasTimedStop ? [] : this.instantSwitches(service)), ...gaps];

@@ -4,9 +4,9 @@ import type { NonEmpty } from '../../../base/verdict.ts';
 import { inBoth, type Versions } from '../../../base/versions.ts';
 import { mean } from '../../../language/model/distributions.ts';
 import type { Service } from '../../../language/model/service.ts';
+import type { LoadGoal } from '../../../language/model/service-goal.ts';
+import { hasLoadGoals, isLatency, type LoadMetric, listLoadGoals } from '../../../language/model/service-goal.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
-import type { LoadGoal } from '../../../language/model/traffic.ts';
-import { isLatency } from '../../../language/model/traffic.ts';
 import type { Assessment } from '../../engine/index.ts';
 import { headroomOf } from '../../needs/load-figures.ts';
 import type { Comparison, Trend } from '../../scorecard/compare.ts';
@@ -18,21 +18,23 @@ import { isPool } from '../../services/traffic/pools.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
 import { goalName, headroomText, limitText, stationText } from '../../wording/load-words.ts';
 import { conditionText } from '../../wording/recovery-words.ts';
-import { listCases } from '../staying-up/cases.ts';
+import { describeFaults, type GoalLimit, listGoalLimits } from '../limits.ts';
+import { listCases, listCasesOf } from '../staying-up/cases.ts';
 
 interface GoalFigure extends Figure {
-  readonly part: LoadGoal<number>['measure'];
+  readonly part: LoadMetric;
 }
 
-/** A service without faults, and under each fault model that it must survive. */
-export function listLoadCases(card: Scorecard, service: Service): NonEmpty<Assessment> {
-  return [card.engine.assess(service.index, null), ...listCases(card, service).filter(({ faults }) => faults !== null)];
+/** A service without faults, and under each fault model that a goal covers. By default, these are the ones that it must survive. */
+export function listLoadCases(card: Scorecard, service: Service, goal?: LoadGoal): NonEmpty<Assessment> {
+  const cases = goal ? listCasesOf(card, service, goal) : listCases(card, service);
+  return [card.engine.assess(service.index, null), ...cases.filter(({ faults }) => faults !== null)];
 }
 
 /** The services that workloads call, or that have a goal for load. */
 export function loadedServices({ traffic = [], services }: System): number[] {
   const called = new Set(traffic.map(({ callee }) => (callee.kind === 'service' ? callee.service : -1)));
-  return services.flatMap(({ index, loadGoals }) => (loadGoals || called.has(index) ? index : []));
+  return services.flatMap((service) => (hasLoadGoals(service) || called.has(service.index) ? service.index : []));
 }
 
 /** The fault models that a service must survive. */
@@ -40,14 +42,15 @@ export function modelsFor({ services, faultModels }: System, service: number): F
   return faultModels.filter(({ name }) => services[service]?.survives?.some(({ faultModel }) => faultModel === name) ?? true);
 }
 
-export function listLoadLimits(_: Scorecard, { loadGoals = [] }: Service): GoalFigure[] {
-  return loadGoals.map(({ measure, limit }) => ({ faults: null, part: measure, value: limit }));
+export function listLoadLimits({ system }: Scorecard, service: Service): GoalLimit<LoadMetric>[] {
+  return listGoalLimits(system, listLoadGoals(service));
 }
 
 /** The faults that stop a service put no load on it, so a fault model that it doesn't survive has no figure. An overload without faults has. */
 export function measureLoad(card: Scorecard, service: Service): GoalFigure[] {
-  return (service.loadGoals ?? []).flatMap(({ measure, limit }) =>
-    listLoadCases(card, service).flatMap(({ faults, load, problems }) => {
+  return listLoadGoals(service).flatMap((goal) =>
+    listLoadCases(card, service, goal).flatMap(({ faults, load, problems }) => {
+      const { measure, limit } = goal;
       const worst = (faults === null || problems.length === 0) && load?.worst(measure);
       return worst && worst.untimed.length === 0 ? { faults, part: measure, value: worst.value, limit, noise: 0 } : [];
     }),
@@ -60,8 +63,10 @@ export function describeLoadChanges(comparison: Comparison<Service>): GoalChange
 }
 
 function describeLimits(comparison: Comparison<Service>): GoalChange[] {
-  return comparison.findLaxerLimits(listLoadLimits).map(({ old: { part, value }, now }) => {
-    const before = limitText(part, value);
+  const laxer = comparison.findLaxerLimits(listLoadLimits).filter(({ old }) => !old.isInherited);
+  return laxer.map(({ old, now }) => {
+    const { part, value } = old;
+    const before = `${limitText(part, value)}${describeFaults(old)}`;
     if (now === undefined) return describeWeakerGoal(`no longer limit(s) its ${goalName(part)} to ${before}`);
     return describeWeakerGoal(`now allow(s) a ${goalName(part)} of ${limitText(part, now.value)} instead of ${before}`);
   });
@@ -149,8 +154,4 @@ function describeLatency(comparison: Comparison<Service>): GoalChange[] {
 
 function pickWorst<Change extends Versions<Figure> & { readonly trend: Trend }>(changes: readonly Change[]): Change[] {
   return changes.toSorted((a, b) => Number(b.trend === 'worse') - Number(a.trend === 'worse') || b.now.value - a.now.value).slice(0, 1);
-}
-
-function describeFaults({ faults }: Figure): string {
-  return faults ? ` under \`${faults.name}\`` : '';
 }

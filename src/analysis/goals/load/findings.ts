@@ -3,9 +3,9 @@ import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
 import type { LoadMeasure, Replay, ReplayFault } from '../../../base/replay.ts';
 import type { Service } from '../../../language/model/service.ts';
+import type { LoadGoal, LoadMetric } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
-import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { tell } from '../../../output/words/findings.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import { breachOf, type Engine, type LoadMiss, type LoadRisk, type LoadSample } from '../../engine/index.ts';
@@ -19,6 +19,7 @@ import { timeoutsInQueue } from '../../services/traffic/node-waits.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
 import { stationText } from '../../wording/load-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
+import { noteStrictLimit } from '../limits.ts';
 
 /** A stall that fills the queues. Unlike a pause, it starts no failover that would take the load away. */
 const stall = { factor: 20, timeouts: 5 };
@@ -41,7 +42,7 @@ export class LoadFindings {
   ) {}
 
   /** DS3907 */
-  missed(goal: LoadGoal<number>, miss: LoadMiss): Finding {
+  missed(goal: LoadGoal, miss: LoadMiss): Finding {
     const { graph } = this.engine;
     const { measure, limit, span } = goal;
     const { sample, value } = miss;
@@ -50,6 +51,7 @@ export class LoadFindings {
       busiest && (measure !== 'failures' || busiest.utilization > busy)
         ? [{ kind: 'busy', ...nameServers(graph, busiest.station), utilization: busiest.utilization }]
         : [];
+    const notes = noteStrictLimit(goal, value);
     const compared: Fact = { kind: 'load-goal', figure: measure, value, limit, isEstimate: miss.isEstimate };
     const figure =
       measure === 'failures'
@@ -70,6 +72,7 @@ export class LoadFindings {
         ),
       ),
       help: sample.isDetour ? 'Add a faster backup link, or make fewer calls.' : adviseOnMiss(measure, busiest?.utilization ?? 0),
+      ...(notes.length > 0 && { notes }),
       numbers: { [measure]: value, goal: limit },
       replay: this.replayOf(this.faultsOf(sample), { ...figure, ...(sample.phase && { phase: sample.phase }) }),
     };
@@ -172,7 +175,7 @@ export class LoadFindings {
   }
 }
 
-function adviseOnMiss(measure: LoadGoal<number>['measure'], utilization: number): string {
+function adviseOnMiss(measure: LoadMetric, utilization: number): string {
   if (measure === 'utilization' || utilization > busy) return 'Add nodes there, or send it fewer calls.';
   if (measure === 'failures') return 'Raise the timeouts and limits on its way, or move an item to `prefers`.';
   return 'Make fewer calls, or shorten their `cpu` or their links.';

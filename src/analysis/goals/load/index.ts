@@ -4,8 +4,9 @@ import { uniqueBy } from '../../../base/group-by.ts';
 import { isClose } from '../../../base/traffic.ts';
 import { allOf, gapsOf, harmsOf, leaveOpen, mapNonEmpty, type Verdict } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
+import type { LoadGoal } from '../../../language/model/service-goal.ts';
+import { hasLoadGoals, listLoadGoals } from '../../../language/model/service-goal.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
-import type { LoadGoal } from '../../../language/model/traffic.ts';
 import { type Assessment, type Engine, isWorkLimit, type LoadGap, type LoadMiss, type LoadRisk } from '../../engine/index.ts';
 import { groupsOf, sizeFixes } from '../../fixes/candidates.ts';
 import { gapReason } from '../../harms/gap-words.ts';
@@ -24,7 +25,7 @@ import { describeLoadChanges, listLoadCases, listLoadLimits, measureLoad } from 
 import { LoadFindings } from './findings.ts';
 
 interface LoadScore extends Score {
-  readonly goal: LoadGoal<number>;
+  readonly goal: LoadGoal;
   readonly cases: readonly { readonly faults: FaultModel | null; readonly verdict: Verdict<LoadMiss, LoadGap> }[];
 }
 
@@ -37,8 +38,8 @@ export const loadGoal: GoalKind<Service, LoadScore> = {
   listDecisions: listRetryDecisions,
 
   score(card, service) {
-    return (service.loadGoals ?? []).map((goal) => {
-      const cases = mapNonEmpty(listLoadCases(card, service), (each) => ({ faults: each.faults, verdict: loadVerdict(each, goal) }));
+    return listLoadGoals(service).map((goal) => {
+      const cases = mapNonEmpty(listLoadCases(card, service, goal), (each) => ({ faults: each.faults, verdict: loadVerdict(each, goal) }));
       return { faults: null, part: goal.measure, goal, cases, verdict: allOf(mapNonEmpty(cases, ({ verdict }) => verdict)) };
     });
   },
@@ -73,14 +74,14 @@ export const loadGoal: GoalKind<Service, LoadScore> = {
   },
 };
 
-function listMisses(card: Scorecard, service: Service, model: FaultModel): { goal: LoadGoal<number>; miss: LoadMiss }[] {
+function listMisses(card: Scorecard, service: Service, model: FaultModel): { goal: LoadGoal; miss: LoadMiss }[] {
   return card.get(loadGoal, service).flatMap(({ goal, cases }) => {
     const misses = cases.flatMap(({ faults, verdict }) => (faults === model ? harmsOf(verdict) : []));
     return misses.map((miss) => ({ goal, miss }));
   });
 }
 
-function loadVerdict({ load }: Assessment, goal: LoadGoal<number>): Verdict<LoadMiss, LoadGap> {
+function loadVerdict({ load }: Assessment, goal: LoadGoal): Verdict<LoadMiss, LoadGap> {
   return load ? load.verdictOn(goal) : leaveOpen({ kind: 'no-capacity' });
 }
 
@@ -96,7 +97,7 @@ function explainMisses(sheet: Sheet, service: Service, { goal, cases }: LoadScor
   for (const { faults, miss } of misses[0]?.faults === null ? misses.slice(0, 1) : misses) {
     const nodes = bottleneckOf(engine.graph, miss.sample.hops)?.station.pool.nodes ?? [];
     const missed = new LoadFindings(engine, service, faults).missed(goal, miss);
-    const search = addNodes(nodes, listLoadCases(sheet.card, service), isMet, (each) => loadVerdict(each, goal).kind === 'holds');
+    const search = addNodes(nodes, listLoadCases(sheet.card, service, goal), isMet, (each) => loadVerdict(each, goal).kind === 'holds');
     const finding = addFinding(sheet, missed, search, adviseSharing(engine.graph, service.index, nodes));
     const isOverloaded = !miss.sample.serves && engine.assess(service.index, faults).stop?.cause.kind === 'needs';
     if (isOverloaded) sheet.report.use(Stops).addConsequence(service, faults, finding);
@@ -110,7 +111,7 @@ function explainRisks(sheet: Sheet, service: Service): void {
   if (sources.length === 0) return;
   const all = listLoadCases(sheet.card, service);
   const asked =
-    sources.some(({ retries }) => retries > 0) || service.loadGoals || service.survives
+    sources.some(({ retries }) => retries > 0) || hasLoadGoals(service) || service.survives
       ? all
       : all.filter(
           ({ faults, gaps, load }) => faults === null || load?.mayBeBusy || gaps.some(({ kind }) => kind === 'surges' || kind === 'detour'),
@@ -185,7 +186,7 @@ function describeGaps(engine: Engine, { goal, cases }: LoadScore): GapItem[] {
   );
 }
 
-function loadGapText({ graph }: Engine, { measure, limit }: LoadGoal<number>, model: FaultModel | null, gap: LoadGap): string {
+function loadGapText({ graph }: Engine, { measure, limit }: LoadGoal, model: FaultModel | null, gap: LoadGap): string {
   if (gap.kind === 'untimed') return untimedText(graph, gap.part);
   if (gap.kind === 'no-capacity') return 'no requests reach a node of it that has a `capacity` or a `cpu`';
   if (gap.kind === 'unserved') return `no request gets through${model ? ` under \`${model.name}\`` : ''}`;

@@ -1,5 +1,6 @@
 import type { ForbiddingFigure } from '../../../base/repair.ts';
 import { goalUnder, type Service } from '../../../language/model/service.ts';
+import { findDowntimeLimit } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { type Course, type Engine, exceeds, type LostData, type Recovery } from '../../engine/index.ts';
 import { withUsedDeployments } from '../../facts/pauses.ts';
@@ -58,8 +59,8 @@ export function findRecoveryObstacles(
   isOnlyData: boolean,
 ): Obstacle[] {
   const goal = goalUnder(service, model.name);
-  const rto = goal?.rto ?? service.goals.downtime?.limit;
-  if (rto === undefined || !engine.outageOf({}).isUp(service.index)) return [];
+  const rto = goal?.rto ?? findDowntimeLimit(service, model.name);
+  if (rto === null || !engine.outageOf({}).isUp(service.index)) return [];
   const recovery = engine.assess(service.index, model).recovery as Recovery;
   const finder = new ObstacleFinder(engine, service, model, { rto, rpo: goal?.rpo ?? 0 }, listTrapped);
   const delays = isOnlyData ? [] : recovery.delays();

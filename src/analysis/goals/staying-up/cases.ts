@@ -1,5 +1,6 @@
 import { asAnswer, type Verdict, verdictOn } from '../../../base/verdict.ts';
 import { goalUnder, type RecoveryGoal, type Service } from '../../../language/model/service.ts';
+import { findDowntimeLimit, type Goal, listGoals } from '../../../language/model/service-goal.ts';
 import type { System } from '../../../language/model/system.ts';
 import { type Assessment, type Gap, type Harm, isWorkLimit } from '../../engine/index.ts';
 import { judgedByGoals } from '../../needs/judged-by-goals.ts';
@@ -19,12 +20,19 @@ export function listCases(card: Scorecard, service: Service): Assessment[] {
   return models.map((model) => card.engine.assess(service.index, model));
 }
 
+/** A service under each fault model that a goal covers. */
+export function listCasesOf(card: Scorecard, service: Service, { faultModels }: Goal): Assessment[] {
+  if (!faultModels) return listCases(card, service);
+  const named = card.system.faultModels.filter(({ name }) => faultModels.includes(name));
+  return named.map((model) => card.engine.assess(service.index, model));
+}
+
 /** What the goals of a component ask of its outages under one fault model. */
 export interface Demand {
   readonly stated: RecoveryGoal | null;
   /** The longest outage that is allowed, in ns. */
   readonly limit: number | null;
-  /** Whether `survives` lines leave out this fault model. */
+  /** Whether `survives` lines leave out this fault model, and no goal for downtime names it. */
   readonly isExempt: boolean;
 }
 
@@ -33,8 +41,9 @@ export function findDemand(system: System, component: number, model: string | un
   const service = system.services[component];
   if (service === undefined) return { stated: null, limit: null, isExempt: false };
   const stated = goalUnder(service, model);
-  const isExempt = model !== undefined && stated === null && judgedByGoals(system).has(service.name);
-  return { stated, limit: isExempt ? null : (stated?.rto ?? service.goals.downtime?.limit ?? null), isExempt };
+  const isNamed = listGoals(service, 'downtime').some(({ faultModels }) => model !== undefined && faultModels?.includes(model));
+  const isExempt = model !== undefined && stated === null && !isNamed && judgedByGoals(system).has(service.name);
+  return { stated, limit: isExempt ? null : (stated?.rto ?? findDowntimeLimit(service, model)), isExempt };
 }
 
 /** The deployments behind a service that declare a risk of stopping under a fault model that it survives otherwise. */

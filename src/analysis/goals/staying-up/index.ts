@@ -1,5 +1,6 @@
 import { formatDuration, listed } from '../../../base/units.ts';
 import type { Service } from '../../../language/model/service.ts';
+import { findDowntimeLimit } from '../../../language/model/service-goal.ts';
 import { phraseFaults } from '../../../output/words/faults.ts';
 import { type Assessment, OutageLengths, type TemporaryStop } from '../../engine/index.ts';
 import { serviceDoubt } from '../../harms/gap-words.ts';
@@ -57,7 +58,7 @@ function explainCase(sheet: Sheet, service: Service, { gaps, briefStop, stop, fa
 function explainBriefStop({ card, assumedHere }: Sheet, service: Service, { disruption, breach }: TemporaryStop): void {
   const length = disruption.length ?? 0;
   // An outage that exceeds the downtime goal is known to be intolerable, and that goal reports it.
-  if (length > (service.goals.downtime?.limit ?? length)) return;
+  if (length > (findDowntimeLimit(service, disruption.model.name) ?? length)) return;
   const stop = `\`${service.name}\` stops for up to ${formatDuration(length)} if ${phraseFaults(explainTrigger(card.system, disruption.model, breach))}`;
   assumedHere(`you can tolerate short outages (${stop}${longerFailover(card.use(OutageLengths).boundFailover(service.index), length)})`);
 }

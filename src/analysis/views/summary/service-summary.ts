@@ -97,7 +97,7 @@ export function summarizeService(card: Scorecard, service: Service, remarks: Rem
     availability: yearly
       ? { goal: yearly.goal.limit, holds: asAnswer(yearly.verdict), down: yearly.down, isComplete: yearly.isComplete }
       : null,
-    downtime: longest ? { goal: longest.value, holds: answerFor(downtimeGoal) } : null,
+    downtime: longest ? { goal: Math.round(longest.value), holds: answerFor(downtimeGoal) } : null,
     servesCutOff: card.get(partitionGoal, service).length > 0 ? answerFor(partitionGoal) : null,
     ...(card.get(loadGoal, service).length > 0 && { meetsLoadGoals: answerFor(loadGoal) }),
     ...(stated.length > 0 && { statesGoals: true }),

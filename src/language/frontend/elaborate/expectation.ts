@@ -1,5 +1,7 @@
+import type { Span } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
 import { isCriterion } from '../../model/builtins/criteria.ts';
+import { metricTable } from '../../model/builtins/metrics.ts';
 import type { Expression } from '../../model/code.ts';
 import type { ExpectationCode } from '../../model/system-code.ts';
 import { walkExpression } from '../../model/walk.ts';
@@ -9,23 +11,45 @@ import { didYouMean } from '../suggestions.ts';
 import { nameSpanOf, spanOf, textOf } from '../syntax.ts';
 import { BOOL, typeToString } from '../types/type.ts';
 import { elaborateExpression } from './expressions.ts';
-import { elaborateCondition } from './fault-states.ts';
-import { expectationScope, expectationWord } from './metrics.ts';
+import { elaborateCondition, namesIn } from './fault-states.ts';
+import { expectationScope, expectationWord, isOfNodes, type MetricDefaults } from './metrics.ts';
 import { preferEarlier } from './precedence.ts';
 import type { NamedSymbol } from './scope.ts';
 import { runMember, type SystemContext } from './system-context.ts';
 import { reportAmbiguous } from './workload.ts';
 
+/** An `expect` line, or a `requires` line that is left to runs. */
+export interface ExpectedLine extends MetricDefaults {
+  readonly condition: ExpressionNode;
+  readonly span: Span;
+}
+
 /** Elaborates an `expect` line, whose `reachable` may also use `extra`. Returns null after reporting an error. */
 export function elaborateExpectation(node: Expect, system: SystemContext, extra?: NamedSymbol): ExpectationCode | null {
-  const { condition } = node;
+  return elaborateExpected({ condition: node.condition, nodes: node.nodes, service: null, span: spanOf(node) }, system, extra);
+}
+
+export function elaborateExpected(line: ExpectedLine, system: SystemContext, extra?: NamedSymbol): ExpectationCode | null {
+  const { condition, nodes, span } = line;
+  if (nodes && !canCountOnly(nodes, condition, system)) return null;
   const expect = elaborateNonMetric(condition, system, extra);
   if (expect === null) return null;
-  const more = { text: textOf(condition), span: spanOf(node) };
+  const more = { text: nodes ? `${textOf(condition)} on ${textOf(nodes)}` : textOf(condition), span };
   if (expect) return { ...more, expect };
-  const value = elaborateExpression(condition, BOOL, expectationScope(system), system.context);
+  const value = elaborateExpression(condition, BOOL, expectationScope(system, line), system.context);
   if (value.type.kind === 'Error' || callsNodes(value, system)) return null;
   return { ...more, expect: { kind: 'metric', condition: value } };
+}
+
+/** Reports an `on` that some metric of the condition would ignore. */
+function canCountOnly(nodes: ExpressionNode, condition: ExpressionNode, { context }: SystemContext): boolean {
+  const named = namesIn(condition).filter((name) => metricTable.has(name));
+  const other = named.find((name) => !isOfNodes(name));
+  if (named.length > 0 && other === undefined) return true;
+  context.error('DS1260', spanOf(nodes), `${other ? `\`${other}\`` : 'this condition'} can't be limited to some nodes`, {
+    help: `Remove \`on ${textOf(nodes)}\`. It works with ${listed([...metricTable.keys()].filter(isOfNodes), 9)}.`,
+  });
+  return false;
 }
 
 /** Reports calls of `hash` and `text`, which only node code can evaluate. Returns whether there were any. */

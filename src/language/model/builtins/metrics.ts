@@ -1,12 +1,21 @@
 import type { Unit } from '../../../base/units.ts';
 import type { WordEntry } from './word.ts';
 
-/** A metric that `expect` can measure. The signature gives its argument and its type. */
+export type SubjectKind = 'service' | 'operation' | 'deployment';
+
+/** A metric of `requires` and `expect` lines. The signature gives its argument and its type. */
 export interface MetricEntry extends WordEntry {
   readonly unit: Unit;
+  /** What it can be about, if it is about callers. A line that leaves that out means the first kind that the system has. */
+  readonly subjects?: readonly SubjectKind[];
+  /** Set if `check` calculates it for a service: whether a goal gives an upper or a lower limit. */
+  readonly limit?: 'upper' | 'lower';
 }
 
 type Metrics = Readonly<Record<string, MetricEntry>>;
+
+const anySubject: readonly SubjectKind[] = ['service', 'operation', 'deployment'];
+const ofProtocols: readonly SubjectKind[] = ['operation', 'deployment'];
 
 export const eventMetrics = {
   count: {
@@ -29,30 +38,36 @@ export const operationMetrics = {
     summary: 'Answered calls per second, of an operation or a service.',
     example: 'expect throughput(Submit) >= 100/s',
     unit: 'rate',
+    subjects: anySubject,
   },
   success: {
     signature: 'success(operation: Operation): Real',
     summary: 'The share of calls that are answered in time, and not with an error (`fails`).',
     example: 'expect success(Submit) >= 99.9%',
     unit: 'ratio',
+    subjects: anySubject,
+    limit: 'lower',
   },
   messages_per: {
     signature: 'messages_per(operation: Operation): Real',
     summary: 'Messages that the protocol sends per answered call.',
     example: 'expect messages_per(Submit) <= 8',
     unit: 'number',
+    subjects: ofProtocols,
   },
   rounds: {
     signature: 'rounds(operation: Operation): Real',
     summary: 'The median number of sequential message delays between a call and its answer.',
     example: 'expect rounds(Submit) <= 4',
     unit: 'number',
+    subjects: ofProtocols,
   },
   repeated_results: {
     signature: 'repeated_results(operation: Operation): Int',
     summary: 'The number of calls that got the same result as an earlier one. For a generator of ids, it must be 0.',
     example: 'expect repeated_results(Submit) <= 1000',
     unit: 'number',
+    subjects: ofProtocols,
   },
 } as const satisfies Metrics;
 
@@ -61,15 +76,18 @@ export const failoverMetrics = {
   downtime: {
     signature: 'downtime(operation: Operation): Duration',
     summary:
-      'The longest time in which calls were waiting and none was answered, after the cold start. For a service or deployment, its longest outage.',
+      'The longest time in which calls were waiting and none was answered, after the cold start. For a service or deployment, its longest outage. In `check`, a failover counts with its 99th percentile.',
     example: 'expect downtime(Submit) <= 5s',
     unit: 'duration',
+    subjects: anySubject,
+    limit: 'upper',
   },
   lost_writes: {
     signature: 'lost_writes(operation: Operation): Int',
     summary: 'The number of acknowledged writes that are gone at the end of a run. Calls must write `unique` values.',
     example: 'expect lost_writes(Submit) == 0',
     unit: 'number',
+    subjects: ofProtocols,
   },
   anomalies: {
     signature: 'anomalies(operation: Operation): Int',
@@ -77,6 +95,7 @@ export const failoverMetrics = {
       "The number of anomalies in all calls to the program that offers the operation. Its external protocol must name one of Maelstrom's workloads.",
     example: 'expect anomalies(Txn) == 0',
     unit: 'number',
+    subjects: ofProtocols,
   },
 } as const satisfies Metrics;
 
@@ -87,12 +106,28 @@ export const serviceMetrics = {
       'The longest span of writes that a store of the service or deployment loses through a promotion, a restore or its destruction. Losses that an `accept` line covers are left out.',
     example: 'expect lost_data(Checkout) <= 1min',
     unit: 'duration',
+    subjects: ['service', 'deployment'],
   },
   utilization: {
     signature: 'utilization(service: Service): Real',
-    summary: 'The share of the run for which the busiest node behind the service is busy with requests.',
+    summary:
+      'The share of the run for which the busiest node behind the service is busy with requests. `check` takes the worst moment after any allowed fault.',
     example: 'expect utilization(Checkout) <= 80%',
     unit: 'ratio',
+    subjects: ['service'],
+    limit: 'upper',
+  },
+} as const satisfies Metrics;
+
+/** No run is long enough to measure these. */
+export const yearlyMetrics = {
+  availability: {
+    signature: 'availability(service: Service): Real',
+    summary: 'The share of a year for which the service is up (its SLO), from `mtbf` and `mttr`. Failovers count as downtime.',
+    example: 'requires availability >= 99.99%',
+    unit: 'ratio',
+    subjects: ['service'],
+    limit: 'lower',
   },
 } as const satisfies Metrics;
 
@@ -154,6 +189,8 @@ export const callDurations = {
     summary: 'The time from each call of an operation or a service to its answer.',
     example: 'expect p99(latency(Submit)) <= 500ms',
     unit: 'duration',
+    subjects: anySubject,
+    limit: 'upper',
   },
 } as const satisfies Metrics;
 
@@ -228,6 +265,7 @@ export const spreadMetrics = {
   },
 } as const satisfies Metrics;
 
+/** What runs measure. */
 export const metrics = {
   ...eventMetrics,
   ...operationMetrics,
@@ -239,6 +277,9 @@ export const metrics = {
   ...networkMetrics,
   ...spreadMetrics,
 } as const;
+
+/** All metrics, by their names. */
+export const metricTable: Map<string, MetricEntry> = new Map(Object.entries({ ...metrics, ...yearlyMetrics }));
 
 interface StatisticEntry extends WordEntry {
   /** The quantile, from 0 to 1; null for the mean. */

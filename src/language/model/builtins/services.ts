@@ -203,44 +203,6 @@ export const corruptAction: WordEntry = {
   example: 'at 30s corrupt(orders)',
 };
 
-/** What can follow `requires` in a service. */
-export const serviceGoals = {
-  availability: {
-    operator: '>=',
-    signature: 'requires availability >= SHARE',
-    summary: 'The minimum fraction of time that the service must be up (its SLO). Failovers count as downtime.',
-    example: 'requires availability >= 99.99%',
-  },
-  downtime: {
-    operator: '<=',
-    signature: 'requires downtime <= DURATION',
-    summary: 'How long one outage may last under the fault models (its RTO). A failover counts with its 99th percentile.',
-    example: 'requires downtime <= 1min',
-  },
-} as const satisfies Readonly<Record<string, WordEntry & { readonly operator: string }>>;
-
-/** The goals for load. They apply under every fault model that the service must survive, whenever it is up. */
-export const loadGoals = {
-  latency: {
-    operator: '<=',
-    signature: 'requires STATISTIC(latency) <= DURATION',
-    summary: 'How long a request may take, with queues, after any allowed fault. The statistic is `mean`, `p50`, `p90`, `p99` or `p999`.',
-    example: 'requires p99(latency) <= 100ms',
-  },
-  utilization: {
-    operator: '<=',
-    signature: 'requires utilization <= SHARE',
-    summary: 'How busy the busiest node behind the service may be after any allowed fault.',
-    example: 'requires utilization <= 70%',
-  },
-  success: {
-    operator: '>=',
-    signature: 'requires success >= SHARE',
-    summary: 'How many requests must get through all timeouts and limits after any allowed fault.',
-    example: 'requires success >= 99%',
-  },
-} as const satisfies Readonly<Record<string, WordEntry & { readonly operator: string }>>;
-
 export const partitionGoal: WordEntry = {
   signature: 'requires serves NODES when cut off from NODES',
   summary: 'The service must stay up on this side of a partition. Without `from`, the side is cut off from all other nodes.',

@@ -10,6 +10,7 @@ import type { Expression } from '../code.ts';
 import type { Exploration } from '../exploration.ts';
 import type { RateRange } from '../load-search.ts';
 import { searchesLoad } from '../load-search.ts';
+import { listGoalsOf } from '../measured-goal.ts';
 import { LinkFinder } from '../network/link-finder.ts';
 import { type Expectation, type FaultAction, measuresService, type Scenario, type ScenarioCall } from '../scenario.ts';
 import { spanKey } from '../span-key.ts';
@@ -88,7 +89,12 @@ function expandScenario(
       },
     );
   }
-  rejectProbedHistories(context, code);
+  const goals = listGoalsOf(code, context.code).flatMap((goal) => expandExpectation(context, goal, deployments) ?? []);
+  const expectations: Expectation[] = [
+    ...code.expectations.flatMap((expectation) => expandExpectation(context, expectation, deployments) ?? []),
+    ...goals.map((goal): Expectation => ({ ...goal, isGoal: true })),
+  ];
+  rejectProbedHistories(context, code.name, expectations);
   return {
     name: code.name,
     span: code.span,
@@ -109,17 +115,17 @@ function expandScenario(
     ...(started === 'affected' && { deployments: started }),
     schedule,
     seed,
-    expectations: code.expectations.flatMap((expectation) => expandExpectation(context, expectation, deployments) ?? []),
+    expectations,
   };
 }
 
 /** The probes of a service write values that no history contains, so reads of them would look like violations. */
-function rejectProbedHistories(context: ExpandContext, { name, expectations }: ScenarioCode): void {
+function rejectProbedHistories(context: ExpandContext, name: string, expectations: readonly Expectation[]): void {
   const history = expectations.find(({ expect }) => expect.kind === 'history');
   if (history === undefined || !expectations.some(({ expect }) => expect.kind === 'metric' && measuresService(expect.condition))) return;
   context.report('DS2001', 'error', history.span, `\`${name}\` can't both check a history and measure a service.`, {
     why: 'dsys measures a service by writing probe values, and reads of those values would break the history.',
-    help: 'Move one of the two expectations to a scenario of its own.',
+    help: 'Put one of the two in an `expect` line of a scenario of its own.',
   });
 }
 

@@ -4,6 +4,7 @@ import { once } from '../../../base/once.ts';
 import { hottestShare, type Load, type LoadDoubt, type Pool, unluckyShare } from '../../../base/traffic.ts';
 import { capacityOfNode } from '../capacity.ts';
 import { allNeeds, type Need, type Service } from '../service.ts';
+import { hasLoadGoals } from '../service-goal.ts';
 import type { System } from '../system.ts';
 import type { TrafficSource } from '../traffic.ts';
 import { type Fallback, Flow, type Flowing, isPoolNeed, type PoolNeed, type Threshold, type Use } from './flow.ts';
@@ -19,7 +20,7 @@ export function withSharedLoads(system: Flowing, sources: readonly TrafficSource
   const lines = [...services.flatMap(({ needs, prefers }) => [...needs, ...prefers]), ...dependencies.flatMap(({ needs }) => needs)];
   if (sources.length === 0 && !allNeeds(lines).some(isPoolNeed)) return { services, dependencies };
   const flow = new Flow(system, sources);
-  const hasFigures = sources.length > 0 || services.some(({ loadGoals }) => loadGoals);
+  const hasFigures = sources.length > 0 || services.some(hasLoadGoals);
   const loads = new SharedLoads(system, flow, hasStandbys, hasFigures);
   const shared = (needs: readonly Need[]): Need[] => needs.map((line) => loads.rewritten(line));
   return {

@@ -23,7 +23,7 @@ export function scenarioText(scenario: Scenario, system: System, indent = '  '):
   const members = [
     ...(vary ? [`vary ${vary.name} in [${vary.values.map((value) => valueText(value, vary.type, system)).join(', ')}]`] : []),
     ...timed.map(lineOf),
-    ...expectations.map(({ text }) => `expect ${text}`),
+    ...expectations.flatMap(({ text, isGoal }) => (isGoal ? [] : `expect ${text}`)),
   ];
   const replicas = scenario.replicas && `{${nodeNames(system, scenario.replicas).join(', ')}}`;
   const head = `${indent}scenario ${name}${model ? ` under ${model.name}` : ''} (${writtenValues(scenarioAttributes, { ...scenario, replicas }).join(', ')}) {`;

@@ -5,7 +5,14 @@ import type { Replay } from '../../../../src/base/replay.ts';
 import { verdictOn } from '../../../../src/base/verdict.ts';
 import type { Service } from '../../../../src/language/model/service.ts';
 
-export const budgetSyntax = { operator: '<=', signature: 'requires budget <= N', summary: 'A toy.', example: 'requires budget <= 3' };
+export const budgetSyntax = {
+  signature: 'budget(service: Service): Real',
+  summary: 'A toy.',
+  example: 'requires budget <= 3',
+  unit: 'number',
+  subjects: ['service'],
+  limit: 'upper',
+} as const;
 
 /** With `requires budget <= N`, a service may need at most N members of deployments, less the `const discount`. Otherwise one is switched off. */
 export const budgetGoal: GoalKind<Service> = {
@@ -63,7 +70,7 @@ function switchOff({ system }: Scorecard, { name }: Service, faultModel: string 
 }
 
 function measure({ system, engine: { graph } }: Scorecard, { index, goals }: Service): Figure[] {
-  const limit = (goals as { budget?: { limit: number } }).budget?.limit;
+  const limit = goals.find(({ measure }) => (measure as string) === 'budget')?.limit;
   const discount = Number(system.constants.find(({ name }) => name === 'discount')?.value ?? 0);
   const members = neededBy(graph, index)
     .map((each) => componentAt(graph, each))

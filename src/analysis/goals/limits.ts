@@ -1,0 +1,34 @@
+import { groupBy } from '../../base/group-by.ts';
+import { covers, type Goal } from '../../language/model/service-goal.ts';
+import type { FaultModel, System } from '../../language/model/system.ts';
+import type { Figure } from '../scorecard/scorecard.ts';
+
+export interface GoalLimit<Measure extends Goal['measure'] = Goal['measure']> extends Figure {
+  readonly part: Measure;
+  /** Whether a fault model only repeats the limit of the goal without `under`. */
+  readonly isInherited: boolean;
+}
+
+/** For each metric, the limit without `under`, and then the tightest one under each fault model. So `diff` sees through a moved `under`. */
+export function listGoalLimits<Measure extends Goal['measure']>(
+  { faultModels }: System,
+  goals: readonly (Goal & { readonly measure: Measure })[],
+): GoalLimit<Measure>[] {
+  return [...groupBy(goals, ({ measure }) => measure)].flatMap(([part, same]) => {
+    const findLimit = (model: FaultModel | null): number =>
+      Math.min(...same.flatMap((goal) => (covers(goal, model?.name) ? goal.limit : [])));
+    return [null, ...faultModels].flatMap((faults) => {
+      const value = findLimit(faults);
+      return value === Infinity ? [] : { faults, part, value, isInherited: faults !== null && value === findLimit(null) };
+    });
+  });
+}
+
+export function describeFaults({ faults }: Figure): string {
+  return faults ? ` under \`${faults.name}\`` : '';
+}
+
+/** Explains a miss whose figure looks as if it met the goal. */
+export function noteStrictLimit({ isStrict, limit }: Goal, value: number): string[] {
+  return isStrict && Math.abs(value - limit) <= 1e-3 * limit ? ['The goal excludes its limit. To allow it, write `<=` or `>=`.'] : [];
+}

@@ -1,0 +1,83 @@
+import { metricTable, statistics } from '../../model/builtins/metrics.ts';
+import type { Expression } from '../../model/code.ts';
+import type { Goal } from '../../model/service-goal.ts';
+import type { Binary, NameUse } from '../generated/ast.ts';
+import { didYouMean } from '../suggestions.ts';
+import { nameSpanOf, spanOfProperty } from '../syntax.ts';
+import { DURATION, REAL } from '../types/type.ts';
+import { elaborateExpression } from './expressions.ts';
+import { namesIn } from './fault-states.ts';
+import type { GoalClause } from './goal-clauses.ts';
+import { findOwnService, resolveSubject } from './metric-subjects.ts';
+import { expectationWord } from './metrics.ts';
+import type { SystemContext } from './system-context.ts';
+
+/** A clause of the form `METRIC(SERVICE) <= LIMIT` or `STATISTIC(latency(SERVICE)) <= LIMIT`. */
+export interface CalculatedClause {
+  readonly clause: GoalClause;
+  readonly comparison: Binary;
+  readonly metric: NameUse;
+  readonly statistic: NameUse | null;
+  readonly service: string;
+}
+
+const operators: Readonly<Record<'upper' | 'lower', readonly string[]>> = { upper: ['<=', '<'], lower: ['>=', '>'] };
+
+/** Null if `check` can't calculate the clause. A queue has no longest wait, so that includes `max(latency)`. */
+export function readCalculatedGoal(clause: GoalClause, system: SystemContext): CalculatedClause | null {
+  const { condition: comparison, nodes } = clause;
+  if (nodes || comparison.$type !== 'Binary' || comparison.left.$type !== 'NameUse') return null;
+  if (![...operators.upper, ...operators.lower].includes(comparison.operator)) return null;
+  if (namesIn(comparison.right).some((name) => metricTable.has(name) && !system.scope.find(name))) return null;
+  const { left } = comparison;
+  const statistic = Object.hasOwn(statistics, left.name) && left.name !== 'max' ? left : null;
+  const metric = statistic ? findOnlyArgument(statistic) : respell(left);
+  if (!metric || !metricTable.get(metric.name)?.limit || (metric.name === 'latency') !== (statistic !== null)) return null;
+  const service = findOwnService(metric, clause.service, system);
+  return service === null ? null : { clause, comparison, metric, statistic, service };
+}
+
+function findOnlyArgument({ arguments: given }: NameUse): NameUse | null {
+  const [first, other] = given?.items ?? [];
+  return first?.value?.$type === 'NameUse' && !other ? first.value : null;
+}
+
+function respell(metric: NameUse): NameUse {
+  return metric.name === 'utilisation' ? { ...metric, name: 'utilization' } : metric;
+}
+
+/** Adds a goal to the earlier ones of its service. */
+export function addCalculatedGoal(goals: Goal<Expression>[], read: CalculatedClause, system: SystemContext): void {
+  const { context, scope } = system;
+  const { clause, comparison, metric, statistic } = read;
+  for (const word of statistic ? [statistic, metric] : [metric]) context.use(nameSpanOf(word), expectationWord(word.name).declaration);
+  // This records the use of the service's name.
+  resolveSubject(metric, clause.service, system);
+  const { faultModels, span } = clause;
+  const measure = (statistic?.name ?? (metric.name === 'success' ? 'failures' : metric.name)) as Goal['measure'];
+  const type = metricTable.get(metric.name)?.unit === 'duration' ? DURATION : REAL;
+  const limit = elaborateExpression(comparison.right, type, scope, context);
+  reportMistakes(read, system);
+  const earlier = goals.find((goal) => goal.measure === measure && `${goal.faultModels}` === `${faultModels}`);
+  if (earlier) {
+    context.error('DS1270', nameSpanOf(statistic ?? metric), `\`${read.service}\` already has this goal`, {
+      help: 'Keep the stricter one.',
+      labels: [{ span: earlier.span, message: 'the first one' }],
+    });
+  }
+  const isStrict = comparison.operator === '<' || comparison.operator === '>';
+  goals.push({ measure, limit, span, ...(isStrict && { isStrict }), ...(faultModels && { faultModels }) });
+}
+
+function reportMistakes({ clause, comparison, metric }: CalculatedClause, { context }: SystemContext): void {
+  const right = operators[metricTable.get(metric.name)?.limit ?? 'upper'];
+  if (!right.includes(comparison.operator)) {
+    const at = spanOfProperty(comparison, 'operator');
+    context.error('DS1270', at, `a goal for \`${metric.name}\` is written with \`${right[0]}\``, didYouMean(right[0], at));
+  }
+  if (metric.name !== 'availability' || !clause.faultModels) return;
+  const { underSpan: span } = clause;
+  context.error('DS1270', span, "availability follows from failure rates, so it can't have a fault model", {
+    fixes: [{ title: `Remove \`${context.textOf(span).trim()}\``, edits: [{ span, text: '' }], preferred: true }],
+  });
+}

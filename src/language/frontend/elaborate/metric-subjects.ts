@@ -1,0 +1,211 @@
+import { uniqueBy } from '../../../base/group-by.ts';
+import { listed } from '../../../base/units.ts';
+import {
+  callDurations,
+  eventMetrics,
+  metricTable,
+  operationMetrics,
+  runDurations,
+  type SubjectKind,
+} from '../../model/builtins/metrics.ts';
+import type { NameUse, ScenarioCall, WorkloadCall } from '../generated/ast.ts';
+import { didYouMean, nearest } from '../suggestions.ts';
+import { spanOf } from '../syntax.ts';
+import { calledAs, type ElaboratedRun, type Qualifier, runMember, type SystemContext } from './system-context.ts';
+import { oneOffered, resolveOffered } from './workload.ts';
+
+/* What a metric is about: what its argument names, or else the only thing that it can mean. */
+
+/** `service` counts through the services of the system, and then its deployments. */
+type Subject =
+  | { readonly service: number; readonly name: string }
+  | { readonly operation: string; readonly deployment: number; readonly of?: string };
+
+interface Candidate {
+  /** As an argument would name it. */
+  readonly text: string;
+  readonly subject: Subject;
+}
+
+/** Runs measure these for a deployment itself, and its other metrics for its calls. */
+const ofStores: readonly string[] = ['downtime', 'lost_data'];
+
+export function listOwnServices({ services, externals }: SystemContext): string[] {
+  return [...services.keys()].filter((name) => !externals.has(name));
+}
+
+/** The service of the system that a metric is about. Unlike `resolveSubject`, it reports nothing. */
+export function findOwnService(node: NameUse, enclosing: string | null, system: SystemContext): string | null {
+  const own = listOwnServices(system);
+  if (!node.arguments) return enclosing ?? (own.length === 1 ? (own[0] as string) : null);
+  const named = findOnlyName(node);
+  return named && own.includes(named.name) && meansService(node, named, system) ? named.name : null;
+}
+
+/** Resolves the subject of a metric about callers. Returns null after reporting an error. */
+export function resolveSubject(node: NameUse, enclosing: string | null, system: SystemContext): Subject | null {
+  if (!node.arguments) return chooseOnly(node, listImplied(node, enclosing, system), system);
+  const named = findOnlyName(node);
+  const service = named && meansService(node, named, system) && system.services.get(named.name);
+  if (named && service) {
+    system.context.use(named.span, service);
+    return describeService(named.name, system).subject;
+  }
+  if (named && meansDeployment(node, named, system)) {
+    const deployed = system.resolveRun(named);
+    return deployed ? chooseOnly(node, listOfDeployment(node, deployed, system), system) : null;
+  }
+  if (!allows(node, 'operation') || (named && !isOperation(named, system))) return reportWrongSubject(node, named, system);
+  const operation = resolveMember(node, 'operations', system);
+  return operation && { operation: operation.name, ...operation.run };
+}
+
+function allows({ name }: NameUse, kind: SubjectKind): boolean {
+  return metricTable.get(name)?.subjects?.includes(kind) ?? false;
+}
+
+/** The only argument, if it is a name without a qualifier. */
+function findOnlyName(node: NameUse): Qualifier | null {
+  const [first, ...others] = node.arguments?.items ?? [];
+  const named = runMember(first?.value);
+  return named && !named.of && others.length === 0 ? named : null;
+}
+
+function isOperation({ name }: Qualifier, system: SystemContext): boolean {
+  return system.offered('operations', name).length > 0;
+}
+
+/** An operation of the same name hides a service, except in the metrics that only services have, and in `downtime`. */
+function meansService(node: NameUse, named: Qualifier, system: SystemContext): boolean {
+  if (!allows(node, 'service') || !system.services.has(named.name) || meansDeployment(node, named, system)) return false;
+  return node.name === 'downtime' || !allows(node, 'operation') || !isOperation(named, system);
+}
+
+/** A service or operation of the same name hides a deployment, except after `deployment:`. */
+function meansDeployment(node: NameUse, named: Qualifier, system: SystemContext): boolean {
+  const exists = system.runNames.has(named.name) || system.deployments.some(({ local }) => local === named.name);
+  const isHidden = system.services.has(named.name) || isOperation(named, system);
+  return exists && allows(node, 'deployment') && (!isHidden || node.arguments?.items[0]?.name === 'deployment');
+}
+
+function describeService(name: string, { services }: SystemContext): Candidate {
+  return { text: name, subject: { service: [...services.keys()].indexOf(name), name } };
+}
+
+function listImplied(node: NameUse, enclosing: string | null, system: SystemContext): Candidate[] {
+  const services = enclosing === null ? listOwnServices(system) : [enclosing];
+  if (allows(node, 'service') && services.length > 0) return services.map((name) => describeService(name, system));
+  const operations = allows(node, 'operation') ? listCalled(system.deployments, system) : [];
+  if (operations.length > 0 || !allows(node, 'deployment')) return operations;
+  return system.deployments.flatMap((deployed) => listOfDeployment(node, deployed, system));
+}
+
+function listOfDeployment(node: NameUse, deployed: ElaboratedRun, system: SystemContext): Candidate[] {
+  if (!ofStores.includes(node.name)) return listCalled([deployed], system);
+  const name = calledAs(deployed);
+  return [{ text: name, subject: { service: system.services.size + deployed.run, name } }];
+}
+
+function listCalls({ node }: SystemContext): (WorkloadCall | ScenarioCall)[] {
+  return node.members.flatMap((member): (WorkloadCall | ScenarioCall)[] => {
+    if (member.$type === 'Workload') return member.calls;
+    return member.$type === 'Scenario' ? member.members.flatMap((line) => (line.$type === 'TimedAction' && line.call) || []) : [];
+  });
+}
+
+/** The operations of these deployments that workloads and scenarios call. */
+function listCalled(deployments: readonly ElaboratedRun[], system: SystemContext): Candidate[] {
+  const candidates = listCalls(system).flatMap(({ operation, run }) => {
+    const named = deployments.filter((deployed) => run === undefined || run === calledAs(deployed) || run === deployed.local);
+    const isShared = system.offered('operations', operation).length > 1;
+    return system.offered('operations', operation, named).map((deployed): Candidate => {
+      const subject = { operation, deployment: deployed.run };
+      const of = calledAs(deployed);
+      return isShared ? { text: `${of}.${operation}`, subject: { ...subject, of } } : { text: operation, subject };
+    });
+  });
+  return uniqueBy(candidates, ({ text }) => text);
+}
+
+function chooseOnly(node: NameUse, candidates: readonly Candidate[], system: SystemContext): Subject | null {
+  const [only, ...others] = candidates;
+  if (only && others.length === 0) return only.subject;
+  if (system.incomplete) return null;
+  const span = spanOf(node);
+  if (!only) {
+    const lacking = allows(node, 'operation') ? 'no workload or scenario makes a call that it could measure' : 'the system has no service';
+    const help = allows(node, 'operation') ? 'Add a `workload` with a `call`.' : 'Add one, as in `service Shop { needs db }`.';
+    system.context.error('DS1260', span, `\`${node.name}\` is about nothing, because ${lacking}`, { help });
+    return null;
+  }
+  const texts = candidates.map(({ text }) => `${node.name}(${text})`);
+  system.context.error('DS1260', span, `\`${node.name}\` can be about ${listed(candidates.map(({ text }) => text))}`, {
+    help: `Say which, as in \`${texts[0]}\`.`,
+    fixes: texts.slice(0, maxFixes).map((text) => ({ title: `Write \`${text}\``, edits: [{ span, text }] })),
+  });
+  return null;
+}
+
+const maxFixes: number = 5;
+
+function reportWrongSubject(node: NameUse, named: Qualifier | null, system: SystemContext): null {
+  const { context } = system;
+  const workload = system.node.members.filter((member) => member.$type === 'Workload').find(({ name }) => name === named?.name);
+  if (named && workload) {
+    const called = [...new Set(workload.calls.map(({ run, operation }) => (run ? `${run}.${operation}` : operation)))];
+    const advice = didYouMean(called.length === 1 ? called[0] : null, named.span, `Name what it calls: ${listed(called)}.`);
+    context.error('DS1260', named.span, `\`${node.name}\` measures what is called, but \`${named.name}\` is a workload`, advice);
+    return null;
+  }
+  const services = listOwnServices(system);
+  const near = named && allows(node, 'service') ? nearest(named.name, services) : null;
+  if (allows(node, 'operation') && near === null && !services.includes(named?.name ?? '')) {
+    resolveMember(node, 'operations', system);
+    return null;
+  }
+  if (named && system.file.failed.has(named.name)) return null;
+  const kinds = metricTable.get(node.name)?.subjects ?? [];
+  const what = kinds.map((kind) => `${kind === 'operation' ? 'an' : 'a'} ${kind}`).join(' or ');
+  context.error('DS1260', spanOf(node), `\`${node.name}\` needs the name of ${what}`, {
+    ...didYouMean(near, named?.span ?? spanOf(node), adviseOnSubject(node, named, system)),
+  });
+  return null;
+}
+
+function adviseOnSubject(node: NameUse, named: Qualifier | null, system: SystemContext): string {
+  if (node.name === 'lost_data') return 'To count the writes that an operation loses, use `lost_writes`.';
+  if (node.name === 'lost_writes') return 'For a service, use `lost_data`.';
+  const isRun = system.deployments.some((deployed) => calledAs(deployed) === named?.name);
+  if (isRun) return `Add \`service Front { needs ${named?.name} }\`, and write \`${node.name}(Front)\`.`;
+  const implied = listImplied(node, null, system).map(({ text }) => text);
+  return implied.length > 0 ? `It can be about ${listed(implied)}.` : `For example: \`${metricTable.get(node.name)?.example}\`.`;
+}
+
+interface Member {
+  readonly name: string;
+  readonly run: { readonly deployment: number; readonly of?: string };
+}
+
+/** Resolves the event or operation that a metric measures, and the deployment that declares it. */
+export function resolveMember(node: NameUse, of: keyof typeof oneOffered, system: SystemContext, argumentCount = 1, at = 0): Member | null {
+  const { context } = system;
+  const items = node.arguments?.items ?? [];
+  const inner = runMember(items[at]?.value);
+  const what = oneOffered[of];
+  if (items.length !== argumentCount || !inner) {
+    const example = metricTable.get(node.name)?.example;
+    context.error('DS1260', spanOf(node), `\`${node.name}\` needs the name of ${what}`, { help: `For example: \`${example}\`.` });
+    return null;
+  }
+  const other = of === 'events' ? 'operations' : 'events';
+  if (system.offered(of, inner.name).length === 0 && system.offered(other, inner.name).length > 0) {
+    const [others, measuring] =
+      of === 'events' ? ['an operation', { ...operationMetrics, ...callDurations }] : ['an event', { ...eventMetrics, ...runDurations }];
+    context.error('DS1260', inner.span, `\`${node.name}\` measures ${what}, but \`${inner.name}\` is ${others}`, {
+      help: `For ${other}, use ${listed(Object.keys(measuring), 9)}.`,
+    });
+    return null;
+  }
+  const deployed = resolveOffered(of, inner, system, 'DS1261');
+  return deployed && { name: inner.name, run: { deployment: deployed.run, ...(inner.of ? { of: inner.of.name } : {}) } };
+}

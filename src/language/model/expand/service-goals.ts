@@ -1,0 +1,35 @@
+import { checked } from '../attributes.ts';
+import { type Bounds, bounds } from '../bounds.ts';
+import { metricTable } from '../builtins/metrics.ts';
+import type { Expression } from '../code.ts';
+import { type Goal, isLatency } from '../service-goal.ts';
+import type { ExpandContext } from './context.ts';
+
+/** By how much `<` and `>` exclude the limit: more than rounding errors, and less than anything that is printed. */
+const strictMargins = { share: 1e-12, ns: 0.25 };
+
+export function expandGoal(context: ExpandContext, code: Goal<Expression>): Goal | null {
+  const { measure, limit: written } = code;
+  const limit = context.number(written);
+  if (limit === undefined || !checked(context, nameMetric(measure), limit, findBounds(code), written.span, written.type)) return null;
+  const stated = measure === 'failures' ? 1 - limit : limit;
+  return { ...code, limit: code.isStrict ? excludeLimit(measure, stated) : stated };
+}
+
+function nameMetric(measure: Goal['measure']): string {
+  if (isLatency(measure)) return 'latency';
+  return measure === 'failures' ? 'success' : measure;
+}
+
+function findBounds({ measure, isStrict }: Goal<Expression>): Bounds {
+  if (isLatency(measure)) return bounds.positive;
+  if (metricTable.get(nameMetric(measure))?.unit !== 'ratio') return isStrict ? bounds.positive : bounds.nonNegative;
+  if (!isStrict) return bounds.probability;
+  if (measure === 'utilization') return bounds.share;
+  return { allowed: 'at least 0% and below 100%', holds: (share) => share >= 0 && share < 1 };
+}
+
+function excludeLimit(measure: Goal['measure'], limit: number): number {
+  if (measure === 'downtime' || isLatency(measure)) return limit - Math.max(strictMargins.ns, limit * Number.EPSILON);
+  return measure === 'availability' ? limit + strictMargins.share : limit - strictMargins.share;
+}

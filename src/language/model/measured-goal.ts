@@ -1,0 +1,21 @@
+import { covers } from './service-goal.ts';
+import type { ExpectationCode, ScenarioCode, SystemCode } from './system-code.ts';
+
+/** A `requires` line that only runs can judge. It is an expectation of each scenario to which it applies. */
+export interface MeasuredGoal extends ExpectationCode {
+  /** Absent for all of them. */
+  readonly faultModels?: readonly string[];
+}
+
+type Goals = Pick<SystemCode, 'measuredGoals' | 'faultModels'>;
+
+/** Where a system has fault models, faults without `under` are an experiment, to which no goal applies. */
+export function listGoalsOf({ faults, actions }: ScenarioCode, { measuredGoals = [], faultModels }: Goals): readonly MeasuredGoal[] {
+  if (faults !== null) return measuredGoals.filter((goal) => covers(goal, faults));
+  return faultModels.length === 0 || actions.length === 0 ? measuredGoals : [];
+}
+
+/** The system for a scenario that dsys has written, which measures one thing. */
+export function withoutMeasuredGoals({ measuredGoals: _, ...code }: SystemCode): SystemCode {
+  return code;
+}

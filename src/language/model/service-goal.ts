@@ -1,0 +1,55 @@
+import type { Span } from '../../base/source.ts';
+import type { Statistic } from './builtins/metrics.ts';
+import { statistics } from './builtins/metrics.ts';
+
+/** A statistic is of the latency. `requires success >= …` limits the share of `failures`. */
+export type LoadMetric = Statistic | 'utilization' | 'failures';
+
+/** A `requires` line that `check` calculates for a service. Times are in ns. */
+export interface Goal<Limit = number> {
+  readonly measure: 'availability' | 'downtime' | LoadMetric;
+  /** The last value that meets the goal, which after `<` or `>` is just short of the written one. */
+  readonly limit: Limit;
+  readonly isStrict?: true;
+  /** The names after `under`. Without them, it covers each fault model that the service must survive. */
+  readonly faultModels?: readonly string[];
+  /** The whole line. */
+  readonly span: Span;
+}
+
+export interface LoadGoal<Limit = number> extends Goal<Limit> {
+  readonly measure: LoadMetric;
+}
+
+interface WithGoals<Limit = number> {
+  readonly goals: readonly Goal<Limit>[];
+}
+
+export function isLatency(measure: Goal['measure']): measure is Statistic {
+  return Object.hasOwn(statistics, measure);
+}
+
+export function listGoals({ goals }: WithGoals, measure: Goal['measure']): Goal[] {
+  return goals.filter((goal) => goal.measure === measure);
+}
+
+export function listLoadGoals<Limit>({ goals }: WithGoals<Limit>): LoadGoal<Limit>[] {
+  return goals.filter(
+    (goal): goal is LoadGoal<Limit> => goal.measure === 'utilization' || goal.measure === 'failures' || isLatency(goal.measure),
+  );
+}
+
+export function hasLoadGoals(service: WithGoals): boolean {
+  return listLoadGoals(service).length > 0;
+}
+
+/** @param model undefined for faults that belong to no fault model. */
+export function covers({ faultModels }: Pick<Goal, 'faultModels'>, model: string | undefined): boolean {
+  return faultModels === undefined || faultModels.some((name) => name === model);
+}
+
+/** The longest outage that the `requires downtime` lines allow under a fault model. Null if none covers it. */
+export function findDowntimeLimit(service: WithGoals, model: string | undefined): number | null {
+  const limits = listGoals(service, 'downtime').flatMap((goal) => (covers(goal, model) ? goal.limit : []));
+  return limits.length > 0 ? Math.min(...limits) : null;
+}
