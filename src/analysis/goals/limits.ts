@@ -27,8 +27,3 @@ export function listGoalLimits<Measure extends Goal['measure']>(
 export function describeFaults({ faults }: Figure): string {
   return faults ? ` under \`${faults.name}\`` : '';
 }
-
-/** Explains a miss whose figure looks as if it met the goal. */
-export function noteStrictLimit({ isStrict, limit }: Goal, value: number): string[] {
-  return isStrict && Math.abs(value - limit) <= 1e-3 * limit ? ['The goal excludes its limit. To allow it, write `<=` or `>=`.'] : [];
-}

@@ -1,11 +1,5 @@
 import { covers } from './service-goal.ts';
-import type { ExpectationCode, ScenarioCode, SystemCode } from './system-code.ts';
-
-/** A `requires` line that only runs can judge. It is an expectation of each scenario to which it applies. */
-export interface MeasuredGoal extends ExpectationCode {
-  /** Absent for all of them. */
-  readonly faultModels?: readonly string[];
-}
+import type { MeasuredGoal, ScenarioCode, SystemCode } from './system-code.ts';
 
 type Goals = Pick<SystemCode, 'measuredGoals' | 'faultModels'>;
 

@@ -10,6 +10,7 @@ export interface Goal<Limit = number> {
   readonly measure: 'availability' | 'downtime' | LoadMetric;
   /** The last value that meets the goal, which after `<` or `>` is just short of the written one. */
   readonly limit: Limit;
+  /** Set for `<` and `>`. */
   readonly isStrict?: true;
   /** The names after `under`. Without them, it covers each fault model that the service must survive. */
   readonly faultModels?: readonly string[];
@@ -48,8 +49,12 @@ export function covers({ faultModels }: Pick<Goal, 'faultModels'>, model: string
   return faultModels === undefined || faultModels.some((name) => name === model);
 }
 
-/** The longest outage that the `requires downtime` lines allow under a fault model. Null if none covers it. */
+/** The strictest `requires downtime` line that covers a fault model. */
+export function findDowntimeGoal(service: WithGoals, model: string | undefined): Goal | undefined {
+  const covering = listGoals(service, 'downtime').filter((goal) => covers(goal, model));
+  return covering.toSorted((a, b) => a.limit - b.limit)[0];
+}
+
 export function findDowntimeLimit(service: WithGoals, model: string | undefined): number | null {
-  const limits = listGoals(service, 'downtime').flatMap((goal) => (covers(goal, model) ? goal.limit : []));
-  return limits.length > 0 ? Math.min(...limits) : null;
+  return findDowntimeGoal(service, model)?.limit ?? null;
 }

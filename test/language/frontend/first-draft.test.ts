@@ -79,7 +79,7 @@ test.each([
   'external X (mtbf: «3mo→90d»)',
   'standby one of api («rpo→lag»: 1s, failover: 1min)',
   'service A { needs one  «requires rto <= 5min\n    requires rpo <= 1s→survives AZ with (rto: 5min, rpo: 1s)» }',
-  'service A { needs one  «requires downtime <= 5min under AZ→survives AZ with (rto: 5min)» }',
+  'service A { needs one  «requires rto <= 5min under AZ→survives AZ with (rto: 5min)» }',
   'service A { needs one  survives AZ with (rto: 1h«)  requires rpo <= 1s→, rpo: 1s)» }',
   'service A { needs one  survives AZ «→with »(rto: 1h) }',
   'node db «in→across» eu',

@@ -1,8 +1,8 @@
 import type { Finding } from '../../../base/finding.ts';
 import { listed } from '../../../base/units.ts';
-import { listGoalsOf, type MeasuredGoal } from '../../../language/model/measured-goal.ts';
+import { listGoalsOf } from '../../../language/model/measured-goal.ts';
 import { covers } from '../../../language/model/service-goal.ts';
-import type { SystemCode } from '../../../language/model/system-code.ts';
+import type { MeasuredGoal, SystemCode } from '../../../language/model/system-code.ts';
 import { onOneLine } from '../../wording/words.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 

@@ -21,7 +21,6 @@ import { openEnded } from '../../services/timeline/incident.ts';
 import { criticalPath, waitsToStart } from '../../services/timeline/steps.ts';
 import { nameOf } from '../../wording/service-words.ts';
 import { finiteOnes } from '../../wording/words.ts';
-import { noteStrictLimit } from '../limits.ts';
 import { breachWitness, disruptionCause } from '../staying-up/findings.ts';
 import { sequenceWitness } from '../staying-up/sequence-findings.ts';
 
@@ -30,7 +29,6 @@ type Account = Pick<Explanation, 'trigger' | 'facts' | 'asides'> & Pick<Finding,
 /** DS3904: one outage can last longer than the downtime goal. */
 export function downtimeFinding(engine: Engine, service: Service, goal: Goal, model: FaultModel | null, outage: Overrun): Finding {
   const { trigger, facts, asides, ...details } = explain(engine, service.index, goal.limit, model, outage);
-  const notes = [...noteStrictLimit(goal, outage.length), ...(details.notes ?? [])];
   const takes = outage.length < openEnded ? outage.length : Infinity;
   return {
     code: 'DS3904',
@@ -40,7 +38,6 @@ export function downtimeFinding(engine: Engine, service: Service, goal: Goal, mo
     ...(model && { faultModel: model.name }),
     numbers: finiteOnes({ downtime: outage.length, goal: goal.limit }),
     ...details,
-    ...(notes.length > 0 && { notes }),
     ...tell({
       subject: nameComponent(engine, service.index),
       outcome: { kind: 'missed-goal', goals: ['downtime'] },

@@ -19,7 +19,6 @@ import { timeoutsInQueue } from '../../services/traffic/node-waits.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
 import { stationText } from '../../wording/load-words.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
-import { noteStrictLimit } from '../limits.ts';
 
 /** A stall that fills the queues. Unlike a pause, it starts no failover that would take the load away. */
 const stall = { factor: 20, timeouts: 5 };
@@ -51,7 +50,6 @@ export class LoadFindings {
       busiest && (measure !== 'failures' || busiest.utilization > busy)
         ? [{ kind: 'busy', ...nameServers(graph, busiest.station), utilization: busiest.utilization }]
         : [];
-    const notes = noteStrictLimit(goal, value);
     const compared: Fact = { kind: 'load-goal', figure: measure, value, limit, isEstimate: miss.isEstimate };
     const figure =
       measure === 'failures'
@@ -72,7 +70,6 @@ export class LoadFindings {
         ),
       ),
       help: sample.isDetour ? 'Add a faster backup link, or make fewer calls.' : adviseOnMiss(measure, busiest?.utilization ?? 0),
-      ...(notes.length > 0 && { notes }),
       numbers: { [measure]: value, goal: limit },
       replay: this.replayOf(this.faultsOf(sample), { ...figure, ...(sample.phase && { phase: sample.phase }) }),
     };

@@ -30,6 +30,10 @@ interface Candidate {
 /** Runs measure these for a deployment itself, and its other metrics for its calls. */
 const ofStores: readonly string[] = ['downtime', 'lost_data'];
 
+const subjectNames: Readonly<Record<SubjectKind, string>> = { service: 'a service', operation: 'an operation', deployment: 'a deployment' };
+
+const maxFixes: number = 5;
+
 export function listOwnServices({ services, externals }: SystemContext): string[] {
   return [...services.keys()].filter((name) => !externals.has(name));
 }
@@ -146,8 +150,6 @@ function chooseOnly(node: NameUse, candidates: readonly Candidate[], system: Sys
   return null;
 }
 
-const maxFixes: number = 5;
-
 function reportWrongSubject(node: NameUse, named: Qualifier | null, system: SystemContext): null {
   const { context } = system;
   const workload = system.node.members.filter((member) => member.$type === 'Workload').find(({ name }) => name === named?.name);
@@ -158,18 +160,26 @@ function reportWrongSubject(node: NameUse, named: Qualifier | null, system: Syst
     return null;
   }
   const services = listOwnServices(system);
-  const near = named && allows(node, 'service') ? nearest(named.name, services) : null;
-  if (allows(node, 'operation') && near === null && !services.includes(named?.name ?? '')) {
+  const isOfServices = allows(node, 'service') ? services.length > 0 : services.includes(named?.name ?? '');
+  if (allows(node, 'operation') && !isOfServices) {
     resolveMember(node, 'operations', system);
     return null;
   }
-  if (named && system.file.failed.has(named.name)) return null;
+  if (system.incomplete || (named && system.file.failed.has(named.name))) return null;
+  const near = named && nearest(named.name, listNames(node, system));
   const kinds = metricTable.get(node.name)?.subjects ?? [];
-  const what = kinds.map((kind) => `${kind === 'operation' ? 'an' : 'a'} ${kind}`).join(' or ');
-  context.error('DS1260', spanOf(node), `\`${node.name}\` needs the name of ${what}`, {
-    ...didYouMean(near, named?.span ?? spanOf(node), adviseOnSubject(node, named, system)),
-  });
+  const what = kinds.map((kind) => subjectNames[kind]).join(' or ');
+  const advice = didYouMean(near, named?.span ?? spanOf(node), adviseOnSubject(node, named, system));
+  context.error('DS1260', spanOf(node), `\`${node.name}\` needs the name of ${what}`, advice);
   return null;
+}
+
+function listNames(node: NameUse, system: SystemContext): string[] {
+  return [
+    ...(allows(node, 'service') ? listOwnServices(system) : []),
+    ...(allows(node, 'operation') ? listCalled(system.deployments, system).map(({ text }) => text) : []),
+    ...(allows(node, 'deployment') ? system.deployments.map(calledAs) : []),
+  ];
 }
 
 function adviseOnSubject(node: NameUse, named: Qualifier | null, system: SystemContext): string {
@@ -177,8 +187,8 @@ function adviseOnSubject(node: NameUse, named: Qualifier | null, system: SystemC
   if (node.name === 'lost_writes') return 'For a service, use `lost_data`.';
   const isRun = system.deployments.some((deployed) => calledAs(deployed) === named?.name);
   if (isRun) return `Add \`service Front { needs ${named?.name} }\`, and write \`${node.name}(Front)\`.`;
-  const implied = listImplied(node, null, system).map(({ text }) => text);
-  return implied.length > 0 ? `It can be about ${listed(implied)}.` : `For example: \`${metricTable.get(node.name)?.example}\`.`;
+  const usable = listNames(node, system);
+  return usable.length > 0 ? `It can be about ${listed(usable)}.` : `For example: \`${metricTable.get(node.name)?.example}\`.`;
 }
 
 interface Member {
