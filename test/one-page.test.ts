@@ -5,7 +5,16 @@ import { runRecorded } from './systems/recorded-requests.ts';
 
 const page = readFileSync(new URL('../docs/reference/systems.md', import.meta.url), 'utf8');
 const systems = [...page.matchAll(/```dsys\n(.*?system (\w+).*?)```/gs)].map(([, text, name]) => ({ name, text: text! }));
-const faults = [...page.split('## Faults')[1]!.matchAll(/^\| `(.*)` \| `(.*)` \|$/gm)].map(([, budget, action]) => [budget, action]);
+const listQuoted = (cell: string) => [...cell.matchAll(/`(.*?)`/g)].map(([, code]) => code!);
+const rows = [
+  ...page
+    .split(/^## /m)
+    .find((part) => part.startsWith('Faults'))!
+    .matchAll(/^\| (`.*`) \| (`.*`) \|$/gm),
+];
+const faults = rows.flatMap(([, budgets, actions]) =>
+  listQuoted(budgets!).flatMap((budget) => listQuoted(actions!).map((action) => [budget, action])),
+);
 
 const listProblems = (text: string) =>
   replaysOf(text).shown.flatMap(({ severity, message }) => (severity === 'error' || severity === 'warning' ? message : []));
@@ -14,22 +23,23 @@ test('the page has at most 1,200 words', () => {
   expect(page.match(/\S+/g)!.length).toBeLessThanOrEqual(1200);
 });
 
-test.each(systems)('$name has no problem, and passes its scenario', ({ text }) => {
+test.each(systems)('$name has no problem, and passes its scenarios', ({ text }) => {
   expect(listProblems(text)).toEqual([]);
-  const [{ verdicts } = { verdicts: [] }] = runRecorded(fileWith(text).systems[0]!);
-  expect(verdicts).not.toEqual([]);
+  const verdicts = runRecorded(fileWith(text).systems[0]!).flatMap((result) => result.verdicts);
+  expect(verdicts.length > 0).toBe(text.includes('scenario'));
   expect(verdicts.filter(({ passed }) => !passed)).toEqual([]);
 });
 
 test.each(faults)('`%s` allows `%s`', (budget, action) => {
-  const text = `protocol Ping { message Hello  on start { broadcast Hello }  on _: Hello { } }
+  const text = `protocol Ping { message Hello  show leader: self == members.first  on start { broadcast Hello }  on _: Hello { } }
     system S {
       zone eu, us
-      node web[4] in [eu, us]
+      node web[8] in [eu, us]
+      node db in eu
       domain operator acme = web[0..1]
       faults F { ${budget} }
       run Ping on web
       scenario Try under F (duration: 2min) { at 5s ${action} }
     }`;
-  expect(listProblems(text)).toEqual([]);
+  expect(listProblems(text).filter((message) => !message.includes('`db`'))).toEqual([]);
 });

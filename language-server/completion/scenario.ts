@@ -141,7 +141,8 @@ function listGoalItems(words: readonly ExpectationWord[], { block }: CompletionC
     if (!entry?.subjects?.includes('service')) return [];
     const label = isStatistic ? `${declaration.name}(latency)` : declaration.name;
     const operator = entry.limit === 'lower' || entry.unit === 'rate' ? '>=' : '<=';
-    const sortText = entry.limit && declaration.name !== 'max' ? fit.expected : fit.suitable;
+    const isUsual = isStatistic ? declaration.name === 'p99' : entry.limit !== undefined;
+    const sortText = isUsual ? fit.expected : fit.suitable;
     return { ...declarationItem(declaration, CompletionItemKind.Property), label, insertText: `${label} ${operator} `, sortText };
   });
   return { items, orExpression: false };

@@ -6,7 +6,7 @@ import { hover } from '../../language-server/features/hover.ts';
 import type { BackgroundAnalysis } from '../../language-server/state/background-analysis.ts';
 import { genericTypeNames, simpleTypeNames } from '../../src/language/frontend/types/type.ts';
 import { domainAttributes } from '../../src/language/model/builtins/attributes.ts';
-import { networkMetrics, reachable, spreadMetrics, yearlyMetrics } from '../../src/language/model/builtins/metrics.ts';
+import { networkMetrics, reachable, spreadMetrics } from '../../src/language/model/builtins/metrics.ts';
 import * as services from '../../src/language/model/builtins/services.ts';
 import { timingEntries } from '../../src/language/model/builtins/timing.ts';
 import { sections } from '../support/reference-page.ts';
@@ -37,7 +37,7 @@ const places: readonly (readonly [RegExp, ...string[]])[] = [
   [/^Names in|^Functions of|^Random|^Quorum|^Methods|^Requirements/, ...['on start { let x = § }', 'on start { § }', '§'].map(protocol)],
   [/^Values of calls/, system('workload w on client { call Put(§) }')],
   [/^Targets of calls/, system('workload w on client { § }')],
-  [/^Expectations|^Fault actions|^Byzantine/, system('scenario X { § }'), system('explore X { § }')],
+  [/^Expectations|^Fault actions|^Byzantine/, system('scenario X { § }'), system('explore X { § }'), system('service A { § }')],
   [
     /^Arguments of fault/,
     system('scenario X { chaos(§) }'),
@@ -85,7 +85,7 @@ const all: typeof sections = [
   { title: 'Attributes of domains', words: valueEntries(domainAttributes) },
   { title: 'Expectations: others', words: { ...networkMetrics, ...spreadMetrics, reachable } },
   { title: 'Fault actions of services', words: { corrupt: services.corruptAction } },
-  { title: 'Goals', words: { ...yearlyMetrics, serves: services.partitionGoal } },
+  { title: 'Goals', words: { serves: services.partitionGoal } },
   {
     title: 'Arguments of needs',
     words: valueEntries({ ...services.servingArguments, ...services.graceArguments, ...services.failoverArguments }),

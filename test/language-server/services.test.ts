@@ -73,12 +73,8 @@ describe('completion', () => {
 
   test('offers goals, attributes and targets', async () => {
     expect(await labels(system('service Shop {\nneeds kv\nrequires |\n}'))).toEqual([
-      'availability',
-      'downtime',
-      'p99(latency)',
-      'mean(latency)',
-      'utilization',
-      'success',
+      ...['success', 'downtime', 'utilization', 'availability', 'p99(latency)', 'throughput', 'lost_data'],
+      ...['mean', 'p50', 'p90', 'p999', 'max'].map((statistic) => `${statistic}(latency)`),
     ]);
     expect(await labels(system('external Mail (|)'))).toEqual(['availability', 'mtbf', 'mttr', 'failover', 'latency', 'source']);
     expect(await labels(system('dependencies of | { }'))).toEqual(['kv', 'web', 'store']);
@@ -154,7 +150,7 @@ describe('disaster recovery', () => {
 
   test('offers nothing that would be an error', async () => {
     expect(await labels(system(`${backup}\nservice Shop { needs | }`))).not.toContain('nightly');
-    expect(await labels(system('service Shop { requires downtime <= 1s | }'))).not.toContain('under');
+    expect(await labels(system('service Shop { requires | }'))).not.toContain('lost_writes');
   });
 
   test('`downtime` offers deployments', async () => {

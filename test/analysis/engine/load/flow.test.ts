@@ -184,7 +184,7 @@ test.each([
   ['needs serving(db or cache)', '`serving` takes nodes, a deployment or a service'],
   ['needs serving(cache)', "dsys can't tell what `cache` can serve, because it has no `capacity`."],
   ['needs db  starts_after serving(db)', 'no requests flow along this line'],
-  ['needs db  requires latency <= 1s', 'a goal for latency names a mean or a percentile'],
+  ['needs db  requires latency <= 1s', '`latency` is one duration for each call, not a single one'],
   ['needs db  requires utilization >= 50%', 'a goal for `utilization` is written with `<=`'],
   ['needs db  requires utilization <= 120%', '`utilization` must be between 0% and 100%, but it is 120%.'],
   ['needs db }  workload b { call Shop', 'a call of a service needs a `rate`'],
