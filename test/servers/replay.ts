@@ -1,6 +1,6 @@
 import { loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { statistic } from '../../src/execution/simulator/verdicts/metrics.ts';
+import { statistic } from '../../src/execution/simulator/verdicts/statistic.ts';
 import { Cluster } from './cluster.ts';
 import { type Driver, type Server, waitFor } from './driver.ts';
 import { Links, sleepUntil } from './links.ts';

@@ -18,6 +18,7 @@ import { displayPath, singleFile } from '../api/files.ts';
 import { installed } from '../api/installation.ts';
 import {
   correctionOfRuns,
+  findCorrectionOfCalls,
   findCorrectionOfLoad,
   findCorrectionOfReading,
   findCorrectionOfRounds,
@@ -73,7 +74,8 @@ export function specificationOf(campaign: string, header: CampaignHeader, named?
     (header.correctedRounds ? null : findCorrectionOfRounds(found.code, header.scenario)) ??
     (header.correctedRoutes ? null : findCorrectionOfRoutes(found.code, header.scenario)) ??
     (header.correctedReading ? null : findCorrectionOfReading(found.code, header.scenario)) ??
-    (header.correctedLoad ? null : findCorrectionOfLoad(found.code, header.scenario));
+    (header.correctedLoad ? null : findCorrectionOfLoad(found.code, header.scenario)) ??
+    (header.correctedCalls ? null : findCorrectionOfCalls(found.code, header.scenario));
   const outdated = (reason: string): CampaignSpecification => ({
     ...found,
     isCurrent: found.isCurrent && false,
@@ -113,6 +115,7 @@ export function isSameCode(a: { path: string; header: CampaignHeader }, b: { pat
     'correctedRoutes',
     'correctedLoad',
     'correctedReading',
+    'correctedCalls',
   ] as const;
   if (corrections.some((mark) => a.header[mark] !== b.header[mark])) return false;
   if (!a.header.sources || !b.header.sources) return a.header.content === b.header.content;

@@ -20,6 +20,7 @@ import { reason } from '../api/reason.ts';
 import { hasSameMeaning, pathFrom, sourcesOf, specificationOf } from './campaign-specification.ts';
 import {
   correctionOfRuns,
+  findCorrectionOfCalls,
   findCorrectionOfLoad,
   findCorrectionOfReading,
   findCorrectionOfRounds,
@@ -235,6 +236,7 @@ function headerOf(
     ...(findCorrectionOfRoutes(code, scenario) ? { correctedRoutes: true } : {}),
     ...(findCorrectionOfLoad(code, scenario) ? { correctedLoad: true } : {}),
     ...(findCorrectionOfReading(code, scenario) ? { correctedReading: true } : {}),
+    ...(findCorrectionOfCalls(code, scenario) ? { correctedCalls: true } : {}),
     ...(sendsRequests(code, scenario) ? { digestsRequests: true } : {}),
     ...(programs.length > 0 ? { programs } : {}),
     ...(schedule ? { schedule: scheduleText(schedule) } : {}),

@@ -9,9 +9,10 @@ import { mayBecomeQuiet } from '../../execution/simulator/services/key-probes.ts
 import { isUndisturbed } from '../../execution/simulator/services/simulated-deployments.ts';
 import { needsRequests } from '../../execution/simulator/traffic/requests.ts';
 import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
+import { findPayment } from '../../execution/simulator/verdicts/payment.ts';
 import type { BuiltInBehavior } from '../../language/model/builtins/behaviors.ts';
 import { expand } from '../../language/model/expand/expand.ts';
-import { isNetworkMetric } from '../../language/model/metric.ts';
+import { isNetworkMetric, type Metric } from '../../language/model/metric.ts';
 import type { Scenario } from '../../language/model/scenario.ts';
 import { allNeeds, type Service } from '../../language/model/service.ts';
 import type { System } from '../../language/model/system.ts';
@@ -78,6 +79,25 @@ export function findCorrectionOfLoad(code: SystemCode, scenarioName: string): st
   const { system, scenario } = expandScenario(code, scenarioName);
   if (!system || !scenario || listQueuedNodes(system, scenario).length === 0) return null;
   return "its protocols didn't share the `capacity`, `workers` and `queue` of nodes as services do";
+}
+
+/** A clause that says which failed calls 0.7 left out of the runs of a scenario. Null if it counted them as runs do today. */
+export function findCorrectionOfCalls(code: SystemCode, scenarioName: string): string | null {
+  const { system, scenario } = expandScenario(code, scenarioName);
+  if (!system || !scenario) return null;
+  const workloads = scenario.workloads === 'all' ? system.workloads : [];
+  const calls = [...workloads.flatMap((workload) => workload.calls), ...scenario.calls];
+  if (calls.some(({ isNearest, retries }) => isNearest && retries > 0)) return 'its `nearest` calls were retried at the same distance';
+  const metrics = scenario.expectations.flatMap(({ expect }) => (expect.kind === 'metric' ? metricsOf(expect.condition) : []));
+  const hasCallers = (metric: Metric): boolean =>
+    'service' in metric ? scenario.workloads === 'all' && system.traffic !== undefined : calls.length > 0;
+  const changed = metrics.find(
+    (metric) =>
+      (metric.kind === 'latency' || metric.kind === 'downtime') &&
+      hasCallers(metric) &&
+      findPayment({ system, scenario }, metric) !== 'all',
+  );
+  return changed ? `its \`${changed.kind}\` left out failed calls` : null;
 }
 
 /** Whether the runs of a scenario may send requests to services. */

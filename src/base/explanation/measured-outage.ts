@@ -6,6 +6,8 @@ export interface MeasuredOutage {
   readonly to: number;
   /** Whether it goes on at the end of the run. */
   readonly isUnfinished: boolean;
+  /** Set if only this node's calls are known to have failed for so long. */
+  readonly caller?: string;
   /** Its main cause. Empty for an operation, of which only the calls are known. */
   readonly facts: readonly Fact[];
   /** Set if that cause doesn't explain all of it. */

@@ -69,7 +69,7 @@ export type RunOutcome =
   | HistoryOutcome
   | SweepOutcome
   | { readonly kind: 'recovers' }
-  | ({ readonly kind: 'down-for' } & MeasuredTime)
+  | ({ readonly kind: 'down-for'; readonly caller?: string | undefined } & MeasuredTime)
   /** It is down only if Byzantine nodes withhold their work. */
   | { readonly kind: 'may-stop' }
   | { readonly kind: 'stays-up'; readonly isCertain: boolean }
@@ -96,15 +96,7 @@ export type RunOutcome =
   | { readonly kind: 'unbroken'; readonly isOnlyAfterFaults: boolean };
 
 /** Why a scenario passes in spite of a harm. */
-export type UnjudgedHarm =
-  | 'lost-writes'
-  | 'service'
-  | 'no-call'
-  | 'no-workload'
-  | 'failover'
-  | 'stuck-client'
-  | 'latency'
-  | 'no-expectation';
+export type UnjudgedHarm = 'lost-writes' | 'service' | 'no-call' | 'no-workload' | 'failover' | 'stuck-client' | 'no-expectation';
 
 export type RunFact = RunCause | RunCourse | RunJudgement | ViolationFact | HistoryFact;
 
@@ -149,6 +141,8 @@ type RunCourse =
 /** What the scenario makes of it. */
 type RunJudgement =
   | { readonly kind: 'expected'; readonly value: number; readonly limit: Limit; readonly isMet: boolean }
+  /** Failed calls make a latency infinite. */
+  | { readonly kind: 'never-answered'; readonly name: string; readonly limit: Limit }
   | { readonly kind: 'missed-deadline'; readonly property: string; readonly due: number; readonly isExpected: boolean }
   | { readonly kind: 'failing-seeds'; readonly count: number; readonly total: number; readonly seed: number }
   | { readonly kind: 'worst-run'; readonly seed: number; readonly value: number; readonly limit: Limit }

@@ -2,8 +2,8 @@ import { getOrInsert } from '../../base/get-or-insert.ts';
 import { Digest } from '../../execution/simulator/digest.ts';
 import { type RequestSource, requestOutcomes, type TraceAnnex } from '../../execution/simulator/trace/annex.ts';
 import { AnnexBuilder } from '../../execution/simulator/trace/annex-builder.ts';
-import { RequestTableBuilder } from '../../execution/simulator/trace/request-table-builder.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
+import { RequestTableBuilder } from './request-table-builder.ts';
 import { type TraceHeader, traceColumns, traceFormat, traceVersion } from './trace-file.ts';
 import { kindNumber } from './trace-text.ts';
 

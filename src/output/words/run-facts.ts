@@ -14,7 +14,7 @@ const unjudged: Readonly<Record<UnjudgedHarm, (name: string) => string>> = {
   'no-workload': () => 'to measure what clients see, add a workload and an `expect` line',
   failover: () => 'to measure what clients see of a failover, add an `expect` line for `downtime`',
   'stuck-client': (name) => `a client stops calling ${quote(name)}, because its last call has no \`timeout\` that expires in the run`,
-  latency: (name) => `\`latency\` leaves out unanswered calls, so also expect a \`downtime(${name})\` or \`success(${name})\``,
+
   'no-expectation': () => 'the scenario passes only because it has no `expect` line',
 };
 
@@ -97,6 +97,11 @@ export const runFacts: FactTable<RunFact> = {
       return `the scenario expects ${limitText(limit)}, but the result is ${phraseMeasured(value, limit)}`;
     },
     label: ({ value, limit }) => `the result is ${phraseMeasured(value, limit)}`,
+  },
+  'never-answered': {
+    sentence: ({ name, limit }) =>
+      `the scenario expects ${limitText(limit)}, but a failed call is infinitely late; if some may fail, add \`expect success(${name}) >= …\``,
+    label: () => 'the result is never',
   },
   'missed-deadline': {
     sentence: ({ property, due, isExpected }) =>

@@ -28,7 +28,8 @@ export const runOutcomes: OutcomeTable<RunOutcome> = {
     `${subject} holds up to ${quote(constant)} = ${formatLoad(rate)}${limitedBy?.length ? `, limited by ${nameBottleneck(limitedBy)}` : ''}`,
   swept: (_, { constant, values, result }) => `${sweepResults[result]} ${listTried(constant, values)}`,
   recovers: (subject) => `${subject} recovers`,
-  'down-for': (subject, outcome) => `${subject} is down for ${phraseTime(outcome)}`,
+  'down-for': (subject, outcome) =>
+    `${outcome.caller ? `for ${quote(outcome.caller)}, ` : ''}${subject} is down for ${phraseTime(outcome)}`,
   'may-stop': (subject) => `${subject} can stop`,
   'stays-up': (subject, { isCertain }) => `${subject} ${isCertain ? 'stays up' : 'has no measured outage'}`,
   stalls: (subject, outcome) => `${subject} ${outcome.isOfWrites ? 'takes no writes' : 'gets no answer'} for ${phraseTime(outcome)}`,

@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/group-by.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { mean } from '../../language/model/distributions.ts';
 import type { Network, System } from '../../language/model/system.ts';
@@ -6,19 +7,26 @@ import { Paths } from './paths.ts';
 
 const knownPaths = new WeakMemo<Network, Paths>();
 
-/** The nodes that one client sends a call to. */
-export function listTargets(
-  { network, nodes }: System,
-  { targets, isNearest }: Pick<WorkloadCall, 'targets' | 'isNearest'>,
-  client: number,
-): readonly number[] {
-  if (!isNearest) return targets;
-  if (targets.includes(client)) return [client];
+type Call = Pick<WorkloadCall, 'targets' | 'isNearest'>;
+
+/** The nodes that one client sends the first attempt of a call to. */
+export function listTargets(system: System, call: Call, client: number): readonly number[] {
+  return call.isNearest && call.targets.includes(client) ? [client] : (listTiers(system, call, client)[0] ?? []);
+}
+
+/** The targets of successive attempts, after which they start again. Each retry of a `nearest` call goes to the next larger distance. */
+function listTiers({ network, nodes }: System, { targets, isNearest }: Call, client: number): (readonly number[])[] {
+  if (!isNearest) return [targets];
   const paths = knownPaths.get(network, () => new Paths(network, nodes.length));
-  const delays = targets.map(
-    (target) =>
-      paths.findRoute(client, target)?.reduce((sum, { linkClass }) => sum + mean(network.classes[linkClass]!.latency), 0) ?? Infinity,
-  );
-  const least = delays.reduce((a, b) => Math.min(a, b), Infinity);
-  return targets.filter((_, at) => delays[at] === least);
+  const measure = (target: number): number => {
+    if (target === client) return -1;
+    return paths.findRoute(client, target)?.reduce((sum, { linkClass }) => sum + mean(network.classes[linkClass]!.latency), 0) ?? Infinity;
+  };
+  const tiers = [...groupBy(targets, measure)].sort(([a], [b]) => a - b);
+  return tiers.flatMap(([delay, tier], at) => (delay < Infinity || at === 0 ? [tier] : []));
+}
+
+/** Like `listTiers`, but it spares a call without retries the routes to all other targets. */
+export function listAttempts(system: System, call: Call & Pick<WorkloadCall, 'retries'>, client: number): (readonly number[])[] {
+  return call.retries === 0 ? [listTargets(system, call, client)] : listTiers(system, call, client);
 }

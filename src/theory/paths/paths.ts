@@ -106,9 +106,9 @@ export class Paths {
   }
 
   /** The mean latency of the slowest of the equal routes in ns; Infinity if there is none. */
-  measureLatency(from: number, to: number): number {
+  summarizeLatencies(from: number, to: number): number {
     if (from === to) return 0;
-    return this.network.complete ? listMeanLatencies(this.network)[this.arcs.classOf(from, to)]! : this.treeTo(to).measureLatency(from);
+    return this.network.complete ? listMeanLatencies(this.network)[this.arcs.classOf(from, to)]! : this.treeTo(to).summarizeLatencies(from);
   }
 }
 

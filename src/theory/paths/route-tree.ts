@@ -90,7 +90,7 @@ export class RouteTree {
   }
 
   /** The mean latency of a node's slowest route in ns; Infinity if it has none. */
-  measureLatency(source: number): number {
+  summarizeLatencies(source: number): number {
     if (this.distance[source] === Infinity) return Infinity;
     this.latencies ??= new Float64Array(this.distance.length).fill(Number.NaN);
     const { latencies } = this;

@@ -10,7 +10,7 @@ const measured = { time: 9.08e9, limit: limit.value };
 const pair = ['a', 'b'] as const;
 const values = ['"buy"', '"sell"'] as const;
 const sending = { sender: 'c', message: 'Vote', names: pair };
-const harms: UnjudgedHarm[] = ['lost-writes', 'service', 'no-call', 'no-workload', 'failover', 'stuck-client', 'latency', 'no-expectation'];
+const harms: UnjudgedHarm[] = ['lost-writes', 'service', 'no-call', 'no-workload', 'failover', 'stuck-client', 'no-expectation'];
 
 /** Lists and counts that are never empty in a run get one item for a `count` of 0. */
 export function runFactSamples(count: number): Fact[] {
@@ -52,6 +52,7 @@ export function runFactSamples(count: number): Fact[] {
       { value: 5.001e9, limit, isMet: false },
       { value: 3e9, limit, isMet: true },
     ],
+    'never-answered': [{ name: 'Ask', limit: { operator: '<=', value: 1e8, unit: 'duration' } }],
     'missed-deadline': [false, true].map((isExpected) => ({ property: 'Delivered', due: 9e9, isExpected })),
     'failing-seeds': [{ count: some, total: 200, seed: 3 }],
     'worst-run': [{ seed: 3, value: measured.time, limit }],

@@ -104,7 +104,7 @@ test('routes and sides', () => {
     const calm = after([], []);
     const paths = new Paths(facts.carried.network, nodes.length);
     expect(
-      nodes.map((a) => nodes.map((b) => paths.measureLatency(a, b))),
+      nodes.map((a) => nodes.map((b) => paths.summarizeLatencies(a, b))),
       text,
     ).toEqual(calm.latencies());
     const all = calm.sides();

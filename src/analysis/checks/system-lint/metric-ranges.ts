@@ -71,15 +71,8 @@ const ofOperation: Readonly<
   anomalies: () => ifAnswered(anyAmount),
   rounds: () => ifAnswered(anyAmount),
   repeated_results: () => ifAnswered(anyAmount),
-  latency(calls, { duration }) {
-    // Slower calls time out, and only answered calls have a latency.
-    const longest = Math.max(...calls.map(({ call }) => (call.timeout === null ? endless : call.timeout * (call.retries + 1))));
-    const words =
-      longest <= duration
-        ? `at most ${formatDuration(longest)} (slower calls time out and aren't measured)`
-        : `at most ${formatDuration(duration)} (the run ends then)`;
-    return { range: ifAnswered(between(0, Math.min(longest, duration))), words };
-  },
+  // A failed call is infinitely late.
+  latency: () => ifAnswered(anyAmount),
   throughput(calls, { duration, measure_from = 0 }) {
     const most = calls.reduce((sum, { call, clients }) => sum + (call.limit ?? endless) * clients, 0);
     if (most === 0) return { range: between(0, 0), words: 'always 0/s, because nothing calls it' };

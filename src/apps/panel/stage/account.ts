@@ -22,7 +22,7 @@ const maxFacts = 3;
 const maxNamed = 5;
 
 /** These say when something happens or what was expected, which the timeline shows, and not why. */
-const timelineKinds: readonly Fact['kind'][] = ['injected', 'outage-period', 'failure-period', 'no-answers', 'expected'];
+const timelineKinds: readonly Fact['kind'][] = ['injected', 'outage-period', 'failure-period', 'no-answers', 'expected', 'never-answered'];
 
 export class Account {
   readonly facts: readonly NumberedFact[];

@@ -1,6 +1,6 @@
 import type { Random } from '../../../base/random.ts';
 import type { ScenarioCall } from '../../../language/model/scenario.ts';
-import { listTargets } from '../../../theory/paths/nearest.ts';
+import { listAttempts } from '../../../theory/paths/nearest.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Task } from '../events/event-store.ts';
 import { ArgumentSource } from './call-streams.ts';
@@ -10,6 +10,8 @@ import type { Caller, Calls } from './calls.ts';
 export class ScheduledCall implements Caller, Task {
   readonly host: DeploymentHost;
   readonly operation: number;
+  /** Single calls are too far apart to show an outage between them. */
+  readonly choices: number = Infinity;
   private readonly source: ArgumentSource;
 
   constructor(
@@ -30,7 +32,8 @@ export class ScheduledCall implements Caller, Task {
 
   target(attempt: number): number {
     const { inTurn } = this.call;
-    const targets = listTargets(this.calls.kernel.system, this.call, this.client);
+    const tiers = listAttempts(this.calls.kernel.system, this.call, this.client);
+    const targets = tiers[attempt % tiers.length] as readonly number[];
     const at = inTurn ? attempt % targets.length : targets.length === 1 ? 0 : this.random.nextInt(targets.length);
     return targets[at] as number;
   }

@@ -3,7 +3,8 @@ import type { SpreadMetric } from '../../../language/model/metric.ts';
 import { walkStatements } from '../../../language/model/walk.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import { Flag } from '../node-status.ts';
-import { type Estimate, statistic } from '../verdicts/metrics.ts';
+import type { Estimate } from '../verdicts/metrics.ts';
+import { statistic } from '../verdicts/statistic.ts';
 import type { EventLog, SpreadLog } from './spread-log.ts';
 
 type TimeBetween = Extract<SpreadMetric, { kind: 'time_between' }>;

@@ -2,7 +2,7 @@ import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { type CompiledStore, RuntimeFailure } from '../../../compiler/program.ts';
 import type { List } from '../../../compiler/runtime/list.ts';
 import type { Type } from '../../../language/model/types.ts';
-import type { CallRecord } from '../clients/calls.ts';
+import type { MadeCall } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Kernel } from '../kernel.ts';
 
@@ -84,12 +84,12 @@ export class WriteTracker {
   }
 
   /** `calls` are all calls of the operation, answered or not. */
-  lostAmong(calls: readonly CallRecord[]): LostWrites {
+  lostAmong(calls: readonly MadeCall[]): LostWrites {
     const { program } = this.host;
     const written = calls.map(({ operation, fields }) => this.textOf(program.fieldsOfOperation(operation, fields)[this.store.field]));
     const uses = new Map([...this.initialValues].map((value) => [value, 1]));
     for (const value of written) uses.set(value, (uses.get(value) ?? 0) + 1);
-    const acknowledged = written.filter((_, at) => (calls[at] as CallRecord).answeredAt >= 0);
+    const acknowledged = written.filter((_, at) => (calls[at] as MadeCall).answeredAt >= 0);
     if (acknowledged.some((value) => uses.get(value) !== 1)) {
       const name = program.operations[this.store.operation]?.fields[this.store.field]?.name;
       return `writes with the same value can't be told apart, so call it with \`${name}: unique\``;

@@ -3,7 +3,7 @@ import { componentAt, type ServiceGraph } from '../../../analysis/services/graph
 import { stepText } from '../../../analysis/wording/recovery-words.ts';
 import { nameOf } from '../../../analysis/wording/service-words.ts';
 import { enumerated } from '../../../base/units.ts';
-import type { CallRecord } from '../clients/calls.ts';
+import type { MadeCall } from '../clients/calls.ts';
 import type { Estimate } from '../verdicts/metrics.ts';
 import type { Playback } from './playback.ts';
 import type { Situation } from './situations.ts';
@@ -33,10 +33,10 @@ function reasonsOf(graph: ServiceGraph, { store, copies = [] }: Loss): string[] 
 /** The acknowledged calls whose writes no copy of a store had. Null if the store was neither replaced nor destroyed. */
 export function writesLostWith(
   store: number,
-  calls: readonly CallRecord[],
+  calls: readonly MadeCall[],
   situations: readonly Situation[],
   { home, takeovers, outSince }: Playback,
-): CallRecord[] | null {
+): MadeCall[] | null {
   const spans = takeovers.flatMap(({ store: replaced, since, route, end }) =>
     replaced === store ? { from: since - route.loss, end } : [],
   );

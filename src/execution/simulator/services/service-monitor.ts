@@ -6,10 +6,10 @@ import { nameOf } from '../../../analysis/wording/service-words.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { once } from '../../../base/once.ts';
 import { formatCount } from '../../../base/units.ts';
-import type { Metric, RequestMetric } from '../../../language/model/metric.ts';
+import type { Metric, RequestMetric, ServiceMetric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { Deployment } from '../../../language/model/system.ts';
-import type { CallRecord, Calls } from '../clients/calls.ts';
+import type { Calls, MadeCall } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Task } from '../events/event-store.ts';
 import type { Period } from '../summary/summary.ts';
@@ -21,6 +21,7 @@ import { RequestRoutes } from '../traffic/request-routes.ts';
 import { mostRequests, needsRequests, Requests, requestRateOf } from '../traffic/requests.ts';
 import { Slowdowns } from '../traffic/slowdowns.ts';
 import type { Declared, Estimate } from '../verdicts/metrics.ts';
+import { addCallerOutage } from '../verdicts/served.ts';
 import { CallRoutes, hasSurroundings } from './call-routes.ts';
 import type { RunCourse } from './course.ts';
 import { declaredPart } from './declared-times.ts';
@@ -46,6 +47,8 @@ export class ServiceMonitor {
   private readonly timelines = new Map<number, ServiceTimeline>();
   /** Set once a metric has needed the requests. A diagram alone isn't worth the time that they take. */
   sent: RequestMetrics | undefined;
+  /** Requests that only look for the outages of single callers stay out of the digest, which stored runs have without them. */
+  digestsRequests: boolean = false;
 
   /** Throws OutOfWork if the service graph is too large. */
   constructor(
@@ -104,20 +107,36 @@ export class ServiceMonitor {
     return needed.flatMap(({ kind, index }) => (kind === 'deployment' && !leftOutDeployments(system, scenario).has(index) ? [index] : []));
   }
 
-  /** The longest outage of a service, after the run. `firstFault` is in ns, and infinite if there was none. */
-  downtimeOf(service: number, firstFault: number): Estimate {
+  /** The longest outage of a service, for all of its callers or for one, after the run. */
+  downtimeOf(metric: ServiceMetric): Estimate {
+    const { kernel } = this.calls;
+    const ofAll = this.measureOutages(metric.service);
+    const sources = this.operators.scope.graph.traffic?.sources ?? [];
+    if (sources.some(({ component, clients }) => component === metric.service && clients.length > 0)) this.requests();
+    const record = this.sent?.requests.log.records.get(metric.service);
+    return record ? addCallerOutage({ kernel, applied: this.applied, record }, metric, ofAll) : ofAll;
+  }
+
+  private measureOutages(service: number): Estimate {
     const { graph } = this.operators.scope;
     const { workloads, warm_up: warmUp = 0 } = this.calls.kernel.scenario;
     const needsLoad = workloads === 'all' && needsRequests(graph, { kind: 'downtime', service });
-    const requests = needsLoad ? this.requests() : null;
-    const ofNeeds = this.timeline().downtimeOf(service, firstFault, warmUp);
+    const requests = needsLoad ? this.digestRequests() : null;
+    const ofNeeds = this.timeline().downtimeOf(service, this.applied[0]?.at ?? Infinity, warmUp);
     if (requests === null || typeof requests === 'string') return { ...ofNeeds, doubt: ofNeeds.doubt ?? requests };
     return requests.withQueues(service, ofNeeds, warmUp);
   }
 
   ofRequests(metric: RequestMetric): Estimate {
-    const requests = this.requests();
-    return typeof requests === 'string' ? { value: null, doubt: requests } : requests.of(metric);
+    const requests = this.digestRequests();
+    if (typeof requests === 'string') return { value: null, doubt: requests };
+    const listOtherOutages = (): readonly Period[] => this.measureOutages(metric.service).outages ?? [];
+    return requests.of(metric, { kernel: this.calls.kernel, applied: this.applied, listOtherOutages });
+  }
+
+  private digestRequests(): RequestMetrics | string {
+    this.digestsRequests = true;
+    return this.requests();
   }
 
   /** Requests change no fault and no protocol, so they are sent after the run. A string says why there are none. */
@@ -131,12 +150,10 @@ export class ServiceMonitor {
     );
     if (unknown) return `requests to services don't follow \`${unknown.action.kind}\` faults of links`;
     const isFew = requestRateOf(graph) * (end / 1e9) <= mostRequests;
-    const log = new RequestLog(graph, recorder instanceof Recorder, end);
+    const log = new RequestLog(graph, recorder instanceof Recorder, { from: this.calls.kernel.measureFrom, to: end });
     const routes = this.calls.kernel.links.complete ? null : new RequestRoutes(this.calls.kernel, situations.all);
     const rates = this.calls.kernel.arrivals.measureRates();
-    const requests = isFew
-      ? new Requests(operators, situations.all, new Slowdowns(this.applied), seed, end, log, routes, rates, this.calls.kernel.measureFrom)
-      : null;
+    const requests = isFew ? new Requests(operators, situations.all, new Slowdowns(this.applied), seed, end, log, routes, rates) : null;
     if (requests?.isComplete) this.sent = new RequestMetrics(graph, requests, end);
     return this.sent ?? `a run sends at most ${formatCount(mostRequests)} requests, with ten calls each, so shorten it`;
   });
@@ -156,12 +173,12 @@ export class ServiceMonitor {
   lostDataOf(service: number): Estimate {
     const { graph } = this.operators.scope;
     // A takeover goes on while its store works off a backlog.
-    if (needsRequests(graph, { kind: 'lost_data', service })) this.requests();
+    if (needsRequests(graph, { kind: 'lost_data', service })) this.digestRequests();
     return lostDataOf(graph, service, this.situations.all, this.timeline().playback);
   }
 
   /** The acknowledged calls that a deployment has lost as a whole. Null if only its protocol decides what it loses. */
-  writesLostWith(deployment: DeploymentHost, calls: readonly CallRecord[]): CallRecord[] | null {
+  writesLostWith(deployment: DeploymentHost, calls: readonly MadeCall[]): MadeCall[] | null {
     const { system, scope } = this.operators;
     const store = componentOf(system, deployment);
     const isStore = copiesOf(scope.graph, store).length > 0 || componentAt(scope.graph, store).sites;

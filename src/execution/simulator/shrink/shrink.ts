@@ -5,6 +5,7 @@ import { scenarioText } from '../../../language/model/text/scenario-text.ts';
 import { Cancelled } from '../limits.ts';
 import { type RunOutcome, runWithSample } from '../run-once.ts';
 import type { ScenarioSetup } from '../scenario-setup.ts';
+import { listPayers } from '../verdicts/payment.ts';
 import { specificationsFor } from '../verdicts/specifications.ts';
 import { CandidateTester, type ScenarioRun, type ShrinkBudget } from './candidate-tester.ts';
 import { allowedReductions, isSameFailure, type RunFailure, whyNotShrinkable, withUnmetParts } from './failure.ts';
@@ -47,7 +48,7 @@ export function shrink(
   if (why !== null || failure.seed === null) return { why: why ?? '' };
   const shouldStop = hooks.shouldStop ?? (() => false);
   const specifications = specificationsFor(system, scenario);
-  const base: Scenario = { ...scenario, vary: null, seeds: 1, seed: failure.seed, expectations: keptExpectations(scenario, failure) };
+  const base: Scenario = { ...scenario, vary: null, seeds: 1, seed: failure.seed, expectations: keptExpectations(setup, failure) };
   const rerun = (of: Scenario): RunOutcome =>
     runWithSample(system, setup.programs, of, failure.seed as number, {
       trace: false,
@@ -117,12 +118,13 @@ function makeExplicit({ scenario, outcome }: ScenarioRun, trial: CandidateTester
 }
 
 /**
- * Keeps only the failing expectation, or else the `expect violated` of the shrunk property, which would otherwise be
+ * Keeps only the failing expectation with the lines that pay for its failed calls, or else the `expect violated` of the shrunk property, which would otherwise be
  * reported as a failure.
  */
-function keptExpectations({ expectations }: Scenario, failure: RunFailure): Expectation[] {
+function keptExpectations(setup: ScenarioSetup, failure: RunFailure): Expectation[] {
+  const { expectations } = setup.scenario;
   const failed = failure.kind === 'expectation' ? expectations[failure.index] : undefined;
-  if (failed) return [failed];
+  if (failed) return [failed, ...listPayers(setup, failed)];
   return expectations.filter(
     ({ expect }) =>
       failure.kind === 'property' &&

@@ -1,10 +1,12 @@
 // How the calls of an operation fared.
 
 import type { Explanation, Fact, FactOf, Outcome, Subject } from '../../../base/explanation/explanation.ts';
+import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import type { System } from '../../../language/model/system.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
-import { sortLatencies, statistic, sumCalls } from '../verdicts/metrics.ts';
+import { sortLatencies, sumCalls } from '../verdicts/metrics.ts';
+import { statistic } from '../verdicts/statistic.ts';
 import { explainHarm, explainHarmless, type ObservedRun } from './account.ts';
 import { blameCalls, blameWait, periodOf } from './blame.ts';
 import type { ObservedOperation } from './observe.ts';
@@ -12,6 +14,7 @@ import type { ObservedOperation } from './observe.ts';
 export function explainStall(run: ObservedRun, operation: ObservedOperation, limit: number | null): Explanation {
   const { longestWait: wait, deployment, lostWrites, isWrite } = operation;
   if (operation.latencies.length === 0) return explainFailures(run, operation);
+  if (operation.callerOutage) return explainCallerOutage(run, operation, operation.callerOutage, limit);
   const time = wait.to - wait.from;
   const outcome: Outcome = { kind: 'stalls', isOfWrites: isWrite, time, limit, isLeast: wait.isUnfinished };
   const { faults, causes } = blameWait(run, operation);
@@ -24,6 +27,17 @@ export function explainStall(run: ObservedRun, operation: ObservedOperation, lim
   if (lostWrites !== null) course.push({ kind: 'lost-writes', count: lostWrites });
   const subject: Subject = isWrite ? nameDeployment(run, operation) : { kind: 'operation', name: operation.name };
   return explainHarm(run, subject, outcome, { faults, causes: [...causes, ...settings] }, course);
+}
+
+function explainCallerOutage(run: ObservedRun, operation: ObservedOperation, outage: MeasuredOutage, limit: number | null): Explanation {
+  const { from, to, isUnfinished, caller } = outage;
+  const failed = operation.calls.filter(
+    ({ client, invokedAt, answeredAt }) =>
+      run.system.nodes[client]?.name === caller && answeredAt < 0 && from <= invokedAt && invokedAt <= to,
+  );
+  const outcome: Outcome = { kind: 'down-for', time: to - from, limit, isLeast: isUnfinished, caller };
+  const course: Fact[] = [{ kind: 'outage-period', from, to, isUnfinished }];
+  return explainHarm(run, { kind: 'operation', name: operation.name }, outcome, blameCalls(run, operation, failed), course);
 }
 
 function findResumption(run: ObservedRun, { longestWait: wait, deployment, faults }: ObservedOperation): FactOf<'resumes'> | null {
@@ -48,19 +62,16 @@ export function explainFailures(run: ObservedRun, operation: ObservedOperation):
   return explainHarm(run, { kind: 'operation', name }, outcome, blameCalls(run, operation, failed), course);
 }
 
-export function explainLatency(run: ObservedRun, operation: ObservedOperation, kind: Statistic, limit: number): Explanation {
+export function explainLatency(run: ObservedRun, operation: ObservedOperation, kind: Statistic, time: number, limit: number): Explanation {
   const { name } = operation;
   const calls = operation.calls.filter(({ isMeasured, answeredAt }) => isMeasured && answeredAt >= 0);
-  const { latencies, weights } = sortLatencies(calls);
-  const time = statistic(latencies, kind, weights);
-  if (time === null) return explainFailures(run, operation);
   const subject: Subject = { kind: 'operation', name };
   const outcome: Outcome = { kind: 'latency', statistic: kind, time, limit };
   const slow = calls.filter(({ invokedAt, answeredAt }) => answeredAt - invokedAt > limit);
   if (slow.length === 0) return explainHarm(run, subject, outcome, { faults: [], causes: [] });
   // If every call is too slow, a later fault isn't to blame.
   const { from } = periodOf(slow);
-  const isAlwaysSlow = slow.length === latencies.length && operation.faults.every((fault) => fault.from > (slow[0]?.answeredAt ?? 0));
+  const isAlwaysSlow = slow.length === calls.length && operation.faults.every((fault) => fault.from > (slow[0]?.answeredAt ?? 0));
   const blame = isAlwaysSlow ? { faults: [], causes: [] } : blameCalls(run, operation, slow);
   return explainHarm(run, subject, outcome, blame, [{ kind: 'slow-calls', count: sumCalls(slow), total: sumCalls(calls), limit, from }]);
 }

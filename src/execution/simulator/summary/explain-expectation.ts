@@ -1,4 +1,5 @@
 import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
+import type { Metric } from '../../../language/model/metric.ts';
 import type { Expectation } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { RunResult, Verdict } from '../result.ts';
@@ -36,14 +37,23 @@ export function explainMiss(run: ObservedRun, figure: Figure, { span }: Expectat
   const specific = isTooHigh ? explainExcess(run, figure) : explainShortage(run, figure);
   const explanation = specific ?? explainReach(run, metric) ?? explainFigure(run, figure, false);
   if (metric.kind === 'stays_connected') return explanation;
-  const facts: Fact[] = [{ kind: 'expected', value, limit, isMet: false, span }];
+  const isNever = metric.kind === 'latency' && value === Infinity;
+  const subject = 'service' in metric ? metric.name : nameOperation(metric);
+  const facts: Fact[] = [
+    isNever ? { kind: 'never-answered', name: subject, limit, span } : { kind: 'expected', value, limit, isMet: false, span },
+  ];
   return explanation.facts.length > 0 ? addAsides(explanation, facts) : { ...explanation, facts };
 }
 
+function nameOperation(metric: Metric): string {
+  return 'operation' in metric ? [metric.of, metric.operation].filter(Boolean).join('.') : '';
+}
+
 function explainExcess(run: ObservedRun, { metric, value, limit }: Figure): Explanation | null {
+  if (metric.kind === 'latency' && value === Infinity) return explainUnserved(run, metric);
   const operation = run.operations.find((each) => isAbout(metric, each));
   if (operation && metric.kind === 'downtime') return explainStall(run, operation, limit.value);
-  if (operation && metric.kind === 'latency') return explainLatency(run, operation, metric.statistic, limit.value);
+  if (operation && metric.kind === 'latency') return explainLatency(run, operation, metric.statistic, value, limit.value);
   if (operation && metric.kind === 'lost_writes') return explainLostWrites(run, operation);
   if (!('service' in metric)) return null;
   const service = run.services.find(({ name }) => name === metric.name);
@@ -54,7 +64,10 @@ function explainExcess(run: ObservedRun, { metric, value, limit }: Figure): Expl
 }
 
 function explainShortage(run: ObservedRun, { metric }: Figure): Explanation | null {
-  if (metric.kind !== 'success') return null;
+  return metric.kind === 'success' ? explainUnserved(run, metric) : null;
+}
+
+function explainUnserved(run: ObservedRun, metric: Metric): Explanation | null {
   const operation = run.operations.find((each) => isAbout(metric, each));
   if (operation) return explainFailures(run, operation);
   const requests = run.requests.find((each) => 'service' in metric && each.service === metric.name);

@@ -19,7 +19,13 @@ export function explainDowntime(run: ObservedRun, service: ObservedService, limi
   const faults = lack ? blameOutage(run, lack).faults : blameFor(run, facts, listFaultsAtStart(service.faults, outage)).faults;
   const course: Fact[] = [{ kind: 'outage-period', from, to, isUnfinished }];
   if (later || extent) course.push({ kind: 'other-causes', from: later?.from ?? null }, ...(later?.facts.slice(-1) ?? []));
-  const outcome: Outcome = { kind: 'down-for', time: to - from, limit, isLeast: doubt !== null };
+  const outcome: Outcome = {
+    kind: 'down-for',
+    time: to - from,
+    limit,
+    isLeast: doubt !== null,
+    ...(outage.caller && { caller: outage.caller }),
+  };
   return explainHarm(run, subject, outcome, { faults, causes: facts }, [...course, ...hurt]);
 }
 

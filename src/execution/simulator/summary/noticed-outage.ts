@@ -5,7 +5,7 @@ import { lastWhere } from '../../../base/bisect.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import type { TimedCall } from '../verdicts/downtime.ts';
-import { statistic } from '../verdicts/metrics.ts';
+import { statistic } from '../verdicts/statistic.ts';
 import { outageFactor } from '../waits.ts';
 import type { Period } from './summary.ts';
 

@@ -12,8 +12,7 @@ import type { DeploymentHost } from '../deployment-host.ts';
 import { explainFullUplink } from '../monitors/full-uplink.ts';
 import type { ServiceRequests } from '../result.ts';
 import { doubtBundles } from '../verdicts/bundles.ts';
-import { longestOutage } from '../verdicts/downtime.ts';
-import { lostWritesOf } from '../verdicts/failover-metrics.ts';
+import { findLongestWait, lostWritesOf } from '../verdicts/failover-metrics.ts';
 import { estimateIn, estimateKey, isMeasured, type RunSample, sampleKey, sumCalls, unfinishedOutage } from '../verdicts/metrics.ts';
 import { faultsBehind } from './bystanders.ts';
 import { faultPeriods, type InjectedFault } from './fault-periods.ts';
@@ -56,6 +55,7 @@ export interface ObservedOperation {
   readonly calls: readonly {
     readonly invokedAt: number;
     readonly answeredAt: number;
+    readonly client: number;
     readonly target: number;
     readonly count: number;
     readonly isMeasured: boolean;
@@ -67,6 +67,8 @@ export interface ObservedOperation {
   readonly isStuck: boolean;
   /** The period that `downtime` measures. */
   readonly longestWait: Period & { readonly isUnfinished: boolean };
+  /** Set if `downtime` has measured a longer one, of a single caller. */
+  readonly callerOutage: MeasuredOutage | undefined;
   /** Whether the run ends during that wait or a shorter one. */
   readonly endsInOutage: boolean;
   /** Whether the longest wait stands out from the time that calls take anyway. */
@@ -119,7 +121,6 @@ export function observe(
   const { kernel } = calls;
   const { system } = kernel;
   const byOperation = groupBy(calls.records, ({ deployment, operation }) => `${deployment} ${operation}`);
-  const firstFault = applied[0]?.at ?? Number.POSITIVE_INFINITY;
   const exceeds = (model: FaultModel): boolean => excessOf(system, model, kernel.scenario.actions).length > 0;
   const faults = faultPeriods(system, applied, kernel.now);
   const graph = kernel.outageLog?.graph ?? null;
@@ -133,7 +134,7 @@ export function observe(
     outages: log?.outages(faults) ?? [],
     exceedsModels: system.faultModels.length > 0 && system.faultModels.every(exceeds),
     operations: [...byOperation.values()]
-      .map((made) => observedOperation(calls, sample, made, firstFault, faultsOf(made), log))
+      .map((made) => observedOperation(calls, sample, made, applied, faultsOf(made), log))
       .sort((a, b) => a.deployment - b.deployment),
     services: [...(sample.estimates ?? [])].flatMap(([key, { outages, outage, doubt }]) => {
       const name = key.slice(estimateKey({ kind: 'downtime', service: 0, name: '' }).length);
@@ -144,7 +145,7 @@ export function observe(
       const service = system.services.findIndex(({ name }) => name === requests.service);
       return {
         ...requests,
-        failures: sent?.requests.log.failures.get(service),
+        failures: sent?.findFailures(service),
         jam: sent?.findJam(service),
         wait: sent?.findLongestWait(service),
         faults: faultsBehind(system, graph, service, faults),
@@ -218,7 +219,7 @@ function observedOperation(
   calls: Calls,
   sample: RunSample,
   made: readonly Call[],
-  firstFault: number,
+  applied: readonly FaultAction[],
   faults: readonly InjectedFault[],
   log: OutageLog | null,
 ): ObservedOperation {
@@ -226,16 +227,13 @@ function observedOperation(
   const { deployment, operation: index } = made[0] as Call;
   const host = kernel.hosts[deployment] as DeploymentHost;
   const operation = host.program.operations[index]?.name ?? '';
-  const counting = made.filter((call) => calls.counts(call));
-  const latencies = Float64Array.from(
-    counting.flatMap(({ invokedAt, answeredAt }) => (answeredAt < 0 ? [] : [answeredAt - invokedAt])),
-  ).sort();
-  const awaited = made.filter((call) => !calls.isForgotten(call));
-  const { longest, endedAt, isUnfinished } = longestOutage(awaited, kernel.now, firstFault, calls.grace, (call) =>
-    calls.isOnSchedule(call),
-  );
+  const { awaited, record } = calls.listCalls(deployment, index);
+  const hasEnded = (row: number): boolean => record.outcomeOf(row) !== 'open';
+  const counting = awaited.filter((_, row) => hasEnded(row));
+  const { latencies } = record.sortLatencies(record.isGood);
+  const { longest, endedAt, isUnfinished } = findLongestWait(calls, awaited, applied);
   const slowest = latencies.at(-1) ?? 0;
-  const due = awaited.filter((call) => calls.counts(call) || kernel.now - call.invokedAt > slowest);
+  const due = awaited.filter((call, row) => hasEnded(row) || kernel.now - call.invokedAt > slowest);
   const endsInOutage = isUnfinished || endedAt === kernel.now;
   const wait = {
     from: endedAt - longest,
@@ -249,6 +247,7 @@ function observedOperation(
   );
   const [worst = []] = [...groupBy(victims, ({ client }) => client).values()].sort((a, b) => b.length - a.length);
   const victim = worst[worst.length >> 1];
+  const measured = estimateIn({ kind: 'downtime', deployment, operation }, sample)?.outage;
   return {
     deployment,
     operation,
@@ -257,6 +256,7 @@ function observedOperation(
     calls: counting.map((call) => ({
       invokedAt: call.invokedAt,
       answeredAt: call.answeredAt,
+      client: call.client,
       target: call.target,
       count: call.count,
       isMeasured: isMeasured(call, kernel),
@@ -265,6 +265,7 @@ function observedOperation(
     overdue: sumCalls(due) - sumCalls(counting),
     isStuck: sample.operations.get(sampleKey(deployment, operation))?.isStuck === true,
     longestWait: wait,
+    callerOutage: measured?.caller === undefined ? undefined : measured,
     endsInOutage,
     hasOutage,
     stranding: (victim && log?.findStranding(host.deployment, victim.client, victim.invokedAt)) ?? null,

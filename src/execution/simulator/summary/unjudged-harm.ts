@@ -34,7 +34,7 @@ export function accountForPass(run: PassedRun): Account {
   const stuck = run.operations.find(({ isStuck }) => isStuck);
   if (stuck) return warn(explainFailures(run, stuck), 'stuck-client', stuck.name);
   if (hasNoGoal) return accountWithoutGoal(run);
-  const account = findUncheckedOutage(run) ?? findOmittedOutage(run) ?? { explanation: explainPass(run) };
+  const account = findUncheckedOutage(run) ?? { explanation: explainPass(run) };
   const names = [...new Set(unjudged.map(({ name }) => name))];
   if (names.length === 0) return account;
   return { ...account, explanation: addAsides(account.explanation, [{ kind: 'allowed-outage', names, model: run.faultModel ?? '' }]) };
@@ -63,23 +63,6 @@ function accountWithoutGoal(run: PassedRun): Account {
     ({ calls, latencies, hasOutage, endsInOutage }) => (calls.length > 0 && latencies.length === 0) || (hasOutage && endsInOutage),
   );
   return isFailing ? warn(explanation, 'no-expectation') : { explanation };
-}
-
-/** An outage whose calls were never answered, if the expectations about them only measure answered calls. */
-function findOmittedOutage(run: PassedRun): Account | null {
-  const operation = run.operations.find((each) => {
-    const { hasOutage, longestWait, calls } = each;
-    const kinds = listWatched(run, each);
-    return (
-      hasOutage &&
-      (each.endsInOutage ||
-        calls.some(({ invokedAt, answeredAt }) => answeredAt < 0 && invokedAt >= longestWait.from && invokedAt < longestWait.to)) &&
-      kinds.includes('latency') &&
-      !kinds.some((kind) => kind === 'success' || kind === 'downtime' || kind === 'throughput') &&
-      run.services.length === 0
-    );
-  });
-  return operation ? warn(explainStall(run, operation, null), 'latency', operation.name) : null;
 }
 
 /** An outage whose `downtime` or `success` expectation could not be checked, for example because the run ended during it. */

@@ -6,14 +6,16 @@ import { visitsOf } from '../../../analysis/services/traffic/visits.ts';
 import { nodesText, untimedText } from '../../../analysis/wording/service-words.ts';
 import type { Fact, FactOf } from '../../../base/explanation/explanation.ts';
 import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
-import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { once } from '../../../base/once.ts';
 import type { RequestMetric } from '../../../language/model/metric.ts';
+import { sumEnded } from '../clients/call-record.ts';
 import type { Digest } from '../digest.ts';
 import type { ServiceRequests } from '../result.ts';
 import type { RunCourse } from '../services/course.ts';
 import { explainBacklog } from '../services/outage-causes.ts';
 import type { ExplainedPeriod, Period } from '../summary/summary.ts';
-import { type Estimate, measureLatency, statistic, unfinishedOutage } from '../verdicts/metrics.ts';
+import { type Estimate, summarizeLatencies, unfinishedOutage } from '../verdicts/metrics.ts';
+import { measureLatency, type ServedCalls } from '../verdicts/served.ts';
 import { addHeldWorkers } from './jam-facts.ts';
 import type { NodeQueue } from './node-queue.ts';
 import type { Requests } from './requests.ts';
@@ -25,15 +27,13 @@ interface Jam extends Period {
 
 /** What the requests of a finished run show about its services. */
 export class RequestMetrics {
-  private readonly sorted = new Map<number, Float64Array>();
-
   constructor(
     private readonly graph: ServiceGraph,
     readonly requests: Requests,
     private readonly end: number,
   ) {}
 
-  of(metric: RequestMetric): Estimate {
+  of(metric: RequestMetric, run: Omit<ServedCalls, 'record'>): Estimate {
     const { graph, requests } = this;
     const { kind, service } = metric;
     const { name } = componentAt(graph, service);
@@ -43,36 +43,48 @@ export class RequestMetrics {
         ? known(Math.max(...shares))
         : { value: null, doubt: `no request reached a node of \`${name}\` that has a \`capacity\`` };
     }
-    const { latencies = [], inRun = 0 } = requests.answers.get(service) ?? {};
-    const count = this.count(service);
-    if (count === 0) return { value: null, doubt: `no request to \`${name}\` has ended` };
-    const unrouted = kind === 'latency' ? null : this.findRouteDoubt(service);
+    const record = requests.log.recordOf(service);
+    const counts = record.count();
+    if (sumEnded(counts) === 0) return { value: null, doubt: `no request to \`${name}\` has ended` };
+    if (metric.kind === 'latency') return this.qualifyLatency(service, measureLatency({ ...run, record }, metric));
+    const unrouted = this.findRouteDoubt(service);
     if (unrouted) return { value: null, doubt: unrouted };
-    if (kind === 'success') return known(latencies.length / count);
-    if (kind !== 'latency') return known(inRun / ((this.end - requests.measureFrom) / 1e9));
-    if (latencies.length === 0) return { value: null, doubt: `no request to \`${name}\` was answered in time` };
+    if (kind === 'success') return known(counts.good / sumEnded(counts));
+    const inRun = record.count((row) => record.isMeasured(row) && record.endOf(row) <= this.end);
+    return known(inRun.good / ((this.end - record.run.from) / 1e9));
+  }
+
+  private qualifyLatency(service: number, found: Estimate): Estimate {
+    const { graph } = this;
+    if (found.value === null) return { value: null, doubt: `no request to \`${componentAt(graph, service).name}\` was answered in time` };
+    if (found.value === Infinity) return found;
     const part = this.listUntimed(service).find((each) => each.kind !== 'link');
-    return {
-      value: statistic(this.sortLatencies(service), metric.statistic),
-      doubt: part ? untimedText(graph, part) : this.findRouteDoubt(service),
-    };
+    return { ...found, doubt: part ? untimedText(graph, part) : this.findRouteDoubt(service) };
   }
 
   /** The figures of each service that workloads have called. */
-  listServices(): ServiceRequests[] {
+  readonly listServices = once((): ServiceRequests[] => {
     const called = new Set(this.requests.log.sources.map(({ component }) => component));
     return [...called].flatMap((component) => {
-      const calls = this.count(component);
-      if (calls === 0) return [];
-      const latencies = this.sortLatencies(component);
-      return { service: componentAt(this.graph, component).name, calls, succeeded: latencies.length, latency: measureLatency(latencies) };
+      const record = this.requests.log.recordOf(component);
+      const counts = record.count();
+      if (sumEnded(counts) === 0) return [];
+      const { latencies } = record.sortLatencies((row) => record.isMeasured(row) && record.isGood(row));
+      const service = componentAt(this.graph, component).name;
+      return { service, calls: sumEnded(counts), succeeded: counts.good, latency: summarizeLatencies(latencies) };
     });
+  });
+
+  /** When the first and the last request without a good answer arrived. */
+  findFailures(service: number): Period | undefined {
+    const record = this.requests.log.recordOf(service);
+    return record.findPeriod(record.isFailed);
   }
 
   /** The work of the nodes covers the load that needs state as a rate, which has no answers. */
   addTo(digest: Digest): void {
-    const { log, journeys, answers } = this.requests;
-    if (answers.size + log.failures.size > 0) digest.addText(log.digest.toString());
+    const { log, journeys } = this.requests;
+    if (log.hasEnded) digest.addText(log.digest.toString());
     for (const [node, { utilization }] of journeys.queues) digest.add(utilization * this.end, node, 0);
   }
 
@@ -152,7 +164,7 @@ export class RequestMetrics {
     const refill = this.requests.journeys.lateRefills.get(service);
     const cache = refill && refill.time > (from + to) / 2 && refill.time <= to && this.graph.nodes[refill.node];
     if (cache) return [{ kind: 'empty-cache', name: cache.group, nodes: [cache.name] }, ...facts];
-    const [requests, retries] = [this.count(service), this.requests.retries.get(service) ?? 0];
+    const [requests, retries] = [sumEnded(this.requests.log.recordOf(service).count()), this.requests.retries.get(service) ?? 0];
     return 2 * retries > (requests * (to - from)) / this.end ? [...facts, { kind: 'retried', requests, retries }] : facts;
   }
 
@@ -186,15 +198,6 @@ export class RequestMetrics {
     const { graph, requests } = this;
     const clients = graph.traffic?.sources.flatMap((source) => (source.component === service ? source.clients : [])) ?? [];
     return requests.epochs.flatMap(({ hops }) => latencyOf(graph, hops.get(service) ?? [], clients).untimed);
-  }
-
-  private count(service: number): number {
-    const { latencies = [], failed = 0 } = this.requests.answers.get(service) ?? {};
-    return latencies.length + failed + this.requests.waitingFor(service);
-  }
-
-  private sortLatencies(service: number): Float64Array {
-    return getOrInsert(this.sorted, service, () => new Float64Array(this.requests.answers.get(service)?.latencies ?? []).sort());
   }
 
   /** The queues on the way of a service's requests, each with a time during which they went there. */

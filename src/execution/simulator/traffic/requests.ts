@@ -6,10 +6,10 @@ import { type Hop, Hops, type Station } from '../../../analysis/services/traffic
 import { findQueueLimit } from '../../../analysis/services/traffic/node-waits.ts';
 import { isLayered, reachesPool, statedPools } from '../../../analysis/services/traffic/pools.ts';
 import { visitsOf } from '../../../analysis/services/traffic/visits.ts';
-import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { Random } from '../../../base/random.ts';
 import type { Pool } from '../../../base/traffic.ts';
 import type { ServiceMetric } from '../../../language/model/metric.ts';
+import type { CallOutcome } from '../clients/call-record.ts';
 import { interval } from '../clients/call-streams.ts';
 import { Playback, unobserved } from '../services/playback.ts';
 import type { Situation } from '../services/situations.ts';
@@ -25,14 +25,6 @@ import type { Slowdowns } from './slowdowns.ts';
  * alternatives are in use; all waits, rates and shares come from the requests themselves. Times are in ns.
  */
 
-/** What has become of the requests of workloads to one component or, if there is no such workload, of those of other services. */
-export interface Answers {
-  readonly latencies: number[];
-  /** How many of the answers came before the end of the run. */
-  inRun: number;
-  failed: number;
-}
-
 /** The hops of the components from one change until the next. */
 export interface Epoch {
   readonly from: number;
@@ -42,6 +34,8 @@ export interface Epoch {
 interface Request extends SentRequest {
   readonly choices: number[];
   isAnswered: boolean;
+  /** Whether its latest attempt has been. */
+  isRejected: boolean;
   /** Tells the caller that its latest attempt has been rejected. */
   reject?: (() => void) | undefined;
 }
@@ -75,9 +69,13 @@ function listOwnStations(hops: readonly Hop[]): Station[] {
   });
 }
 
+function nameOutcome({ failure }: Attempt): CallOutcome {
+  if (failure === null) return 'good';
+  return failure === 'rejected' ? 'refused' : 'unanswered';
+}
+
 export class Requests {
   readonly journeys: Journeys;
-  readonly answers = new Map<number, Answers>();
   /** How often the callers of each service have tried again. */
   readonly retries = new Map<number, number>();
   readonly watch: CongestionWatch;
@@ -108,7 +106,6 @@ export class Requests {
     private readonly routes: RequestRoutes | null,
     /** By node, the work of protocols, as requests per second. */
     protocolRates: ReadonlyMap<number, number> = new Map(),
-    readonly measureFrom: number = 0,
   ) {
     const { graph } = operators.scope;
     const sources = graph.traffic?.sources ?? [];
@@ -116,9 +113,7 @@ export class Requests {
     this.random = new Random(seed, 'arrivals');
     const called = new Set(sources.map(({ component }) => component));
     this.journeys = new Journeys(graph, this.clock, seed, end, slowdowns, routes, protocolRates, log.workers, (service, start, attempt) => {
-      if (called.has(service)) return;
-      if (attempt.failure) this.fail(service, attempt.now);
-      else this.answer(service, start, attempt.now);
+      if (!called.has(service)) log.addInner(service, start, attempt.now, nameOutcome(attempt));
     });
     this.watch = new CongestionWatch(graph, this.journeys.queues);
     this.clock.start(this.follow(situations));
@@ -128,7 +123,7 @@ export class Requests {
     for (const pool of statedPools(graph)) this.clock.start(this.load(pool, longest > 0 && longest < Infinity ? longest : null));
     // The requests that are in flight at the end of the run are finished.
     this.isComplete = this.clock.run(10 * mostRequests);
-    for (const { request } of this.held) if (request.source.timeout === null) log.add(request, end, 'open');
+    for (const { request } of this.held) if (request.source.timeout === null) log.close(request, end, 'unanswered');
   }
 
   /** Failovers take the times that the protocols state. */
@@ -191,10 +186,22 @@ export class Requests {
 
   private *arrive(source: Source): Process {
     const { rate, arrival, clients, timeout } = source;
+    const record = this.log.recordOf(source.component);
+    const firstCaller = this.log.addCallers(source);
     for (let time = source.start; time < this.end; time += interval(rate, arrival, this.random)) {
       yield time;
-      const client = clients.length === 0 ? -1 : (clients[this.random.nextInt(clients.length)] as number);
-      const request: Request = { source, arrival: time, client, choices: [], isAnswered: false };
+      const drawn = clients.length === 0 ? 0 : this.random.nextInt(clients.length);
+      const row = record.add(firstCaller + drawn, time, 'unanswered');
+      const request: Request = {
+        source,
+        arrival: time,
+        client: clients[drawn] ?? -1,
+        record,
+        row,
+        choices: [],
+        isAnswered: false,
+        isRejected: false,
+      };
       this.clock.start(
         timeout === null && !isLayered(this.graph) ? this.attempt(request, time) : this.attempts(request, timeout ?? Infinity),
       );
@@ -217,6 +224,7 @@ export class Requests {
       const { now } = this.clock;
       const send = (reject?: () => void): void => {
         request.reject = reject;
+        request.isRejected = false;
         this.clock.start(this.attempt(request, now));
       };
       if (isLayered(this.graph)) yield* this.clock.waitFor(send, now + timeout);
@@ -230,16 +238,14 @@ export class Requests {
   }
 
   private giveUp(request: Request): void {
-    this.fail(request.source.component, this.clock.now);
-    this.log.add(request, this.clock.now, 'timeout');
+    this.log.close(request, this.clock.now, request.isRejected ? 'refused' : 'unanswered');
   }
 
   private *attempt(request: Request, start: number): Process {
     const { component, timeout } = request.source;
     const hops = this.findOwnSide(request) ?? this.epochs.at(-1)?.hops.get(component) ?? this.stuck.get(component);
-    if (!hops) {
-      return yield* this.hold(request, start);
-    }
+    if (!this.epochs.at(-1)?.hops.get(component)) request.record.hold(request.row);
+    if (!hops) return yield* this.hold(request, start);
     const attempt: Attempt = {
       service: component,
       now: this.clock.now,
@@ -258,11 +264,11 @@ export class Requests {
     if (isRejected) {
       const { reject } = request;
       yield attempt.now;
+      request.isRejected = true;
       return timeout === null && !reject ? this.giveUp(request) : reject?.();
     }
     request.isAnswered = true;
-    this.answer(component, request.arrival, attempt.now);
-    this.log.add(request, attempt.now, 'answered');
+    this.log.close(request, attempt.now, 'good');
   }
 
   /** The hops on the first side whose entrance the client reaches. */
@@ -284,26 +290,8 @@ export class Requests {
     const limit = findFirstNode(this.graph, source)?.queue ?? Infinity;
     if (limit >= (source.timeout ?? Infinity)) return;
     yield Math.max(this.clock.now, start + limit);
-    if (held === this.held && held.delete(entry)) reject?.();
-  }
-
-  private fail(component: number, time: number): void {
-    if (time >= this.measureFrom) this.answersOf(component).failed++;
-  }
-
-  private answer(component: number, start: number, end: number): void {
-    if (end < this.measureFrom) return;
-    const answers = this.answersOf(component);
-    answers.latencies.push(end - start);
-    if (end <= this.end) answers.inRun++;
-  }
-
-  private answersOf(component: number): Answers {
-    return getOrInsert(this.answers, component, () => ({ latencies: [], inRun: 0, failed: 0 }));
-  }
-
-  /** The requests without a timeout that still wait at the end, because they don't get through. */
-  waitingFor(component: number): number {
-    return [...this.held].filter(({ request: { source } }) => source.component === component && source.timeout === null).length;
+    if (held !== this.held || !held.delete(entry)) return;
+    request.isRejected = true;
+    reject?.();
   }
 }

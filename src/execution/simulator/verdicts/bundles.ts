@@ -2,7 +2,8 @@ import { formatDuration } from '../../../base/units.ts';
 import { declaresBatches } from '../../../language/model/declared-scaling.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { Kernel } from '../kernel.ts';
-import { type Distortion, type RunSample, sampleKey, statistic, valueIn } from './metrics.ts';
+import { type Distortion, type RunSample, sampleKey, valueIn } from './metrics.ts';
+import { statistic } from './statistic.ts';
 
 /** Bundles up to this length may take a quarter of the median latency, and longer ones a tenth. */
 const shortBundle = 100e6;

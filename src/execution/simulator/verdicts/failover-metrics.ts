@@ -10,11 +10,12 @@ import { WriteTracker } from '../monitors/write-tracker.ts';
 import { hasSurroundings } from '../services/call-routes.ts';
 import { ServiceMonitor } from '../services/service-monitor.ts';
 import { anomaliesOf } from './anomalies.ts';
-import { longestOutage } from './downtime.ts';
+import { type Downtime, longestOutage } from './downtime.ts';
 import { metricsOf } from './expectations.ts';
 import { type Estimate, type EstimatedMetric, estimateKey, isFailoverMetric, unfinishedOutage } from './metrics.ts';
+import { addCallerOutage, measureLatency } from './served.ts';
 
-/* `downtime`, `lost_writes` and `anomalies` cost more than the other metrics, so a run measures them only if an expectation names them. */
+/* `downtime`, `latency`, `lost_writes` and `anomalies` cost more than the other metrics, so a run measures them only if an expectation names them. */
 
 function askedMetrics({ scenario }: Kernel): EstimatedMetric[] {
   return scenario.expectations.flatMap(({ expect }) =>
@@ -49,14 +50,15 @@ export function historiesWithLosses({ scenario, services, hosts, calls }: Kernel
   return histories.length > 0 && hosts.some(hasLoss) ? histories.map(({ span }) => spanKey(span)) : [];
 }
 
-/** The metrics that the scenario asks for, by `estimateKey`. `firstFault` is in ns, and infinite if there was none. */
-export function measureFailover(kernel: Kernel, calls: Calls, firstFault: number): Map<string, Estimate> {
+/** The metrics that the scenario asks for, by `estimateKey`. */
+export function measureFailover(kernel: Kernel, calls: Calls, applied: readonly FaultAction[]): Map<string, Estimate> {
+  const firstFault = applied[0]?.at ?? Infinity;
   const measured = (metric: EstimatedMetric): Estimate => {
-    if (!('service' in metric)) return estimate(metric, calls, firstFault);
+    if (!('service' in metric)) return estimate(metric, calls, applied);
     const { services } = kernel;
     if (kernel.error) return { value: null, doubt: 'the run ended with an error' };
     if (services === null) return { value: null, doubt: 'the needs of the services are too large to follow' };
-    if (metric.kind === 'downtime') return services.downtimeOf(metric.service, firstFault);
+    if (metric.kind === 'downtime') return services.downtimeOf(metric);
     return metric.kind === 'lost_data' ? services.lostDataOf(metric.service) : services.ofRequests(metric as RequestMetric);
   };
   const qualified = (metric: EstimatedMetric): Estimate => {
@@ -68,15 +70,13 @@ export function measureFailover(kernel: Kernel, calls: Calls, firstFault: number
   return new Map(askedMetrics(kernel).map((metric) => [estimateKey(metric), qualified(metric)]));
 }
 
-function estimate(
-  { kind, deployment, operation: name }: Exclude<EstimatedMetric, ServiceMetric>,
-  calls: Calls,
-  firstFault: number,
-): Estimate {
+function estimate(metric: Exclude<EstimatedMetric, ServiceMetric>, calls: Calls, applied: readonly FaultAction[]): Estimate {
+  const { kind, deployment, operation: name } = metric;
   const { kernel } = calls;
   const host = kernel.hosts[deployment] as DeploymentHost;
   const operation = host.program.operations.findIndex((each) => each.name === name);
-  const made = calls.records.filter((call) => call.deployment === deployment && call.operation === operation);
+  const { made, awaited, record } = calls.listCalls(deployment, operation);
+  if (metric.kind === 'latency') return measureLatency({ kernel, applied, record }, metric);
   if (made.length === 0) return { value: null, doubt: `\`${name}\` was never called` };
   if (kind === 'lost_writes') return lostWritesOf(host, operation, made);
   if (kind === 'anomalies') return anomaliesOf(host);
@@ -85,16 +85,19 @@ function estimate(
       value: null,
       doubt: `the run doesn't simulate the nodes that replace \`${host.deployment.called}\`, so measure a service instead`,
     };
-  const awaited = made.filter((call) => !calls.isForgotten(call));
   if (awaited.length === 0) return { value: null, doubt: 'the clients crashed before any call had ended' };
-  const { longest, endedAt, isUnfinished } = longestOutage(awaited, kernel.end, firstFault, calls.grace, (call) =>
-    calls.isOnSchedule(call),
-  );
+  const { longest, endedAt, isUnfinished } = findLongestWait(calls, awaited, applied);
   const doubt = isUnfinished ? unfinishedOutage : null;
   const period = { from: endedAt - longest, to: endedAt };
   const declared = kernel.services?.declaredPartOf(host, period);
   const outage = { ...period, isUnfinished: isUnfinished && !awaited.some(({ answeredAt }) => answeredAt >= endedAt), facts: [] };
-  return { value: longest, doubt, isUnfinished, outage, ...(declared && { declared }) };
+  const ofAll = { value: longest, doubt, isUnfinished, outage, ...(declared && { declared }) };
+  return addCallerOutage({ kernel, applied, record }, metric, ofAll);
+}
+
+/** The longest time in which calls of an operation waited, and nobody got an answer. */
+export function findLongestWait(calls: Calls, awaited: readonly Call[], applied: readonly FaultAction[]): Downtime {
+  return longestOutage(awaited, calls.kernel.now, applied[0]?.at ?? Infinity, calls.grace, (call) => calls.isOnSchedule(call));
 }
 
 /** @param made all calls of the operation. */

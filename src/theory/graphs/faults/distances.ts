@@ -174,7 +174,7 @@ class DistanceSearch {
   private measure(source: number): number {
     const { tree, lengths } = this;
     if (this.attack.target.ignoresSplits && tree.distance[source] === Infinity) return 0;
-    return lengths.areCosts && lengths.slack[tree.target] === 0 ? tree.distance[source]! : tree.measureLatency(source);
+    return lengths.areCosts && lengths.slack[tree.target] === 0 ? tree.distance[source]! : tree.summarizeLatencies(source);
   }
 
   private findHighestCost(sources: readonly number[]): number {

@@ -1,4 +1,4 @@
-import { type RequestOutcome, type RequestSource, type RequestTable, requestOutcomes } from './annex.ts';
+import { type RequestOutcome, type RequestSource, type RequestTable, requestOutcomes } from '../../execution/simulator/trace/annex.ts';
 
 type Column = Exclude<keyof RequestTable, 'sources'>;
 

@@ -1,0 +1,175 @@
+/* One row for each call to an operation or a service. Every figure about calls is read from these rows. Times are in ns. */
+
+import type { Period } from '../summary/summary.ts';
+
+/** An `open` call can still be answered in time when the run ends. `refused` includes the answers that `fails:` names. */
+export const callOutcomes = ['open', 'good', 'refused', 'unanswered'] as const;
+
+export type CallOutcome = (typeof callOutcomes)[number];
+
+/** One caller's calls of one workload. */
+export interface CallSource {
+  /** A node, or -1 for a caller that is nowhere. */
+  readonly caller: number;
+  /** Among how many nodes a first attempt chooses. Infinite if its calls form no series, and so can't show an outage. */
+  readonly choices: number;
+  /** For requests, the index of their `call` line among those of services. */
+  readonly line?: number;
+}
+
+export type RowFilter = (row: number) => boolean;
+
+export type CallCounts = Readonly<Record<CallOutcome, number>>;
+
+export interface Latencies {
+  /** Ascending. */
+  readonly latencies: Float64Array;
+  /** How many calls each of those stands for. Absent without bundles. */
+  readonly weights?: Float64Array;
+}
+
+const outcomeMask: number = 3;
+const heldFlag: number = 4;
+
+/** The rows are columns, because requests can be millions. */
+export class CallRecord {
+  readonly sources: CallSource[] = [];
+  length: number = 0;
+  private source: Int32Array;
+  private start: Float64Array;
+  private end: Float64Array;
+  private state: Uint8Array;
+  /** Only the calls of operations have these. */
+  private readonly targets: number[] = [];
+  private readonly sizes: number[] = [];
+  private hasBundles: boolean = false;
+
+  /** @param capacity the number of rows to expect. */
+  constructor(
+    readonly run: Period,
+    capacity: number,
+  ) {
+    this.source = new Int32Array(capacity);
+    this.start = new Float64Array(capacity);
+    this.end = new Float64Array(capacity);
+    this.state = new Uint8Array(capacity);
+  }
+
+  addSource(source: CallSource): number {
+    return this.sources.push(source) - 1;
+  }
+
+  /** Returns the row, which has this outcome at the end of the run until it is closed. So no call can get lost. */
+  add(source: number, start: number, outcome: CallOutcome): number {
+    if (this.length === this.start.length) this.grow();
+    const row = this.length++;
+    this.source[row] = source;
+    this.start[row] = start;
+    this.close(row, outcome, this.run.to);
+    return row;
+  }
+
+  /** Describes the latest row further. Call it for all rows of a record, or for none. */
+  describe(firstTarget: number, size: number): void {
+    this.targets.push(firstTarget);
+    this.sizes.push(size);
+    this.hasBundles ||= size !== 1;
+  }
+
+  close(row: number, outcome: CallOutcome, end: number): void {
+    this.state[row] = ((this.state[row] as number) & heldFlag) | callOutcomes.indexOf(outcome);
+    this.end[row] = end;
+  }
+
+  /** Marks a request that has waited for a need of its service. The timeline counts that outage already. */
+  hold(row: number): void {
+    this.state[row] = (this.state[row] as number) | heldFlag;
+  }
+
+  isHeld(row: number): boolean {
+    return ((this.state[row] as number) & heldFlag) !== 0;
+  }
+
+  outcomeOf(row: number): CallOutcome {
+    return callOutcomes[(this.state[row] as number) & outcomeMask] as CallOutcome;
+  }
+
+  sourceOf(row: number): CallSource {
+    return this.sources[this.source[row] as number] as CallSource;
+  }
+
+  startOf(row: number): number {
+    return this.start[row] as number;
+  }
+
+  endOf(row: number): number {
+    return this.end[row] as number;
+  }
+
+  targetOf(row: number): number {
+    return this.targets[row] ?? -1;
+  }
+
+  sizeOf(row: number): number {
+    return this.sizes[row] ?? 1;
+  }
+
+  readonly isGood: RowFilter = (row) => this.outcomeOf(row) === 'good';
+
+  readonly isFailed: RowFilter = (row) => !this.isGood(row) && this.outcomeOf(row) !== 'open';
+
+  /** Whether a call was still open at `measure_from`, or came later. */
+  readonly isMeasured: RowFilter = (row) => this.endOf(row) >= this.run.from;
+
+  /** The calls of each outcome, where a bundle counts as all of its calls. */
+  count(filter: RowFilter = this.isMeasured): CallCounts {
+    const counts: Record<CallOutcome, number> = { open: 0, good: 0, refused: 0, unanswered: 0 };
+    for (let row = 0; row < this.length; row++) if (filter(row)) counts[this.outcomeOf(row)] += this.sizeOf(row);
+    return counts;
+  }
+
+  /** @param waitOf by default, the time from the start of a call to its end. */
+  sortLatencies(filter: RowFilter, waitOf: (row: number) => number = (row) => this.endOf(row) - this.startOf(row)): Latencies {
+    if (!this.hasBundles) return { latencies: this.collect(filter, waitOf).sort() };
+    const rows = this.collect(filter, (row) => row).sort((a, b) => waitOf(a) - waitOf(b) || 0);
+    const weights = rows.map((row) => this.sizeOf(row));
+    return { latencies: rows.map(waitOf), ...(weights.some((size) => size !== 1) && { weights }) };
+  }
+
+  /** A number for each row that passes the filter. */
+  collect(filter: RowFilter, read: (row: number) => number): Float64Array {
+    let count = 0;
+    for (let row = 0; row < this.length; row++) if (filter(row)) count++;
+    const values = new Float64Array(count);
+    for (let row = 0, at = 0; at < count; row++) if (filter(row)) values[at++] = read(row);
+    return values;
+  }
+
+  /** When the first and the last of these calls began. */
+  findPeriod(filter: RowFilter): Period | undefined {
+    let [from, to] = [Infinity, -Infinity];
+    for (let row = 0; row < this.length; row++) {
+      if (!filter(row)) continue;
+      from = Math.min(from, this.startOf(row));
+      to = Math.max(to, this.startOf(row));
+    }
+    return from <= to ? { from, to } : undefined;
+  }
+
+  private grow(): void {
+    const capacity = Math.max(64, 2 * this.length);
+    const moveTo = <Column extends Int32Array | Float64Array | Uint8Array>(larger: Column, column: Column): Column => {
+      larger.set(column);
+      return larger;
+    };
+    this.source = moveTo(new Int32Array(capacity), this.source);
+    this.start = moveTo(new Float64Array(capacity), this.start);
+    this.end = moveTo(new Float64Array(capacity), this.end);
+    this.state = moveTo(new Uint8Array(capacity), this.state);
+  }
+}
+
+/** The calls that have ended, well or badly. */
+export function sumEnded({ good, refused, unanswered }: CallCounts): number {
+  return good + refused + unanswered;
+}
