@@ -99,8 +99,7 @@ export const runFacts: FactTable<RunFact> = {
     label: ({ value, limit }) => `the result is ${phraseMeasured(value, limit)}`,
   },
   'never-answered': {
-    sentence: ({ name, limit }) =>
-      `the scenario expects ${limitText(limit)}, but a failed call is infinitely late; if some may fail, add \`expect success(${name}) >= …\``,
+    sentence: ({ limit }) => `the scenario expects ${limitText(limit)}, but a failed call is infinitely late`,
     label: () => 'the result is never',
   },
   'missed-deadline': {

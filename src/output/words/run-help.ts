@@ -2,7 +2,13 @@ import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
 import { listNames, quote } from './grammar.ts';
 
 /** What to change about the root cause of a failed expectation. */
-export function writeRunHelp({ facts, trigger }: Explanation): string {
+export function writeRunHelp(explanation: Explanation): string {
+  const never = [...explanation.facts, ...(explanation.asides ?? [])].find((fact) => fact.kind === 'never-answered');
+  const allowance = never ? ` If some calls may fail, say how many: \`expect success(${never.name}) >= …\`.` : '';
+  return `${writeRemedy(explanation)}${allowance}`;
+}
+
+function writeRemedy({ facts, trigger }: Explanation): string {
   const forSide = facts.filter(({ kind }) => kind === 'wrong-side');
   const help = [...facts, ...forSide].map(helpWith).findLast(Boolean);
   if (help) return help;

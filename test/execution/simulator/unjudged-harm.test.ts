@@ -162,11 +162,11 @@ describe('a metric that leaves out calls', () => {
     expect(verdictOf('75%')).toMatchObject({ passed: true, notChecked: undefined });
   });
 
-  it('warns of an outage that only a latency covers', () => {
+  it('fails by an outage that only a latency covers', () => {
     const summaryOf = (more: string) =>
       run(`at 2s crash(n[0], for: 3s)  expect p99(latency(Write)) <= 200ms  ${more}`, calling('rate: 10/s, timeout: 1s')).summary;
-    expect(summaryOf('')).toMatchObject({ isWarning: true, detail: expect.stringContaining('`latency` leaves out unanswered calls') });
-    expect(summaryOf('expect downtime(Write) <= 5s').isWarning).toBeUndefined();
+    expect(summaryOf('')).toMatchObject({ result: 'breaks', explanation: { outcome: { kind: 'stalls' } } });
+    expect(summaryOf('expect downtime(Write) <= 5s').result).toBe('holds');
   });
 
   it("doesn't say that an outage ended if the run did", () => {

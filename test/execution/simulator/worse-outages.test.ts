@@ -6,7 +6,7 @@ import { runToSave } from '../../output/report/saved-runs.ts';
 import { seedsOf } from '../../support/tries.ts';
 
 function measureToldOutage({ picture }: RunSummary): number {
-  const [{ from, to } = { from: 0, to: 0 }] = (picture as Timeline).strips[0]!.outages;
+  const [{ from, to } = { from: 0, to: 0 }] = (picture as Timeline).strips.find(({ shows }) => shows === 'calls')!.outages;
   return (to - from) / 1e9;
 }
 

@@ -50,8 +50,9 @@ function nameOperation(metric: Metric): string {
 }
 
 function explainExcess(run: ObservedRun, { metric, value, limit }: Figure): Explanation | null {
-  if (metric.kind === 'latency' && value === Infinity) return explainUnserved(run, metric);
   const operation = run.operations.find((each) => isAbout(metric, each));
+  if (metric.kind === 'latency' && value === Infinity)
+    return operation?.hasOutage ? explainStall(run, operation, null) : explainUnserved(run, metric);
   if (operation && metric.kind === 'downtime') return explainStall(run, operation, limit.value);
   if (operation && metric.kind === 'latency') return explainLatency(run, operation, metric.statistic, value, limit.value);
   if (operation && metric.kind === 'lost_writes') return explainLostWrites(run, operation);

@@ -32,7 +32,7 @@ export function timelineOf(observed: Observations, watched: readonly Watched[], 
     const ofLatency = own.filter(({ metric }) => metric.kind === 'latency');
     const ofCalls = own.filter(({ metric }) => metric.kind !== 'latency');
     const outageLimit = limitOf(own, 'downtime');
-    const { from, to } = operation.longestWait;
+    const { from, to } = operation.callerOutage ?? operation.longestWait;
     const outages = operation.hasOutage || (outageLimit !== null && to - from > outageLimit) ? [{ from, to }] : [];
     const strip = { name: operation.name, ...binned(operation, duration), outageLimit: null, latencyLimit: null };
     const calls: Strip = { ...strip, shows: 'calls', outages, outageLimit, fails: ofCalls.some(({ fails }) => fails) };

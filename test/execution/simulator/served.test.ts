@@ -1,0 +1,134 @@
+// What failed calls do to the figures of a run.
+
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { CallRecord, callOutcomes } from '../../../src/execution/simulator/clients/call-record.ts';
+import type { Kernel } from '../../../src/execution/simulator/kernel.ts';
+import { measureLatency } from '../../../src/execution/simulator/verdicts/served.ts';
+import { runToSave } from '../../output/report/saved-runs.ts';
+import { casesOf } from '../../support/tries.ts';
+
+const echo = (call: string, lines: string) => `protocol Echo { operation Ask()  on op: Ask { reply } }
+  system Pool {
+    zone near, mid, far
+    node server[3] in [near, mid, far]
+    node user in near
+    node other in far
+    channel near -- mid with (latency: 10ms)
+    channel near + mid -- far with (latency: 40ms)
+    run Echo on server
+    workload w on user + other { call Ask() to ${call} }
+    scenario S (duration: 20s) { ${lines} }
+  }`;
+
+const any = 'any(server) with (rate: 10/s, timeout: 500ms)';
+const figuresOf = (text: string) => runToSave(text).expectations.map(({ measured }) => measured);
+const p99 = 'expect p99(latency(Ask)) <= 1s';
+
+describe('a failed call is infinitely late', () => {
+  test('so a dead server has no p99, but still a median', () => {
+    const [tail, median, mean] = figuresOf(
+      echo(any, `at 1s crash(server[0])  ${p99}  expect p50(latency(Ask)) <= 1s  expect mean(latency(Ask)) <= 1s`),
+    );
+    expect([tail, mean]).toEqual([Infinity, Infinity]);
+    expect(median).toBeLessThan(0.1e9);
+  });
+
+  test.each(['success(Ask) >= 1%', 'throughput(Ask) >= 1/s'])('unless `%s` pays for it', (line) => {
+    expect(figuresOf(echo(any, `at 1s crash(server[0])  ${p99}  expect ${line}`))[0]).toBeLessThan(0.1e9);
+  });
+
+  test('`downtime` pays for an outage, but not for a steady share of failures', () => {
+    const withDowntime = (fault: string) => figuresOf(echo(any, `at 1s ${fault}  ${p99}  expect downtime(Ask) <= 9s`))[0];
+    expect(withDowntime('crash(server, for: 5s)')).toBeLessThan(0.1e9);
+    expect(withDowntime('crash(server[0])')).toBe(Infinity);
+  });
+
+  test('for a service too, where an `rto` pays', () => {
+    const shop = (goal: string) => `system Shop {
+      node db (cpu: 1ms)
+      faults Db { crash 1 of db with (recovers: true) }
+      service Orders { needs serving(db)  ${goal} }
+      workload w { call Orders with (rate: 20/s, timeout: 500ms) }
+      scenario S under Db (duration: 30s) { at 5s crash(db, for: 5s)  expect p99(latency(Orders)) <= 1s }
+    }`;
+    expect(figuresOf(shop(''))).toEqual([Infinity]);
+    expect(figuresOf(shop('survives Db with (rto: 1min)'))[0]).toBeLessThan(0.5e9);
+  });
+
+  test('and turning a late call into a failed one never lowers a percentile', () => {
+    const rows = fc.array(fc.tuple(fc.nat(1000), fc.nat(300), fc.constantFrom(...callOutcomes, 'good', 'good')), { minLength: 1 });
+    const kernel = { system: { services: [], faultModels: [] }, scenario: { expectations: [], actions: [] } } as unknown as Kernel;
+    fc.assert(
+      fc.property(rows, fc.nat(), fc.constantFrom('p50', 'p90', 'p99', 'max'), (drawn, at, statistic) => {
+        const measure = (failing: number) => {
+          const record = new CallRecord({ from: 0, to: 2000 }, 0);
+          record.addSource({ caller: 0, choices: 1 });
+          // An answer at once leaves no cold start.
+          for (const [index, [start, wait, outcome]] of [[0, 0, 'good'] as const, ...drawn].entries()) {
+            const row = record.add(0, start, 'open');
+            if (outcome !== 'open') record.close(row, index === failing ? 'unanswered' : outcome, start + wait);
+          }
+          return measureLatency({ kernel, applied: [], record }, { kind: 'latency', deployment: 0, operation: 'Ask', statistic }).value!;
+        };
+        expect(measure(1 + (at % drawn.length))).toBeGreaterThanOrEqual(measure(-1));
+      }),
+      casesOf(2000),
+    );
+  });
+});
+
+describe("`downtime` is also each caller's", () => {
+  const cutOff = 'at 2s isolate(user, for: 10s)  expect downtime(Ask) <= 1s';
+
+  test('and the sentence names that caller', () => {
+    const { expectations, summary } = runToSave(echo(any, cutOff));
+    expect(expectations[0]!.measured).toBeCloseTo(10e9, -9.5);
+    expect(summary.explanation?.outcome).toMatchObject({ kind: 'down-for', caller: 'user' });
+  });
+
+  test('unless `success` judges what single callers suffer', () => {
+    expect(figuresOf(echo(any, `${cutOff}  expect success(Ask) >= 1%`))[0]).toBeLessThan(1e9);
+  });
+
+  test('but unlucky draws are no outage of a caller', () => {
+    const { expectations } = runToSave(echo(any, 'at 2s crash(server[0..1])  expect downtime(Ask) <= 9s'));
+    expect(expectations[0]!.outage?.caller).toBeUndefined();
+  });
+
+  test('a service is down for a caller while its route is lost', () => {
+    const { expectations } = runToSave(`system Site {
+      node user  node router[2] (forwards: true)  node web (cpu: 1ms)
+      link user -- router[0] with (latency: 1ms, reroute: 8s)
+      link router[0] -- web with (latency: 1ms, reroute: 8s)
+      link user + web -- router[1] with (latency: 5ms)
+      service Web { needs serving(web) }
+      workload w on user { call Web with (rate: 20/s, timeout: 500ms) }
+      scenario S (duration: 20s) { at 2s crash(router[0])  expect downtime(Web) <= 1s }
+    }`);
+    expect(expectations[0]!.measured).toBeCloseTo(8e9, -9.3);
+  });
+});
+
+test.each([
+  ['server[0]', 1, 1],
+  ['server[0..1]', 1, 0.5],
+  ['server[0..1]', 2, 1],
+])('after a crash of %s, `nearest` calls with %i retries reach the next distance', (crashed, retries, share) => {
+  const call = `nearest(server) with (rate: 10/s, timeout: 200ms, retries: ${retries})`;
+  expect(figuresOf(echo(call, `at 0s crash(${crashed})  expect success(Ask) >= 0%`))[0]).toBeCloseTo(share, 0.8);
+});
+
+test('the figures of an operation and of the report add up, whatever fails', () => {
+  const faults = fc.constantFrom('crash(server[0])', 'crash(server, for: 3s)', 'isolate(user)', 'crash(user, for: 1s)', 'loss(30%)');
+  fc.assert(
+    fc.property(faults, fc.integer({ min: 0, max: 19 }), (fault, time) => {
+      const { expectations, metrics } = runToSave(
+        echo(any, `at ${time}s ${fault}  expect success(Ask) >= 0%  expect throughput(Ask) >= 0/s  ${p99}`),
+      );
+      const [{ calls, succeeded, latency }] = metrics.operations as [(typeof metrics.operations)[number]];
+      expect(expectations.map(({ measured }) => measured)).toEqual([succeeded / calls, succeeded / 20, latency?.p99 ?? null]);
+    }),
+    casesOf(200),
+  );
+});
