@@ -25,7 +25,7 @@ export function cutLinks({ system, engine, notChecked }: SystemUnderCheck): Find
         if (!gaps.some(isAboutCuts)) return [];
         notChecked(
           gapId('cut-links', [model.name]),
-          `the cut links of \`${model.name}\`, which only a scenario with \`chaos\` or \`disconnect\` can test`,
+          `the cut links of \`${model.name}\`, which only a scenario with \`chaos\` or \`cut(…)\` can test`,
           deployment,
         );
         return [];

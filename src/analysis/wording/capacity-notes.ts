@@ -18,8 +18,9 @@ export function loadNotes(used: ReadonlySet<GivenName>, facts: Facts): string[] 
   const slow = (facts.family.model?.budgets ?? []).find((budget) => budget.kind === 'timing' && budget.slowdown > 1);
   if (slow?.kind === 'timing' && [...used].some((name) => name.startsWith('slow_'))) {
     const isMeant = slow.pause === undefined && slow.skew === undefined;
-    const hint = isMeant ? '' : ` If you only mean ${slow.skew === undefined ? 'pauses' : 'clocks that are wrong'}, add \`slowdown: 1\`.`;
-    notes.push(`A slow member takes ${formatNumber(slow.slowdown)} times as long for everything (\`slowdown\`).${hint}`);
+    const [meant, verb] = slow.skew === undefined ? ['pauses', 'pause'] : ['clocks that are wrong', 'skew'];
+    const hint = isMeant ? '' : ` If you only mean ${meant}, write a \`${verb}\` budget instead.`;
+    notes.push(`A slow member takes ${formatNumber(slow.slowdown)} times as long for everything (\`factor\`).${hint}`);
   }
   const scaling = used.has('peak_members') ? scalingOf(facts.system, facts.deployment) : null;
   if (scaling !== null) {

@@ -12,6 +12,7 @@ import { isOpen, type ScenarioResult, type Verdict } from '../../execution/simul
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
 import { notCheckedIn } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { System } from '../../language/model/system.ts';
+import { nameAction } from '../../language/model/text/fault-verbs.ts';
 import { writesOfAll } from '../../pipeline/replay/write-calls.ts';
 import { splitCause } from '../words/cause.ts';
 import { describeFact } from '../words/facts.ts';
@@ -273,7 +274,8 @@ function eventsOf(trace: Trace, texts: Texts): { table: EventTable; omitted: num
 const ended: ReadonlySet<number> = new Set([EventKind.byzantine, EventKind.slow, EventKind.omit, EventKind.pause, EventKind.drift]);
 
 function eventText(trace: Trace, row: number): string {
-  const name = trace.names[trace.name[row] as number] ?? '';
+  const stored = trace.names[trace.name[row] as number] ?? '';
+  const name = trace.kind[row] === EventKind.links || trace.kind[row] === EventKind.linksEnd ? nameAction(stored) : stored;
   const detail = trace.details[trace.detail[row] as number] ?? '';
   if (ended.has(trace.kind[row] as number) && !name && !detail) return 'ends';
   const peer = trace.nodes[trace.peer[row] as number];

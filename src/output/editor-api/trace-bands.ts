@@ -4,6 +4,7 @@ import type { FaultReach } from '../../execution/simulator/trace/annex.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
 import type { Slowdown } from '../../execution/simulator/traffic/slowdowns.ts';
 import { type BandKind, type FaultActionName, faultActionWords, isFaultAction } from '../../language/model/builtins/fault-actions.ts';
+import { nameAction } from '../../language/model/text/fault-verbs.ts';
 import type { BandView, TopologyView } from './view-model.ts';
 
 interface OpenBand extends Omit<BandView, 'toMs'> {
@@ -83,7 +84,15 @@ export function bandsOf(
         break;
       case EventKind.links: {
         const reach = reaches.get(link);
-        const band = { kind: bandOf(name), label: `${name} ${detail}`, fromMs, nodes: nodesReached(reach), link, reach, action: name };
+        const band = {
+          kind: bandOf(name),
+          label: `${nameAction(name)} ${detail}`,
+          fromMs,
+          nodes: nodesReached(reach),
+          link,
+          reach,
+          action: name,
+        };
         begun.push({ ...band, heals: name === 'disconnect' });
         break;
       }

@@ -1,5 +1,6 @@
 import { formatSeconds } from '../../base/units.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
+import { nameAction } from '../../language/model/text/fault-verbs.ts';
 
 /** A human-readable description of one event of a run. */
 export interface EventText {
@@ -98,9 +99,9 @@ function textOf(trace: Trace, row: number): string {
     case EventKind.omit:
       return detail === '' ? 'stops losing messages' : `loses ${detail}`;
     case EventKind.links:
-      return `fault: ${name} ${detail}`;
+      return `fault: ${nameAction(name)} ${detail}`;
     case EventKind.linksEnd:
-      return `fault over: ${name}`;
+      return `fault over: ${nameAction(name)}`;
     case EventKind.local:
       return `handles ${content}`;
     case EventKind.skew:

@@ -8,6 +8,7 @@ import { canCut, linksAmong } from '../../language/model/cut-links.ts';
 import { isDomain, isEmptyZone, isZoneWithin, zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
 import type { StoreFault } from '../../language/model/service.ts';
 import type { FaultModel, System, Timing, Zone } from '../../language/model/system.ts';
+import { nameBudget } from '../../language/model/text/fault-verbs.ts';
 import { fitted, type LocalChange } from './change.ts';
 import { storeId } from './copies.ts';
 import { linksInOther } from './links.ts';
@@ -42,7 +43,7 @@ export function faultModelChanges(match: SystemMatch): LocalChange[] {
         .flatMap((zone) => match.partner('old', 'zones', zone) ?? [])
         .filter((zone) => !listedNow.includes(zone));
       const targets = missed && (dropped.length > 0 ? zonesPhrase(now, dropped) : groupsAndNodes(now, missed));
-      const what = targets ? `its \`${line.kind}\` no longer reaches ${targets}` : `it no longer allows all of \`${source}\``;
+      const what = targets ? `its \`${nameBudget(line)}\` no longer reaches ${targets}` : `it no longer allows all of \`${source}\``;
       return { effect: 'worse', kind: 'declaration', text: `The fault model \`${after.name}\` is weaker: ${what}`, span: after.nameSpan };
     });
   });

@@ -1,6 +1,7 @@
 import type { ReplayFault } from '../../base/replay.ts';
 import { setText } from '../../base/set-text.ts';
 import { durationLiteral, formatRatio } from '../../base/units.ts';
+import { nameAction } from '../../language/model/text/fault-verbs.ts';
 
 /** A repair without a stated time comes later than any goal. */
 const lateRepair = '365d';
@@ -8,7 +9,7 @@ const lateRepair = '365d';
 /** The action of a scenario that injects a fault. */
 export function faultText(fault: ReplayFault): string {
   const lasts = fault.lasts === null ? [] : [`for: ${fault.lasts === 'unknown' ? lateRepair : durationLiteral(fault.lasts)}`];
-  return `${fault.kind}(${[...argumentsOf(fault), ...lasts].join(', ')})`;
+  return `${nameAction(fault.kind)}(${[...argumentsOf(fault), ...lasts].join(', ')})`;
 }
 
 function argumentsOf(fault: ReplayFault): readonly string[] {

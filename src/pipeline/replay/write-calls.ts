@@ -41,7 +41,7 @@ export function lastWrites(
   const writers = members.flatMap((member) => Array<string>(1 + earlier).fill(member));
   const calls = writers.map((member, at) => writeCall(deployment, write, member, time, earlier + at));
   const sides = [true, false].map((isHit) => nodeNames(system, deployment.members).filter((name) => hit.includes(name) === isHit));
-  const lagging = `at ${durationLiteral(start - lag)} disconnect(${sides.map((side) => `{${side.join(', ')}}`).join(', ')}, for: ${durationLiteral(lag)})`;
+  const lagging = `at ${durationLiteral(start - lag)} cut(${sides.map((side) => `{${side.join(', ')}}`).join(', ')}, for: ${durationLiteral(lag)})`;
   // A member that loses its disk loses writes without any lag.
   const lags = !isCutOff && sides.every(({ length }) => length > 0) && !faults.some((fault) => 'loses' in fault && fault.loses === 'all');
   return {
@@ -55,7 +55,7 @@ export function leaveBehind(system: System, deployment: Deployment, { absent, be
   const write = findWrite(system, deployment);
   if (!write || !behind) return [];
   return [
-    `at ${durationLiteral(time - lag)} disconnect(${setText(absent)}, ${setText(behind)}, for: ${durationLiteral(lag)})`,
+    `at ${durationLiteral(time - lag)} cut(${setText(absent)}, ${setText(behind)}, for: ${durationLiteral(lag)})`,
     ...absent.map((member, at) => writeCall(deployment, write, member, time - lag / 2, at)),
   ];
 }

@@ -10,7 +10,7 @@ const maxTotal = 1e14;
 export function writeValidators(validators: readonly Validator[], from: string, chain: Chain = cometChain): string {
   const { product, settings, hasStakes } = chain;
   const identifiers = new Identifiers();
-  for (const name of ['validator', 'chain', 'domain']) identifiers.unique(name, name);
+  for (const name of ['validator', 'chain', 'domain', 'domains', 'zones', 'any', 'of']) identifiers.unique(name, name);
   const exponent = exponentFor(validators.map(({ stake }) => stake));
   const stakes = validators.map(({ stake, name }, at) =>
     `    ${Math.max(1, Math.round(stake * 10 ** exponent))}, // ${at} ${isUrl(name) ? '' : comment(name)}`.trimEnd(),
@@ -50,11 +50,10 @@ function domainLines(validators: readonly Validator[], column: string, identifie
     const note = spellings.length > 1 ? ` // written as ${comment(spellings.join(', '))}` : '';
     return { name: identifiers.unique(spellings[0] as string, kind), members: members.map((at) => `validator[${at}]`), note };
   });
-  const names = domains.map(({ name }) => name);
   return [
     '',
     ...domains.map(({ name, members, note }) => `  domain ${kind} ${name} = {${wrapped(members)}}${note}`),
-    `  faults One${kind.charAt(0).toUpperCase()}${kind.slice(1)} { byzantine 1 domain of [${wrapped(names)}] }`,
+    `  faults One${kind.charAt(0).toUpperCase()}${kind.slice(1)} { byzantine any ${kind} }`,
   ];
 }
 

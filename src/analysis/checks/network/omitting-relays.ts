@@ -7,7 +7,7 @@ import type { SystemUnderCheck } from '../system-check.ts';
 export function omittingRelays({ system, engine, notChecked }: SystemUnderCheck): Finding[] {
   for (const model of system.network.complete ? [] : system.faultModels) {
     for (const deployment of listRunning(system).filter((each) => engine.rulesOf(each, model).losesRelayedMessages())) {
-      const text = `whether \`${deployment.called}\` keeps working if a relay omits messages (\`${model.name}\`), because routes keep taking that relay; test it with \`omit(…)\``;
+      const text = `whether \`${deployment.called}\` keeps working if a relay omits messages (\`${model.name}\`), because routes keep taking that relay; test it with \`omission(…)\``;
       notChecked(gapId('omitting-relays', [model.name]), text, deployment);
     }
   }

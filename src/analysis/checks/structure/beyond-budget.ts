@@ -7,6 +7,7 @@ import { type ActiveFault, type BudgetExcess, budgetCovers, excessOf } from '../
 import type { FaultAction, Scenario } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
+import { nameBudget } from '../../../language/model/text/fault-verbs.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { FixTrials } from '../../fixes/fixes.ts';
 import type { WithFixes } from '../../scorecard/check-findings.ts';
@@ -59,7 +60,7 @@ function scenarioBeyond(system: System, scenario: Scenario, model: FaultModel, w
       ];
     }
     if (missing) {
-      const change = `Add \`${missing === 'partition' ? 'partition' : `${missing} …`}\` to \`${model.name}\``;
+      const change = `Add \`${missing === 'partition' ? 'partition' : `${nameBudget({ kind: missing })} …`}\` to \`${model.name}\``;
       return [notAllowed(action, { reason: missingBudgetText(system, action, missing), change })];
     }
     const { kind, nodes, count } = describe(system, excess);
@@ -89,7 +90,12 @@ function raisedBudget(system: System, model: FaultModel, unpaid: readonly Active
     const count = budget.count + unpaid.length;
     const raised = { ...model, budgets: model.budgets.map((each) => (each === budget ? { ...budget, count } : each)) };
     if (!harm.isHarmless({ ...system, faultModels: system.faultModels.map((each) => (each === model ? raised : each)) })) continue;
-    return [{ title: `Raise \`${kind}\` of \`${model.name}\` to ${count}`, edits: [{ span: budget.countSpan, text: String(count) }] }];
+    return [
+      {
+        title: `Raise \`${nameBudget(budget)}\` of \`${model.name}\` to ${count}`,
+        edits: [{ span: budget.countSpan, text: String(count) }],
+      },
+    ];
   }
   return [];
 }

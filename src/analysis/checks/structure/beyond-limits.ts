@@ -5,7 +5,8 @@ import { type ActiveFault, budgetCovers, missingBudget } from '../../../language
 import { budgetOf, targetedLinks, targetedNodes } from '../../../language/model/fault-targets.ts';
 import { LinkFinder } from '../../../language/model/network/link-finder.ts';
 import type { FaultAction, Scenario } from '../../../language/model/scenario.ts';
-import type { Budget, FaultModel, Loss, System } from '../../../language/model/system.ts';
+import type { Budget, BudgetKind, FaultModel, Loss, System } from '../../../language/model/system.ts';
+import { nameBudget } from '../../../language/model/text/fault-verbs.ts';
 import { largestDrift } from '../../facts/drift.ts';
 
 /** Why a fault model doesn't cover an action, however few nodes it affects. */
@@ -30,10 +31,10 @@ export function uncoveredFault(system: System, scenario: Scenario, model: FaultM
   if (action.kind !== 'byzantine' && reaching.some(({ kind }) => kind === 'byzantine')) return null;
   const most = (limit: 'pause' | 'skew' | 'slowdown'): number =>
     Math.max(0, ...reaching.map((budget) => (budget.kind === 'timing' ? (budget[limit] ?? 0) : 0)));
-  const inTiming = (attribute: string): string => `Give \`${model.name}\` a \`timing\` budget for these nodes \`with (${attribute})\``;
+  const give = (attribute: string): string => `Give \`${model.name}\` a \`${action.kind}\` budget for these nodes \`with (${attribute})\``;
   if (action.kind === 'pause' && action.for > most('pause')) {
     const allowed = most('pause') === 0 ? 'no pauses of these nodes' : `pauses of at most ${formatDuration(most('pause'))}`;
-    return { reason: `it allows ${allowed}`, change: inTiming(`pause: ${formatDuration(action.for)}`) };
+    return { reason: `it allows ${allowed}`, change: give(`for: ${formatDuration(action.for)}`) };
   }
   const earlier = activeBefore(scenario, timed).filter((each) => each.action.kind === action.kind);
   const earlierOn = (node: number): PlainAction[] =>
@@ -46,14 +47,15 @@ export function uncoveredFault(system: System, scenario: Scenario, model: FaultM
     const skew = Math.max(Math.abs(action.offset), ...offsets.map((offset) => offset * Math.sign(action.offset)));
     const allowed = most('skew') === 0 ? 'no clock skew on these nodes' : `a clock skew of at most ${formatDuration(most('skew'))}`;
     const total = skew > Math.abs(action.offset) ? `, and the jumps add up to ${formatDuration(skew)}` : '';
-    if (skew > most('skew')) return { reason: `it allows ${allowed}${total}`, change: inTiming(`skew: ${formatDuration(skew)}`) };
+    if (skew > most('skew')) return { reason: `it allows ${allowed}${total}`, change: give(`offset: ${formatDuration(skew)}`) };
   }
   if (action.kind === 'slow' && !targetedLinks(action) && most('slowdown') > 0) {
     const factors = nodes.map((node) => earlierOn(node).reduce((product, each) => product * (each.kind === 'slow' ? each.factor : 1), 1));
     const factor = action.factor * Math.max(1, ...factors);
     const overlap = factor > action.factor ? ', and overlapping slowdowns multiply' : '';
-    const reason = `it allows a slowdown of at most ${formatNumber(most('slowdown'))}×${overlap}`;
-    if (factor > most('slowdown')) return { reason, change: inTiming(`slowdown: ${formatNumber(factor)}`) };
+    const limit = `a slowdown of at most ${formatNumber(most('slowdown'))}×${overlap}`;
+    const reason = `it allows ${most('slowdown') === 1 ? 'no slowdown of these nodes' : limit}`;
+    if (factor > most('slowdown')) return { reason, change: give(`factor: ${formatNumber(factor)}`) };
   }
   const sides = new Set(reaching.flatMap((budget) => (budget.kind === 'omission' ? [budget.side] : [])));
   if (action.kind === 'omit' && sides.size === 1 && !sides.has('both') && !sides.has(action.side)) {
@@ -143,14 +145,14 @@ function longPartition(
   if (length <= Math.max(...limits)) return null;
   return {
     reason: `its partitions heal within ${formatDuration(Math.max(...limits))}, and this one lasts ${formatDuration(length)}`,
-    change: `Set \`heals: ${formatDuration(length)}\` in \`${name}\``,
+    change: `Set \`for: ${formatDuration(length)}\` in \`${name}\``,
   };
 }
 
-export function missingBudgetText(system: System, { action }: FaultAction, kind: string | null): string {
+export function missingBudgetText(system: System, { action }: FaultAction, kind: BudgetKind): string {
   return linksCutBy(system, action) && action.kind === 'disconnect'
-    ? 'a `disconnect` needs a `cut` or `partition` budget, and it has neither'
-    : `it has no \`${kind}\` budget`;
+    ? 'a cut link needs a `cut` or `partition` budget, and it has neither'
+    : `it has no \`${nameBudget({ kind })}\` budget`;
 }
 
 /** An action whose time or nodes a run chooses, and for which no choice has a budget. */
@@ -160,12 +162,14 @@ function unbudgetedChoice(system: System, model: FaultModel, timed: FaultAction)
   const kind = budgetOf(action);
   if ((!when && !choices) || action.kind === 'leave' || action.kind === 'churn') return null;
   if (model.cuts && linksCutBy(system, action)) return null;
+  if (kind === null) return null;
+  const verb = nameBudget({ kind });
   if (missingBudget(timed, model))
-    return { reason: missingBudgetText(system, timed, kind), change: `Add a \`${kind}\` budget to \`${name}\`` };
+    return { reason: missingBudgetText(system, timed, kind), change: `Add a \`${verb}\` budget to \`${name}\`` };
   if (kind !== 'crash' && kind !== 'omission' && kind !== 'timing' && kind !== 'byzantine') return null;
   const faults = targetedNodes(action, system).map((target): ActiveFault => ({ kind, target }));
   if (faults.length === 0 || faults.some((fault) => budgets.some((budget) => budgetCovers(budget, fault, system)))) return null;
   // A crash of one node is less than the outage of its zone.
   if (kind === 'crash' && budgets.some((budget) => budget.kind === 'outage')) return null;
-  return { reason: `it has no \`${kind}\` budget for these nodes`, change: `Add \`${kind} …\` to \`${name}\`` };
+  return { reason: `it has no \`${verb}\` budget for these nodes`, change: `Add \`${verb} …\` to \`${name}\`` };
 }

@@ -9,6 +9,7 @@ import { excessOf, missingBudget } from '../../../language/model/fault-budget.ts
 import { budgetOf, targetedLinks } from '../../../language/model/fault-targets.ts';
 import type { FaultAction, Scenario } from '../../../language/model/scenario.ts';
 import type { Budget, FaultModel, LinkAttributes, System } from '../../../language/model/system.ts';
+import { nameBudget } from '../../../language/model/text/fault-verbs.ts';
 import { activeBefore, endOf, type UncoveredFault } from './beyond-limits.ts';
 import { listedNodes } from './names.ts';
 
@@ -25,6 +26,8 @@ const nodeActions = { omission: 'omit', timing: 'slow', byzantine: 'byzantine' }
 interface FaultyNode {
   readonly kind: keyof typeof nodeActions;
   readonly node: number;
+  /** The word of the budget that allows it. */
+  readonly verb: string;
 }
 
 /** A fault of a link that no budget of the network covers. Any one of the `causes` would explain it. */
@@ -59,18 +62,18 @@ export function uncoveredLinks(system: System, scenario: Scenario, model: FaultM
   if (causes.length > 0) {
     return {
       reason: `${messages} can only be ${effect} if one more node is faulty than its budgets allow`,
-      change: `Inject fewer faults at once, raise the \`${causes[0]?.kind}\` budget of \`${model.name}\``,
+      change: `Inject fewer faults at once, raise the \`${causes[0]?.verb}\` budget of \`${model.name}\``,
     };
   }
   if (effect === 'late') {
     return {
       reason: `${messages} take at most ${formatDuration(longest)} under it, but about ${formatDuration(wait)} here`,
-      change: `Raise the \`delay\` of \`timing\`, add \`partition with (heals: ${formatDuration(wait)})\` to \`${model.name}\``,
+      change: `Raise the \`delay\` of \`timing\`, add \`partition with (for: ${formatDuration(wait)})\` to \`${model.name}\``,
     };
   }
   return {
     reason: `none of its budgets allows ${messages} to be ${effect}`,
-    change: `Add a \`${budgetOf(timed.action)}\` budget for these nodes to \`${model.name}\``,
+    change: `Add a \`${nameBudget({ kind: budgetOf(timed.action) ?? 'timing' })}\` budget for these nodes to \`${model.name}\``,
   };
 }
 
@@ -102,7 +105,7 @@ function faultyLinks(
         longest = Math.max(longest, limit);
         if (wait > limit || (budget.kind === 'omission' && budget.side === (node === link[0] ? 'receive' : 'send'))) continue;
         if (!('count' in budget)) return [];
-        causes.push({ kind: budget.kind as FaultyNode['kind'], node });
+        causes.push({ kind: budget.kind as FaultyNode['kind'], node, verb: nameBudget(budget) });
       }
     }
     return [{ link, causes, effect, wait, longest }];

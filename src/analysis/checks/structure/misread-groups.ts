@@ -1,5 +1,5 @@
 import type { Finding } from '../../../base/finding.ts';
-import { spanAfter, spanBefore } from '../../../base/source.ts';
+import { spanAfter, spanBefore, spanNear } from '../../../base/source.ts';
 import { counted, listed } from '../../../base/units.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import type { NodeBudget } from '../../../language/model/domains.ts';
@@ -97,11 +97,17 @@ function arePeers({ deployments }: System, groups: readonly NodeGroup[]): boolea
   return roles.some((nodes) => groups.every(({ first }) => nodes.includes(first)));
 }
 
-function groupsFinding(model: FaultModel, { count, span, countSpan, targetsSpan }: NodeBudget, groups: readonly NodeGroup[]): Finding {
+function groupsFinding(
+  model: FaultModel,
+  { kind, count, span, countSpan, targetsSpan }: NodeBudget,
+  groups: readonly NodeGroup[],
+): Finding {
   const names = groups.map(({ name }) => name);
   const asDomains = [
     { span: spanBefore(model.span), text: names.map((name) => `domain all_${name} = ${name}\n  `).join('') },
-    { span: spanAfter(countSpan), text: count === 1 ? ' domain' : ' domains' },
+    kind === 'crash'
+      ? { span: spanNear(span, { end: countSpan.start }), text: 'outage ' }
+      : { span: spanAfter(countSpan), text: count === 1 ? ' domain' : ' domains' },
     { span: targetsSpan, text: `[${names.map((name) => `all_${name}`).join(', ')}]` },
   ];
   return {

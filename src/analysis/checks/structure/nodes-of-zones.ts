@@ -4,6 +4,7 @@ import { counted, listed } from '../../../base/units.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import { isDomain, type NodeBudget } from '../../../language/model/domains.ts';
 import type { FaultModel, Zone } from '../../../language/model/system.ts';
+import { nameBudget } from '../../../language/model/text/fault-verbs.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 
 /** DS2121: `crash 1 of [a, b]` reads like one of these zones, as `outage 1 of [a, b]` does, but it counts nodes. */
@@ -37,24 +38,26 @@ function hasOutage({ budgets }: FaultModel, { index }: Zone): boolean {
   return budgets.some((budget) => budget.kind === 'outage' && budget.count > 0 && budget.zones.includes(index));
 }
 
-function finding(model: FaultModel, { kind, count, span, countSpan, targetsSpan }: NodeBudget, zones: readonly Zone[]): Finding {
+function finding(model: FaultModel, budget: NodeBudget, zones: readonly Zone[]): Finding {
+  const { count, span, countSpan, targetsSpan } = budget;
+  const verb = nameBudget(budget);
   const names = zones.map(({ name }) => name);
   const noun = zones.some(isDomain) ? 'domain' : 'zone';
   const explicit = `nodes & (${names.join(' + ')})`;
-  const isOutage = kind === 'crash' && noun === 'zone';
+  const isOutage = verb === 'crash';
   const ofZones: Fix = isOutage
     ? {
-        title: `Let ${counted(count, 'whole zone')} fail, with \`outage\``,
+        title: `Let ${counted(count, `whole ${noun}`)} fail, with \`outage\``,
         edits: [{ span: spanNear(span, { end: countSpan.start }), text: 'outage ' }],
       }
     : { title: `Count whole ${noun}s`, edits: [{ span: spanAfter(countSpan), text: ` ${count === 1 ? noun : `${noun}s`}` }] };
-  const whole = `\`${kind} ${counted(count, noun)} of [${names.join(', ')}]\`${isOutage ? ', which is the same as `outage`' : ''}`;
+  const whole = `\`${isOutage ? `outage ${count}` : `${verb} ${counted(count, noun)}`} of [${names.join(', ')}]\``;
   return {
     code: 'DS2121',
     severity: 'warning',
     span,
     message: `\`${model.name}\` doesn't cover a whole ${noun}: this budget counts ${counted(count, 'node')} in ${listed(names)}, not ${counted(count, noun)}.`,
-    why: `Unless the count is followed by \`${noun}\`, the name of a ${noun} in a \`${kind}\` budget stands for the nodes in it.`,
+    why: `Unless the count is followed by \`${noun}\`, the name of a ${noun} in a \`${verb}\` budget stands for the nodes in it.`,
     help: `For whole ${noun}s, write ${whole}. If you mean single nodes, name their groups or write \`${explicit}\`.`,
     fixes: [ofZones, { title: 'Make the budget count single nodes explicitly', edits: [{ span: targetsSpan, text: explicit }] }],
     numbers: { count },

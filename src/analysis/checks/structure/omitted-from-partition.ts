@@ -17,7 +17,7 @@ export function nodesOmittedFromPartitions(system: System): Finding[] {
       const named = new Set(action.sides.flat());
       const beside = busy.filter((node) => !named.has(node));
       if (beside.length === 0) return [];
-      // With explicit links, messages are routed around a cut link, so `disconnect` wouldn't separate the sides.
+      // With explicit links, messages are routed around a cut link, so `cut` wouldn't separate the sides.
       const canKeepBoth = action.sides.length === 2 && system.network.complete;
       return [
         {
@@ -26,7 +26,7 @@ export function nodesOmittedFromPartitions(system: System): Finding[] {
           span,
           message: `${listedNodes(system, beside)} ${beside.length === 1 ? 'reaches' : 'reach'} no node of ${canKeepBoth ? 'either side' : 'any side'} during this partition, because it names ${beside.length === 1 ? 'it' : 'them'} on none.`,
           why: "Nodes that `partition` doesn't name form one more side.",
-          help: `Add each to the side that it can still reach${canKeepBoth ? '. If both can reach it, write `disconnect` instead of `partition`' : ''}.`,
+          help: `Add each to the side that it can still reach${canKeepBoth ? '. If both can reach it, write `cut` instead of `partition`' : ''}.`,
           witness: { kind: 'nodes', nodes: nodeNames(system, beside) },
           numbers: { beside: beside.length },
         },

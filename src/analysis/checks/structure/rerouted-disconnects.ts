@@ -10,7 +10,7 @@ import { NodeSubset } from '../../facts/node-subset.ts';
 import { listedNodes } from './names.ts';
 
 /**
- * DS2114: `disconnect` cuts a link, but messages are routed around it through other nodes. That is intended in a sparse
+ * DS2114: `cut` takes a link down, but messages are routed around it through other nodes. That is intended in a sparse
  * network. If all members and clients are linked directly, nothing is relayed otherwise, so the author probably didn't expect it.
  */
 export function reroutedDisconnects(system: System): Finding[] {
@@ -39,7 +39,7 @@ export function reroutedDisconnects(system: System): Finding[] {
           span,
           message: `This cut has little effect: ${listedNodes(system, [from as number])} still reaches ${listedNodes(system, [to as number])} through ${listedNodes(system, between)}.`,
           why: "If a file declares any `link`, nodes route messages around a cut link. Real servers don't do that.",
-          help: 'Add `(forwards: false)` to these nodes, or write `channel` instead of `link`. Or drop the messages on these links: `lose(a, b)` and `lose(b, a)`.',
+          help: 'Add `(forwards: false)` to these nodes, or write `channel` instead of `link`. Or drop the messages on these links: `loss(a, b)` and `loss(b, a)`.',
         },
       ];
     }),

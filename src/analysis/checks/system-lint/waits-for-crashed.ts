@@ -53,7 +53,7 @@ function finding(
     severity: 'warning',
     span: deployment.nameSpan,
     message: `\`${property.name}\` ${lost ? "can't" : 'may never'} become true if ${faults}: it needs ${counted(needed, 'member')} of ${deploymentName(system, deployment)}, and ${up} ${up === 1 ? 'is' : 'are'} left (fault model \`${model.name}\`).`,
-    why: `A crashed node stays in \`members\`, and without \`recovers: true\` it never comes back.${lost ? '' : ' It can crash before it has done what the property waits for.'}`,
+    why: `A crashed node stays in \`members\`, and without \`for\` or \`recovers: true\` it never comes back.${lost ? '' : ' It can crash before it has done what the property waits for.'}`,
     help: count === null ? 'Use `correct`: the members that are up and not Byzantine.' : 'Count only `correct` members.',
     labels: [{ span: part.span, message: `\`${asWritten(part).slice(0, 80)}\`` }],
     fixes: domain ? [{ title: 'Use `correct` instead of `members`', edits: [{ span: domain.span, text: 'correct' }] }] : [],

@@ -104,7 +104,7 @@ function measureHelp({ part, used, transfer }: RequirementFailure): string | nul
     return 'Add members in zones that fail independently, or repair nodes faster (`mttr`).';
   if (ruledOut(part) === 'byzantine') return trustHelp;
   if (ruledOut(part) !== 'drift') return null;
-  return 'Let a time service such as NTP set the clocks, and remove `drift`. Declare the remaining clock error as the `skew` of a `timing` budget.';
+  return 'Let a time service such as NTP set the clocks, and remove `drift`. Declare the remaining clock error in a `skew` budget.';
 }
 
 /** The settings that the user can change to meet an arithmetic clause. */

@@ -2,6 +2,7 @@ import type { GapId, GapName } from '../../../base/gap-names.ts';
 import { stringLiteral } from '../../../base/source-text.ts';
 import type { Statement } from '../../../base/statement.ts';
 import type { AcceptedGap } from '../../../language/model/system-code.ts';
+import { nameAction, nameBudget } from '../../../language/model/text/fault-verbs.ts';
 import { onOneLine } from '../../wording/words.ts';
 
 /** Backticks, line breaks and a final full stop make no difference when a sentence is quoted. */
@@ -21,8 +22,16 @@ function itemOf(sentence: string): string {
 export function quotedBy({ item }: Pick<AcceptedGap, 'item'>, sentences: readonly string[]): string[] {
   // These two items may be quoted without their first word.
   const quote = normalized(item).replace(/^(\S+ exercises the protocol|relays drop messages):/, 'whether $&');
-  const whole = sentences.filter((sentence) => normalized(sentence) === quote);
-  return [...new Set(whole.length > 0 ? whole : sentences.filter((sentence) => itemOf(sentence) === itemOf(quote)))];
+  const readings = [normalized, itemOf, unifyVerbs, (text: string): string => itemOf(unifyVerbs(text))];
+  const matches = readings.map((read) => sentences.filter((sentence) => read(sentence) === read(quote)));
+  return [...new Set(matches.find(({ length }) => length > 0))];
+}
+
+/** Gives all spellings of a fault one word, because a line may quote an earlier release. */
+function unifyVerbs(sentence: string): string {
+  return normalized(sentence)
+    .replace(/\b(?:timing|pause|skew)(?= faults)/g, 'slow')
+    .replace(/\w+(?=\(| faults)/g, nameAction);
 }
 
 type Item = Pick<Statement, 'text' | 'gap'>;
@@ -33,8 +42,13 @@ export function matchedBy(line: Pick<AcceptedGap, 'item'>, items: readonly Item[
   const named = items.filter(({ gap }) => gap !== undefined && gap.name === name);
   if (named.length === 0) return quotedBy(line, sentencesOf(items));
   if (subjects.length === 0) return sentencesOf(named);
-  const wanted = subjects.toSorted().join();
-  return sentencesOf(named.filter(({ gap }) => gap?.subjects.toSorted().join() === wanted));
+  const keyOf = (words: readonly string[]): string => words.map(respellSubject).toSorted().join();
+  return sentencesOf(named.filter(({ gap }) => keyOf(gap?.subjects ?? []) === keyOf(subjects)));
+}
+
+/** Subjects keep the model's name of a budget, which programs read. A line may have either word. */
+function respellSubject(subject: string): string {
+  return subject === 'timing' ? nameBudget({ kind: subject }) : subject;
 }
 
 export function namesGap(line: AcceptedGap, name: GapName): boolean {
@@ -60,7 +74,8 @@ export function literalFor({ text, gap }: Item, items: readonly Item[]): string 
 }
 
 function writtenName({ name, subjects }: GapId): string {
-  return subjects.length === 0 ? name : `${name}: ${subjects.join(', ')}`;
+  const words = name === 'uncovered-fault' || name === 'untested-properties' ? subjects.map(respellSubject) : subjects;
+  return words.length === 0 ? name : `${name}: ${words.join(', ')}`;
 }
 
 /** Turns the statements of one system or scenario that these lines match into accepted ones. An ambiguous line accepts nothing. */

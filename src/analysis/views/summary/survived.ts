@@ -192,6 +192,7 @@ export function budgetPhrase(system: System, budget: Budget, members: readonly n
   const where = (word: string): string => (reachesAll ? '' : ` ${word} ${groupsAndNodes(system, targets ?? [])}`);
   const loses = 'loses' in budget ? budget.loses : undefined;
   const lost = loses === 'all' ? ' with disk loss' : loses === 'unsynced' && syncs ? ' with the loss of unsynced writes' : '';
+  const lasts = 'lasts' in budget && budget.lasts !== undefined ? ` for up to ${formatDuration(budget.lasts)}` : '';
   const allOf = (zones: readonly number[]): string => `${zones.length} ${pluralOf(sharedNoun(system, zones))}`;
   if (isDomainBudget(budget)) {
     const { count, zones } = budget.whole;
@@ -206,12 +207,12 @@ export function budgetPhrase(system: System, budget: Budget, members: readonly n
     case 'outage': {
       const { count, zones } = budget;
       if (budget.isRolling) return `a rolling restart of ${zonesPhrase(system, zones)} (${count} at a time)`;
-      if (count >= zones.length) return `the outage of ${zonesPhrase(system, zones)}${lost}`;
-      return `the outage of any ${count} of ${reachesAll ? allOf(zones) : `the ${zonesPhrase(system, zones)}`}${lost}`;
+      if (count >= zones.length) return `the outage of ${zonesPhrase(system, zones)}${lasts}${lost}`;
+      return `the outage of any ${count} of ${reachesAll ? allOf(zones) : `the ${zonesPhrase(system, zones)}`}${lasts}${lost}`;
     }
     case 'crash':
       if (budget.isRolling) return `a rolling restart${where('of')} (${counted(budget.count, 'node')} at a time)`;
-      return `${counted(budget.count, 'crash', 'crashes')}${where('in')}${lost}`;
+      return `${counted(budget.count, 'crash', 'crashes')}${where('in')}${lasts}${lost}`;
     case 'byzantine':
       return `${counted(budget.count, 'Byzantine node')}${where('in')}`;
     case 'omission':

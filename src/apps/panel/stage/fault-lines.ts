@@ -39,7 +39,7 @@ export function offerFaults(target: Target, timeMs: number, { nodes, zones }: To
   if (target.kind === 'link') {
     const ends = `${nodes[target.from]?.name}, ${nodes[target.to]?.name}`;
     if (faults.stateOfLink(target.from, target.to) === 'cut') return [offer('Heal all cuts', 'heal()')];
-    return [offer('Cut this link', `disconnect(${ends})`), offer('Slow it down', `slow(${ends}, factor: 10)`)];
+    return [offer('Cut this link', `cut(${ends})`), offer('Slow it down', `slow(${ends}, factor: 10)`)];
   }
   const node = nodes[target.node]?.name;
   if (faults.conditionOf(target.node) === 'crash') return [offer('Restart it', `recover(${node})`)];

@@ -1,6 +1,7 @@
 import { counted, formatDuration } from '../../../base/units.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import type { System } from '../../../language/model/system.ts';
+import { nameBudget } from '../../../language/model/text/fault-verbs.ts';
 import { canDrawTimes, protocolsOf } from '../environment/explored-code.ts';
 import type { ExplorationResult } from '../explore.ts';
 import { repeatedTimer } from './repeated-timer.ts';
@@ -46,7 +47,8 @@ export function boundsAssumed(system: System, exploration: Exploration, explored
       budget.kind === 'partition' ? budget.heals !== null : (budget.kind === 'crash' || budget.kind === 'outage') && budget.recovers,
     );
   // These faults are possible throughout a run, so they have no beginning or end that would restart a liveness property.
-  const lasting = ['loss', 'duplicate', 'omission', 'timing'].filter((kind) => budgets.some((budget) => budget.kind === kind));
+  const lastingKinds = ['loss', 'duplicate', 'omission', 'timing'];
+  const lasting = [...new Set(lastingKinds.flatMap((kind) => budgets.filter((budget) => budget.kind === kind).map(nameBudget)))];
   const hasFaults = lasting.length > 0 || [limits.crashes, limits.partitions, limits.pauses, limits.outages].some(Boolean);
   // No fault model limits how often these happen one after the other.
   const recurring = [
@@ -59,13 +61,13 @@ export function boundsAssumed(system: System, exploration: Exploration, explored
     ...(canCrashAgain ? [`a run has at most ${counted(limits.crashes, 'crash', 'crashes')} in total`] : []),
     ...(hasVisibleStart(explored) ? ['nodes start in the order of their declaration, before any message arrives'] : []),
     ...(limits.outages > 0 ? ['an outage takes down all nodes of its zone or domain, never only some'] : []),
-    ...(exploration.liveness && hasTemporary ? ['every fault with `recovers`, `heals` or `pause` comes to an end'] : []),
-    ...(isPermanent ? ['a failed node restarts only if its budget says `recovers: true`'] : []),
+    ...(exploration.liveness && hasTemporary ? ['every fault with `for` or `recovers` comes to an end'] : []),
+    ...(isPermanent ? ['a failed node restarts only if its budget has `for` or `recovers: true`'] : []),
     ...(timer === undefined ? [] : [`a run has at most ${sharedTimeouts(explored)}`]),
     ...recurring.flatMap(([count, fault]) => (count ? `a run has at most ${counted(count, fault)} in total` : [])),
     ...(limits.duplicates > 1 ? ['no message arrives more than twice'] : []),
     ...(clock?.nodeClocks?.assumed ?? []),
-    ...(clock && limits.partitions > 0 ? ['a partition loses messages but never delays them (a `timing` budget does)'] : []),
+    ...(clock && limits.partitions > 0 ? ['a partition loses messages but never delays them (a `slow` budget does)'] : []),
     ...(limits.byzantine > 0
       ? ["properties don't apply to the nodes that the `byzantine` budget makes faulty, even if they never lie"]
       : []),
@@ -79,7 +81,7 @@ export function boundsAssumed(system: System, exploration: Exploration, explored
       ? [`random durations are tried only at intervals of ${formatDuration(clock.step)}`]
       : []),
     ...(choosesOmitting ? ['an `omission` fault stays on the same node for the whole run'] : []),
-    ...(limitsSlowNodes ? ['a slow node counts against the `timing` budget until its late messages have arrived'] : []),
+    ...(limitsSlowNodes ? ['a slow node counts against the `slow` budget until its late messages have arrived'] : []),
     ...(clock && exploration.liveness && hasTemporary ? ["deadlines don't apply during a temporary fault"] : []),
     ...(exploration.liveness && lasting.length > 0
       ? [`an \`eventually\` only has to come true once, even if a later ${lasting.join(' or ')} fault undoes it`]

@@ -34,7 +34,7 @@ export function growthOf(explored: ExplorationResult): readonly string[] {
     ...(limits.timeouts !== null && limits.timeouts > 0 ? ['fewer `timeouts`'] : []),
     ...(limits.crashes > 0 ? ['fewer `crashes`'] : []),
     ...(limits.pauses > 1 ? ['fewer `pauses`'] : []),
-    ...(limits.slow > 0 ? ['no slow messages (`slowdown: 1`)'] : []),
+    ...(limits.slow > 0 ? ['no slow nodes'] : []),
     ...(calls.length > 1 ? ['fewer calls'] : []),
     'fewer nodes',
   ];

@@ -2,6 +2,7 @@ import { enumerated } from '../../../base/units.ts';
 import { listDuctedLinks } from '../../../language/model/cut-links.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import type { Budget, System } from '../../../language/model/system.ts';
+import { nameBudget } from '../../../language/model/text/fault-verbs.ts';
 import { canRelay, hasRelays } from '../../simulator/network/relays.ts';
 import { membersOf } from '../environment/explored-code.ts';
 
@@ -22,7 +23,7 @@ export function untriedFaults(system: System, exploration: Exploration): readonl
     ((kind === 'omission' || kind === 'loss') && exploration.calls.some(({ clients }) => clients.includes(node)));
   const sentences = model.budgets.flatMap((budget) => {
     if ('count' in budget && budget.count === 0) return [];
-    const faults = `the \`${budget.kind}\` faults of \`${model.name}\``;
+    const faults = `the \`${nameBudget(budget)}\` faults of \`${model.name}\``;
     const limit = limitOf(budget, exploration);
     if (limit && exploration[limit] === 0) {
       return [`${limit === 'pauses' ? `the pauses of \`${model.name}\`` : faults}, because of \`${limit}: 0\``];

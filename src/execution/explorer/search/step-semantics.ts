@@ -102,7 +102,7 @@ export const stepChanges: readonly StepChange[] = [
   },
   correctedConstants,
   {
-    reason: 'slow nodes count against the `timing` budget',
+    reason: 'slow nodes count against the `slow` budget',
     affects: (system, exploration) =>
       exploration.duration !== null &&
       budgetsOf(system, exploration).some((budget) => budget.kind === 'timing' && (budget.slowdown > 1 || budget.skew !== undefined)),

@@ -9,6 +9,7 @@ import { formatCount } from '../../../base/units.ts';
 import type { Metric, RequestMetric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { Deployment } from '../../../language/model/system.ts';
+import { nameAction } from '../../../language/model/text/fault-verbs.ts';
 import type { CallRecord, Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Task } from '../events/event-store.ts';
@@ -129,7 +130,7 @@ export class ServiceMonitor {
     const unknown = this.applied.find(({ action }) =>
       action.kind === 'slow' ? action.to : ['lose', 'delay', 'hold'].includes(action.kind),
     );
-    if (unknown) return `requests to services don't follow \`${unknown.action.kind}\` faults of links`;
+    if (unknown) return `requests to services don't follow \`${nameAction(unknown.action.kind)}\` faults of links`;
     const isFew = requestRateOf(graph) * (end / 1e9) <= mostRequests;
     const log = new RequestLog(graph, recorder instanceof Recorder, end);
     const routes = this.calls.kernel.links.complete ? null : new RequestRoutes(this.calls.kernel, situations.all);

@@ -151,7 +151,7 @@ export const timeQuestions = {
   longest_pause: {
     signature: 'longest_pause(of: Set<Node>): Duration',
     summary:
-      'The longest time that one of these nodes can be paused: the largest `pause` of a `timing` budget, or 0s without one. A paused node keeps acting on its lease until it resumes and checks its clock.',
+      'The longest time that one of these nodes can be paused: the largest `for` of a `pause` budget, or 0s without one. A paused node keeps acting on its lease until it resumes and checks its clock.',
     example: 'requires safety longest_pause(members) <= 1s',
   },
   longest_repair: {
@@ -162,7 +162,7 @@ export const timeQuestions = {
   },
   largest_skew: {
     signature: 'largest_skew(of: Set<Node>): Duration',
-    summary: 'How far the clock of one of these nodes can jump: the largest `skew` of a `timing` budget, 0s without one.',
+    summary: 'How far the clock of one of these nodes can jump: the largest `offset` of a `skew` budget, 0s without one.',
     example: 'requires safety largest_skew(members) == 0s',
   },
   message_time: {

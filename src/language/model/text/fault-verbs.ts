@@ -1,0 +1,26 @@
+import type { BudgetKind } from '../budget.ts';
+import { faultVerbs } from '../builtins/faults.ts';
+
+const verbsOfActions: ReadonlyMap<string, string> = new Map(
+  Object.entries(faultVerbs).flatMap(([verb, word]): [string, string][] => ('action' in word ? [[word.action, verb]] : [])),
+);
+
+/** What users write for the action that the model and traces call `kind`. */
+export function nameAction(kind: string): string {
+  return verbsOfActions.get(kind) ?? kind;
+}
+
+interface NamedBudget {
+  readonly kind: BudgetKind | 'cut';
+  readonly slowdown?: number;
+  readonly pause?: number;
+  readonly skew?: number;
+}
+
+/** What users write for a budget. `pause` and `skew` allow no slowdown, so a budget that allows one is `slow`. */
+export function nameBudget({ kind, slowdown, pause, skew }: NamedBudget): keyof typeof faultVerbs {
+  if (kind !== 'timing') return kind;
+  if (slowdown !== 1) return 'slow';
+  if (pause !== undefined) return 'pause';
+  return skew === undefined ? 'slow' : 'skew';
+}
