@@ -74,7 +74,7 @@ export function literalFor({ text, gap }: Item, items: readonly Item[]): string 
 }
 
 function writtenName({ name, subjects }: GapId): string {
-  const words = name === 'uncovered-fault' || name === 'untested-properties' ? subjects.map(respellSubject) : subjects;
+  const words = name === 'work-limit' ? subjects : subjects.map(respellSubject);
   return words.length === 0 ? name : `${name}: ${words.join(', ')}`;
 }
 
