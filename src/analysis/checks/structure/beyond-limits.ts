@@ -145,7 +145,7 @@ function longPartition(
   if (length <= Math.max(...limits)) return null;
   return {
     reason: `its partitions heal within ${formatDuration(Math.max(...limits))}, and this one lasts ${formatDuration(length)}`,
-    change: `Set \`for: ${formatDuration(length)}\` in \`${name}\``,
+    change: `Write \`partition with (for: ${formatDuration(length)})\` in \`${name}\``,
   };
 }
 

@@ -80,7 +80,7 @@ export function verdictsOf(system: System, scenario: Scenario, tallied: Tallied)
       }),
       ...properties,
       ...lateVerdicts(system, scenario),
-      ...unmetVerdicts(system, scenario, outcomes),
+      ...unmetVerdicts(scenario, outcomes),
       ...missedVerdicts(system, scenario, outcomes),
       // Runs without any claim are reported as not checked as a whole.
       ...(expectations.length + properties.length > 0 ? idleFaultVerdicts(system, scenario, outcomes) : []),
@@ -398,18 +398,12 @@ function lateVerdicts(system: System, { actions, calls, duration }: Scenario): V
 }
 
 /** A verdict for each `when` that never came true. Its action was not tested, which is reported but is not a failure. */
-function unmetVerdicts(system: System, { actions, calls }: Scenario, outcomes: readonly TalliedOutcome[]): Verdict[] {
+function unmetVerdicts({ actions, calls }: Scenario, outcomes: readonly TalliedOutcome[]): Verdict[] {
   const whole = outcomes.filter(({ result }) => !result.error);
   if (whole.length === 0) return [];
-  return [...actions, ...calls].flatMap((planned): Verdict[] => {
-    const { when, span } = planned;
+  return [...actions, ...calls].flatMap(({ when, span }): Verdict[] => {
     const place = when && spanKey(when.condition.span);
     if (!place || !whole.every(({ unmet }) => unmet.includes(place))) return [];
-    // An action on `leader` waits for one without a written condition.
-    if (when.text === '' && 'action' in planned) {
-      const notChecked = 'it never happened, because there was no leader from then on';
-      return [{ text: actionText(planned, system), span, kind: 'when', passed: true, notChecked, detail: notChecked, seed: null }];
-    }
     const text = `when ${when.text.replace(/\s+/g, ' ')}`;
     return [
       {
