@@ -73,7 +73,7 @@ const calm = 'role x { }  role y { var bad = false  on m: M { } }  invariant Saf
 test.each([
   ['partition with (heals: 50ms)', 'never delays them'],
   ['timing 1 of a with (pause: 50ms)', 'overdue timers fire before any waiting message'],
-  ['crash 1 of a', 'restarts only if its budget says `recovers: true`'],
+  ['crash 1 of a', 'restarts only if its budget has `for` or `recovers: true`'],
   ['crash 1 domain of [both]', 'never only some'],
   ['timing 1 of a with (pause: 50ms)', 'pauses only between handlers'],
   ['byzantine 1 of a', 'even if they never lie'],

@@ -73,8 +73,8 @@ describe('faults', () => {
     );
     expect(bands).toMatchObject([
       { kind: 'slow', label: 'slow {a[0]} – {a[1]}, ×10', fromMs: 1, toMs: 6, nodes: [0, 1] },
-      { kind: 'partition', label: 'disconnect {a[0]} – {a[1], a[2]}', fromMs: 2, toMs: 5, nodes: [0, 1, 2] },
-      { kind: 'omission', label: 'lose {a[1]} → {a[2]}, Vote, 30%', fromMs: 4, toMs: 9, nodes: [1, 2] },
+      { kind: 'partition', label: 'cut {a[0]} – {a[1], a[2]}', fromMs: 2, toMs: 5, nodes: [0, 1, 2] },
+      { kind: 'omission', label: 'loss {a[1]} → {a[2]}, Vote, 30%', fromMs: 4, toMs: 9, nodes: [1, 2] },
     ]);
   });
 
