@@ -53,7 +53,7 @@ test('each line that the stage offers runs, and changes the faults from just aft
   ];
   const offers = targets.flatMap((target) => offerFaults(target, 1000.5, before.topology, faults));
   expect(new Set(offers.map(({ line }) => /\w+(?=\()/.exec(line)?.[0]))).toEqual(
-    new Set(['outage', 'isolate', 'crash', 'slow', 'byzantine', 'recover', 'heal', 'disconnect']),
+    new Set(['outage', 'isolate', 'crash', 'slow', 'byzantine', 'recover', 'heal', 'cut']),
   );
   for (const { line } of offers) {
     const { bands } = await run('Trouble', [line]);

@@ -34,6 +34,6 @@ describe('faults that last', () => {
     expect(written).toContainEqual(['paused', 'paused']);
     expect(written).toContainEqual(['clock +2 %', 'clock']);
     expect(written).toContainEqual(['slow ×10', 'slow']);
-    expect(written).toContainEqual(['disconnect {replica[0]} – {replica[1]}', 'disconnect']);
+    expect(written).toContainEqual(['cut {replica[0]} – {replica[1]}', 'cut']);
   });
 });

@@ -65,7 +65,7 @@ test('a scenario keeps a partition although a client must reach the side that is
     'bad = not got }',
     'alone = not got }  var alone = false  operation Ask()  on op: Ask { bad = alone  reply }',
   );
-  expect(explored(asked, 'partition', '', 'call Ask() from c to b').found[0]?.scenario?.text).toContain('disconnect(');
+  expect(explored(asked, 'partition', '', 'call Ask() from c to b').found[0]?.scenario?.text).toContain('cut(');
 });
 
 const calm = 'role x { }  role y { var bad = false  on m: M { } }  invariant Safe { forall m in y: not m.bad }';
@@ -125,7 +125,9 @@ test.each(['loss 1%', 'duplicate 1%', 'timing 1 of a with (skew: 5ms, slowdown: 
   'a pass says that %s restarts no `eventually`',
   (faults) => {
     const { assumed } = explored(`${calm}  eventually Calm within 20ms { forall m in y: not m.bad }`, faults, ', liveness: true');
-    expect(assumed?.join()).toContain(`only has to come true once, even if a later ${faults.split(' ')[0]} fault`);
+    expect(assumed?.join()).toContain(
+      `only has to come true once, even if a later ${faults.split(' ')[0]?.replace('timing', 'skew')} fault`,
+    );
   },
 );
 

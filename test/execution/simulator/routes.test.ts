@@ -94,10 +94,10 @@ test.each([
   ['disconnect(south, for: 1s)', 1],
   ['disconnect(a, hub, copy: 1)', 1],
   ['disconnect(a, b)', 2],
-])('`%s` is printed as written, and counts its links', (action, count) => {
+])('`%s` is printed as a `cut`, and counts its links', (action, count) => {
   const system = systemOf(echo(`${pair}  link a -- hub with (count: 2)  faults F { cut 1 of nodes }`, `at 1s ${action}`));
   const { actions } = system.scenarios[0]!;
-  expect(actionText(actions[0]!, system)).toBe(action);
+  expect(actionText(actions[0]!, system)).toBe(action.replace('disconnect', 'cut'));
   expect(linksCutBy(system, actions[0]!.action)).toHaveLength(count);
   expect(isWithinCuts(system, system.faultModels[0]!, actions, actions[0]!)).toBe(count === 1);
 });
