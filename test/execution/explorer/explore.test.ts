@@ -143,7 +143,7 @@ system S {
     const [judged] = reportOf(text(1, 'expect not linearizable(Sum)  expect violated(Once)')).results;
     expect(judged?.passed).toBe(true);
     const scenario = judged?.explored?.found.find(({ what }) => what === 'linearizable(Sum)')?.scenario?.text;
-    expect(scenario).toContain('disconnect(server, client, one_way: true, for: 1ms)');
+    expect(scenario).toContain('cut(server, client, one_way: true, for: 1ms)');
     expect(reportOf(text(0, '')).results[0]?.explored?.claims).toEqual(['No run breaks Once. Bounds: the listed call']);
   });
 
