@@ -14,7 +14,8 @@ const retired = new RegExp(
     /(?<![\w.])(?:disconnect|lose|omit)\((?!s\))|`(?:disconnect|lose|omit|heals|slowdown)\\?`|\b(?:heals|slowdown): /,
     /\btiming (?:any |\S+ of )\w*(?:\[.*\])? *(?:with \(|[}`]|$)|`timing\\?` (?:budget|fault)/,
     /\bcrash \S+ (?:domain|zone)s? of\b/,
-    /\(\$?\w+\.filter\(\w+ => \w+\.(?:role == Role\.(?:Leader|Primary)|leading|primary)\)[,)]/,
+    // A hint may filter `$members`, because `leader(…)` can't tell two unnamed deployments of one protocol apart.
+    /\(\w+\.filter\(\w+ => \w+\.(?:role == Role\.(?:Leader|Primary)|leading|primary)\)[,)]/,
   ]
     .map(({ source }) => source)
     .join('|'),
