@@ -10,6 +10,7 @@ import { repairCommand, simulateCommand } from '../../src/output/editor-api/mess
 import { forEditor } from '../../src/output/report/brief-findings.ts';
 import { predictionText } from '../../src/output/words/replays.ts';
 import { replayable } from '../../src/pipeline/replay/replays.ts';
+import { tryWithheldFixes } from '../../src/pipeline/withheld-fixes.ts';
 import { toDiagnostic, toTextEdit } from '../host/convert.ts';
 import { replayParams } from '../runs/failure-scenarios.ts';
 import type { Session } from '../runs/session.ts';
@@ -20,8 +21,14 @@ export function codeActions(session: Session, uri: string, range: Range): CodeAc
   const lines = session.linesOf(uri);
   if (!lines) return [];
   const { systems } = session.workspace.check(uri);
-  const actions = findingsAt(session, uri, range)
-    .flatMap((finding) => [...(finding.fixes ?? []), ...acceptance(finding, systems, lines)].map((fix) => toAction(session, finding, fix)))
+  const findings = findingsAt(session, uri, range);
+  const tried = tryWithheldFixes(session.workspace, uri, findings);
+  const actions = findings
+    .flatMap((finding) =>
+      [...((tried.get(finding) ?? finding).fixes ?? []), ...acceptance(finding, systems, lines)].map((fix) =>
+        toAction(session, finding, fix),
+      ),
+    )
     .filter((action) => action !== undefined);
   // The same edit may fix several findings.
   const distinct = new Map<string, CodeAction>();
@@ -84,7 +91,9 @@ export const fixesPatienceMs = 3000;
 
 /** Whether an error in a range has no fix, at least so far. */
 export function lacksFix(session: Session, uri: string, range: Range): boolean {
-  return findingsAt(session, uri, range).some(({ severity, fixes = [] }) => severity === 'error' && fixes.length === 0);
+  return findingsAt(session, uri, range).some(
+    ({ severity, fixes = [], untried }) => severity === 'error' && fixes.length === 0 && !untried,
+  );
 }
 
 /** Searches for fixes at once if a range has an open finding, because the user is about to see them. */

@@ -54,7 +54,7 @@ export async function prove(
   const files = workspace.withImports(uri).filter((each) => !workspace.hasTable(each));
   const lemmas = workspace.check(uri).lemmas.find((each) => each.name === name);
   if (host.prover === null) throw refuse("proofs need Z3, which can't run in a browser");
-  if (files.some((each) => workspace.check(each).findings.some(({ severity }) => severity === 'error')))
+  if (files.some((each) => workspace.check(each).proposed.some(({ severity }) => severity === 'error')))
     throw refuse('fix the errors first');
   if (!lemmas) throw refuse(`this file has no lemmas ${name}`);
   // The user may edit the files while the solver works.

@@ -10,6 +10,7 @@ import {
 } from 'langium/lsp';
 import type { Connection } from 'vscode-languageserver';
 import { host } from '#host';
+import { allowances } from '../../src/language/frontend/try-fixes.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import { clientOf } from '../host/client.ts';
 import { UriMapper } from '../host/uris.ts';
@@ -48,7 +49,13 @@ const addedModule: Module<SharedServices, AddedServices['dsys']> = {
   Editor: () => ({ client: clientOf({ capabilities: {} }) }),
   OnDisk: () => new Set(),
   Workspace: (shared) =>
-    new Workspace({ readText: host.readText, canonicalUri: host.fileUri, listFiles: () => knownFiles(shared), library: host.library }),
+    new Workspace({
+      readText: host.readText,
+      canonicalUri: host.fileUri,
+      listFiles: () => knownFiles(shared),
+      library: host.library,
+      fixAllowance: allowances.typing,
+    }),
   Configuration: ({ dsys }) => new Configuration(dsys.Connection),
   Session: (shared) => new Session(shared.dsys.Workspace, () => knownFiles(shared), host.pages, shared.dsys.Configuration.severitiesOf),
   Analysis: ({ dsys }) =>

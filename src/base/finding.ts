@@ -133,6 +133,10 @@ export interface Finding {
   /** Set on a finding about a harm: how a run shows it. */
   readonly replay?: Replay;
   readonly fixes?: readonly Fix[];
+  /** What it says instead if its first fix isn't offered. It then has no other `help`. */
+  readonly plain?: Partial<Pick<Finding, 'span' | 'message' | 'help' | 'labels'>>;
+  /** The same finding with all of its proposed fixes, if some haven't been tried yet. No output shows it. */
+  readonly untried?: Finding;
   /** Set if it has no `fixes` and the budget for them has run out, so that a requested search may still find one. */
   readonly isFixDeferred?: true;
   /** The deployment that it is about: its `as` name, or else the name of its protocol. */
@@ -185,6 +189,7 @@ export function movedFinding(finding: Finding, move: (span: Span) => Span): Find
     ...(finding.explanation && { explanation: moveExplanation(finding.explanation, move) }),
     ...(finding.further && { further: finding.further.map((each) => ({ ...each, explanation: moveExplanation(each.explanation, move) })) }),
     ...(finding.labels && { labels: finding.labels.map((label) => ({ ...label, span: move(label.span) })) }),
+    ...(finding.untried && { untried: movedFinding(finding.untried, move) }),
     ...(finding.fixes && {
       fixes: finding.fixes.map((fix) => ({ ...fix, edits: fix.edits.map((edit) => ({ ...edit, span: move(edit.span) })) })),
     }),

@@ -48,6 +48,11 @@ export function systemWith({ overrides, change }: FixCandidate, system: System, 
   return expanded && change ? change(expanded, expand) : expanded;
 }
 
+/** The edits of a change with several parts. If one can't be written, as when a map places the nodes, the whole is only advice. */
+export function joinEdits(...parts: readonly (readonly TextEdit[])[]): TextEdit[] {
+  return parts.some(({ length }) => length === 0) ? [] : parts.flat();
+}
+
 /** Two changes of different decisions as one. */
 export function both(first: FixCandidate, second: FixCandidate, title: string): FixCandidate {
   const [a, b] = [first.overrides, second.overrides];
@@ -61,7 +66,7 @@ export function both(first: FixCandidate, second: FixCandidate, title: string): 
   const changes = [first.change, second.change].filter((change) => change !== undefined);
   return {
     title,
-    edits: [...first.edits, ...second.edits].sort(compareEdits),
+    edits: joinEdits(first.edits, second.edits).sort(compareEdits),
     cost: first.cost + second.cost,
     key: `${first.key}, ${second.key}`,
     overrides: merged,

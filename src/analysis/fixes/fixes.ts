@@ -19,10 +19,14 @@ import { finished, type Steps, searchStep } from './search-step.ts';
  * Quick fixes, each of which is one step of the search. A check proposes candidate edits in several directions (more nodes,
  * another placement, a longer timeout). Each candidate is applied to a copy of the system, and is offered only if it
  * resolves the finding and `HarmCheck` finds nothing that got worse. A work budget limits the trials, and only this class
- * can expand a system, so a search can't avoid paying.
+ * can expand a system, so a search can't avoid paying. The search judges a candidate's `overrides`, but the user gets its `edits`.
+ * So the edits of the few that it offers are applied to the text, and the best one is judged once more in that form.
  */
 
 export type { Expand };
+
+/** The system after some edits of its text, or null if they cause an error. */
+export type ExpandEdited = (edits: readonly TextEdit[]) => System | null;
 
 /** Candidate fixes of one kind, ordered from the smallest change to the largest. */
 export interface FixDirection {
@@ -81,6 +85,7 @@ export class FixTrials {
     readonly effort: number,
     readonly harm: HarmCheck,
     readonly shared: FixBudget,
+    private readonly expandEdited?: ExpandEdited,
     private readonly results: Map<Fix, System> = new Map(),
     private readonly tried: Map<string, System | null> = new Map(),
     private readonly budgets: Map<string, FixTrials> = new Map(),
@@ -88,8 +93,12 @@ export class FixTrials {
 
   /** The copy with this budget. Each group of findings has its own number of trials, and all pay the `shared` budget too. */
   withBudget(name: string): FixTrials {
-    const { code, system, expand, effort, harm, shared, results, tried, budgets } = this;
-    return getOrInsert(budgets, name, () => new FixTrials(code, system, expand, effort, harm, shared, results, tried, budgets));
+    const { code, system, expand, effort, harm, shared, expandEdited, results, tried, budgets } = this;
+    return getOrInsert(
+      budgets,
+      name,
+      () => new FixTrials(code, system, expand, effort, harm, shared, expandEdited, results, tried, budgets),
+    );
   }
 
   /** The same facts about the original system or a tried one, whose queries are charged to the shared budget. */
@@ -183,9 +192,10 @@ export class FixTrials {
         a.cost - b.cost,
     );
     const placements = new Set<string>();
-    const best = found.find((candidate) => !candidate.isTradeOff);
-    return found
-      .filter(({ isLastResort, cost }) => !isLastResort || !found.some((other) => !other.isTradeOff && other.cost < cost))
+    const written = this.keepWritten(found, (edited) => isFixed(edited) && this.harm.isHarmless(edited));
+    const best = written.find((candidate) => !candidate.isTradeOff);
+    return written
+      .filter(({ isLastResort, cost }) => !isLastResort || !written.some((other) => !other.isTradeOff && other.cost < cost))
       .slice(0, 5)
       .map((candidate) => {
         const { title, caption, links, edits, overrides } = candidate;
@@ -204,6 +214,23 @@ export class FixTrials {
         if (tried) this.results.set(fix, tried);
         return fix;
       });
+  }
+
+  /**
+   * The candidates whose edits cause no error, starting with the first that `works` as text. This isn't charged, because it repeats
+   * work that has been paid for, and a budget that ran out here would lose what the search has found.
+   */
+  private keepWritten(ranked: readonly FixCandidate[], works: (edited: System) => boolean): readonly FixCandidate[] {
+    const { expandEdited } = this;
+    if (!expandEdited) return ranked;
+    let hasWinner = false;
+    return ranked.filter(({ edits }) => {
+      if (edits.length === 0) return true;
+      const edited = expandEdited(edits);
+      if (edited === null) return false;
+      hasWinner ||= ifDecided(() => works(edited)) === true;
+      return hasWinner;
+    });
   }
 
   /** Candidates that take a search of their own. It only starts once they are needed, and if the budget can still pay for a trial. */

@@ -2,7 +2,7 @@ import { isDomain } from '../../language/model/domains.ts';
 import { spanKey } from '../../language/model/expand/expand.ts';
 import type { FaultModel, NodeGroup, System, SystemNode } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
-import type { FixCandidate } from './candidates.ts';
+import { type FixCandidate, joinEdits } from './candidates.ts';
 import { listing, newZones } from './new-zones.ts';
 import { withOutageOf, zoneBudgetOf, zonesAreNodeSets } from './placement.ts';
 import { inNewZones, placing, shortestPeriod, zonesThatFail } from './placement-fixes.ts';
@@ -56,7 +56,7 @@ export function* nodeMoves(code: SystemCode, system: System, nodes: readonly num
     yield {
       ...moved,
       title: `${moved.title}, and let ${peer === zone ? 'that zone' : `\`${system.zones[peer]?.name}\``} fail in \`${model?.name}\` too`,
-      edits: [...moved.edits, listing(system, budget, [system.zones[peer]?.name ?? ''])],
+      edits: joinEdits(moved.edits, [listing(system, budget, [system.zones[peer]?.name ?? ''])]),
       key: `${moved.key} ${spanKey(budget.targetsSpan)}`,
       change: (expanded) => withOutageOf(expanded, peer, budget.targetsSpan),
     };

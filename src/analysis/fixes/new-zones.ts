@@ -1,5 +1,5 @@
 import type { TextEdit } from '../../base/finding.ts';
-import { spanAfter } from '../../base/source.ts';
+import { contains, spanAfter } from '../../base/source.ts';
 import { listsTargets } from '../../language/model/budget.ts';
 import { formatDelay, mean } from '../../language/model/distributions.ts';
 import type { Overrides, ZoneChannel } from '../../language/model/expand/context.ts';
@@ -39,8 +39,10 @@ export function newZones(
   const declaration = `zone ${names.join(', ')}${attributes}`;
   const behind = code.channels.at(-1);
   const channels = behind ? channelsOf(system, peers, names) : [];
+  // The zones of a map are declared in the middle of its `node` line.
+  const line = code.groups.find((group) => contains(group.span, span))?.span ?? span;
   const edits = [
-    { span: spanAfter(span), text: `\n  ${declaration}` },
+    { span: spanAfter(line), text: `\n  ${declaration}` },
     ...(behind && channels.length > 0 ? [{ span: spanAfter(behind.span), text: channels.map(channelText).join('') }] : []),
     ...budgets.filter(listsTargets).map((budget) => listing(system, budget, names)),
   ];

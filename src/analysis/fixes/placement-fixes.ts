@@ -6,7 +6,7 @@ import type { FaultModel, NodeGroup, System } from '../../language/model/system.
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { declaredChance } from '../../theory/probability/uptimes.ts';
 import { joined } from '../wording/words.ts';
-import { both, type FixCandidate, sizeFixes } from './candidates.ts';
+import { both, type FixCandidate, joinEdits, sizeFixes } from './candidates.ts';
 import { type NewZones, newZones } from './new-zones.ts';
 import { type OutageBudget, withPlacement, zoneBudgetOf, zonesAreNodeSets } from './placement.ts';
 
@@ -47,7 +47,7 @@ export function inNewZones(added: NewZones, budget: OutageBudget, group: NodeGro
   return {
     ...placed,
     title: `Add ${added.names.length === 1 ? 'zone' : 'zones'} ${joined(added.names.map((name) => `\`${name}\``))}${title}`,
-    edits: [...added.edits, ...placed.edits],
+    edits: joinEdits(added.edits, placed.edits),
     cost: 1.9 * added.names.length + (others.groupSizes?.[group.name] ?? group.size) - group.size,
     key: `${placed.key} ${added.names} ${spanKey(budget.targetsSpan)}`,
     overrides: others.groupSizes ? others : null,

@@ -1,5 +1,5 @@
 import type { Finding } from '../../base/finding.ts';
-import type { LineIndex, Span } from '../../base/source.ts';
+import { contains, type LineIndex, type Span, sameSpan } from '../../base/source.ts';
 import type { AdversaryCode, ProtocolCode, SpecificationCode } from '../model/code.ts';
 import type { LemmasCode } from '../model/lemmas.ts';
 import type { ConstantCode, SystemCode } from '../model/system-code.ts';
@@ -21,8 +21,13 @@ export interface CheckedFile {
   readonly text: string;
   readonly lines: LineIndex;
   readonly ast: File;
-  /** The findings in this file, sorted by position. There are at most 1,000, plus one that counts the rest. */
+  /**
+   * The findings in this file, sorted by position. There are at most 1,000, plus one that counts the rest. Their fixes are tried when
+   * this is first read.
+   */
   readonly findings: readonly Finding[];
+  /** The same findings before their fixes are tried. They decide verdicts, and must not be shown. */
+  readonly proposed: readonly Finding[];
   readonly imports: readonly CheckedImport[];
   /** The file's declarations, in the order of elaboration. */
   readonly declarations: readonly Declaration[];
@@ -38,6 +43,19 @@ export interface CheckedFile {
   readonly systems: readonly SystemCode[];
   /** The declarations that other files can import, by name. */
   readonly exports: ReadonlyMap<string, Exported>;
+}
+
+export type ElaboratedFile = Omit<CheckedFile, 'findings'>;
+
+/** The systems of a file that aren't affected by language errors and can therefore be analyzed. */
+export function soundSystems(file: ElaboratedFile): SystemCode[] {
+  return file.systems.filter((code) => !hasErrorsThatConcern(file, code));
+}
+
+/** Errors inside another system of the same file do not keep this one from being checked; all others do. */
+function hasErrorsThatConcern(file: ElaboratedFile, code: SystemCode): boolean {
+  const others = file.systems.filter((other) => !sameSpan(other.span, code.span)).map((other) => other.span);
+  return file.proposed.some((finding) => finding.severity === 'error' && !others.some((span) => contains(span, finding.span)));
 }
 
 export interface CheckedImport {

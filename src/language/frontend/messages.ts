@@ -102,25 +102,26 @@ export function lexicalFinding(uri: string, text: string, { kind, start, end }: 
       });
     case 'unit': {
       const meant = asOneQuantity(found);
-      if (meant) return finding(`write \`${meant}\` instead of \`${found}\``, { code: 'DS0007', fixes: [change(span, meant)] });
+      const plain = { message: `\`${found}\` isn't a quantity`, help: UNIT_HELP };
+      if (meant) return finding(`write \`${meant}\` instead of \`${found}\``, { code: 'DS0007', fixes: [change(span, meant)], plain });
       const unit = found.replace(/^[0-9_.]+/, '');
       const days = inDays(found.slice(0, -unit.length), unit);
       const advice = days
-        ? didYouMean(days, span)
+        ? didYouMean(days, span, UNIT_HELP)
         : didYouMean(equivalentUnit(unit), spanNear(span, { start: end - unit.length }), UNIT_HELP);
       return { ...finding(`\`${unit}\` isn't a unit`, advice), code: 'DS0007' };
     }
     case 'operator': {
       // The `%` in `5 %` may be a percentage rather than a foreign operator.
       const correction = foreignSyntaxAt(text, start, []);
-      const explanation = corrected(uri, correction ?? equivalentOperator(text, start, end));
+      const plain = { span, message: `\`${found}\` isn't an operator of the language` };
+      const explanation = corrected(uri, correction ?? equivalentOperator(text, start, end), plain);
       return finding(explanation.message, explanation);
     }
     case 'character': {
       const correction = foreignSyntaxAt(text, start, []);
-      const explanation = correction
-        ? corrected(uri, correction)
-        : { message: `${describe(shorten(found))} isn't part of the language`, help: 'Remove it.' };
+      const message = `${describe(shorten(found))} isn't part of the language`;
+      const explanation = correction ? corrected(uri, correction, { span, message }) : { message, help: 'Remove it.' };
       return finding(explanation.message, explanation);
     }
   }
@@ -192,14 +193,19 @@ export function syntaxFinding(uri: string, tokens: Tokens, brackets: Brackets, e
   const correction =
     foreignSyntaxAt(tokens.text, stop.span.start, error.expected) ??
     (stop.lineEnds ? foreignSyntaxAt(tokens.text, tokens.start[stop.token] as number, error.expected) : null);
+  const plain = {
+    span: stop.span,
+    ...(reservedName(stop, error, tokens) ??
+      withoutBraces(stop, error) ??
+      withoutParentheses(stop, error) ??
+      expectation(stop, error.expected)),
+    ...openLabel(uri, tokens, brackets, error),
+  };
   const explanation =
     strayCloser(stop, tokens, brackets) ??
-    (correction && corrected(uri, correction)) ??
-    wrongWord(stop) ??
-    reservedName(stop, error, tokens) ??
-    withoutBraces(stop, error) ??
-    withoutParentheses(stop, error) ??
-    expectation(stop, error.expected);
+    (correction && corrected(uri, withWrittenCloser(correction, stop, tokens, brackets), plain)) ??
+    wrongWord(stop, plain) ??
+    plain;
   return {
     code: 'DS0002',
     severity: 'error',
@@ -208,6 +214,14 @@ export function syntaxFinding(uri: string, tokens: Tokens, brackets: Brackets, e
     ...('fixes' in explanation || correction ? {} : fixFor(stop, error, tokens)),
     ...(correction ? {} : openLabel(uri, tokens, brackets, error)),
   };
+}
+
+/** If a correction puts brackets around something, the closing one may be there already. */
+function withWrittenCloser(correction: Correction, { token }: Stop, tokens: Tokens, brackets: Brackets): Correction {
+  const closer = correction.text?.at(-1);
+  if ((closer !== ')' && closer !== ']') || tokens.text[correction.end] !== closer) return correction;
+  const open = brackets.openAt(token);
+  return open >= 0 && CLOSERS[image(tokens, open)] === closer ? correction : { ...correction, end: correction.end + 1 };
 }
 
 type Explanation = Pick<Finding, 'message'> & Partial<Finding>;
@@ -225,13 +239,13 @@ export function strayFinding(span: Span, bracket: string): Finding {
 }
 
 /** Explains a word that can't start an item of the list being parsed. */
-function wrongWord({ found, before, startsLine, items, span }: Stop): Explanation | null {
+function wrongWord({ found, before, startsLine, items, span }: Stop, plain: Explanation): Explanation | null {
   const item = items[items.length - 1];
   if (item === undefined || !WORD.test(found) || !(startsLine || /^[{}]?$/.test(before))) return null;
   const better = misplaced(found, item);
   if (!better) return null;
   if ('place' in better) return { message: `\`${found}\` goes ${better.place}` };
-  return { message: `write \`${better.meant}\` instead of \`${found}\``, fixes: [change(span, better.meant)] };
+  return { message: `write \`${better.meant}\` instead of \`${found}\``, fixes: [change(span, better.meant)], plain };
 }
 
 /** The rules that start with a newly declared name. */
@@ -293,10 +307,10 @@ const change = (span: Span, text: string, title = `Change to \`${text.trim()}\``
   preferred: true,
 });
 
-/** Builds the message and quick fix for a correction. */
-function corrected(uri: string, { start, end, message, help, text }: Correction): Explanation {
+/** Builds the message and quick fix for a correction. `plain` is what remains if the fix fails. */
+function corrected(uri: string, { start, end, message, help, text }: Correction, plain: Explanation): Explanation {
   const span: Span = { uri, start, end };
-  const fixes = text === null ? {} : { fixes: [change(span, text, text.trim() === '' ? 'Remove it' : undefined)] };
+  const fixes = text === null ? {} : { fixes: [change(span, text, text.trim() === '' ? 'Remove it' : undefined)], plain };
   return { span, message, ...(help === undefined ? {} : { help }), ...fixes };
 }
 

@@ -10,7 +10,6 @@ import { type Tokens, tokenize, withoutToken } from './syntax/lexer.ts';
 import { parseTokens } from './syntax/parse.ts';
 import { reuseConstants, unchangedParts } from './syntax/unchanged.ts';
 import { spanOf } from './syntax.ts';
-import { verifyFixes } from './verify-fixes.ts';
 
 /*
  * The entry point of parsing: it tokenizes a text, matches brackets, runs the generated parser, and turns errors into
@@ -24,6 +23,7 @@ export interface ParsedFile {
   readonly text: string;
   readonly lines: LineIndex;
   readonly ast: File;
+  /** Their fixes are untried. */
   readonly findings: readonly Finding[];
   /** The names of declarations that failed to parse. Their uses aren't reported as unknown. */
   readonly dropped: readonly string[];
@@ -33,24 +33,12 @@ export interface ParsedFile {
   readonly tokens?: Tokens;
 }
 
-interface EarlierVersion extends ParsedFile {
-  /** Its tree must stay intact, so the new tree lacks the unchanged parts. */
-  readonly isInUse?: true;
-}
-
 /**
  * Parses a text in linear time. Never throws.
  * @param before an earlier version. Its unchanged declarations, handlers and functions are reused, even if they have
  * moved, so its tree must not be used afterwards.
  */
 export function parseText(uri: string, text: string, before?: ParsedFile): ParsedFile {
-  const parsed = parseUnverified(uri, text, before);
-  if (parsed.findings.length === 0) return parsed;
-  const findErrors = (fixed: string): readonly Finding[] => parseUnverified(uri, fixed, { ...parsed, isInUse: true }).findings;
-  return { ...parsed, findings: verifyFixes(text, parsed.findings, findErrors) };
-}
-
-function parseUnverified(uri: string, text: string, before?: EarlierVersion): ParsedFile {
   const refused = refusal(uri, text);
   if (refused) return empty(uri, text, [refused]);
   const narrowed = withoutFullWidth(uri, text);
@@ -58,7 +46,7 @@ function parseUnverified(uri: string, text: string, before?: EarlierVersion): Pa
   return parseWithHyphens(uri, text, before);
 }
 
-function parseWithHyphens(uri: string, text: string, before?: EarlierVersion): ParsedFile {
+function parseWithHyphens(uri: string, text: string, before?: ParsedFile): ParsedFile {
   const parsed = parseAsWritten(uri, text, before);
   const repaired = parsed.findings.length > 0 && withoutHyphens(uri, parsed.tokens ?? tokenize(uri, text, maxSyntaxErrors));
   return repaired ? asRepaired(parseAsWritten(uri, repaired.text), text, repaired.finding) : parsed;
@@ -69,7 +57,7 @@ function asRepaired(meant: ParsedFile, text: string, finding: Finding): ParsedFi
   return { ...meant, text, findings: [finding, ...meant.findings].sort((a, b) => a.span.start - b.span.start) };
 }
 
-function parseAsWritten(uri: string, text: string, before?: EarlierVersion): ParsedFile {
+function parseAsWritten(uri: string, text: string, before?: ParsedFile): ParsedFile {
   const read = tokenize(uri, text, maxSyntaxErrors, before?.tokens);
   let tokens = read;
   const findings: Finding[] = tokens.errors.map((error) => lexicalFinding(uri, text, error));
@@ -94,8 +82,8 @@ function parseAsWritten(uri: string, text: string, before?: EarlierVersion): Par
   }
   const balanced = problem === undefined;
   const unchanged = balanced && tokens === read && before?.balanced ? unchangedParts(before.ast, before.findings, tokens) : new Map();
-  const { file, mistakes, dropped, bare } = parseTokens(tokens, uri, maxSyntaxErrors, balanced, unchanged, !before?.isInUse);
-  if (!before?.isInUse) reuseConstants(file, unchanged, tokens);
+  const { file, mistakes, dropped, bare } = parseTokens(tokens, uri, maxSyntaxErrors, balanced, unchanged, true);
+  reuseConstants(file, unchanged, tokens);
   const unclosed = problem?.kind === 'unclosed' ? closeEarlier(tokens, problem, mistakes) : undefined;
   // After an unclosed brace the parser misreads the structure, so its later errors are dropped.
   const reliable = unclosed?.open ?? tokens.count;

@@ -4,10 +4,11 @@ import type { Span } from '../../base/source.ts';
 export { nearest } from '../../base/nearest.ts';
 
 /** Suggests `near` for an unknown name, as help text and a quick fix. Without a suggestion, the help text is `otherwise`. */
-export function didYouMean(near: string | null | undefined, span: Span, otherwise?: string): Pick<Finding, 'help' | 'fixes'> {
+export function didYouMean(near: string | null | undefined, span: Span, otherwise?: string): Pick<Finding, 'help' | 'fixes' | 'plain'> {
   if (!near) return otherwise === undefined ? {} : { help: otherwise };
   return {
     help: `Did you mean \`${near}\`?`,
     fixes: [{ title: `Change to \`${near}\``, edits: [{ span, text: near }], preferred: true, isGuess: true }],
+    ...(otherwise !== undefined && { plain: { help: otherwise } }),
   };
 }

@@ -61,7 +61,7 @@ function newlyUnused(projects: Versions<Project>): Change[] {
   const unused = inBoth(projects, ({ workspace, files }) => {
     const imported = new Set(files.flatMap(({ uri }) => workspace.withImports(uri).slice(1)));
     const candidates = files.filter(({ uri }) => !imported.has(uri)).map(({ uri, path }) => ({ path, file: workspace.check(uri) }));
-    return candidates.filter(({ file }) => file.systems.length === 0 && !file.findings.some(({ severity }) => severity === 'error'));
+    return candidates.filter(({ file }) => file.systems.length === 0 && !file.proposed.some(({ severity }) => severity === 'error'));
   });
   return paired(unused, [({ path }) => path, () => 'renamed']).added.map(({ path, file }) => ({
     effect: 'worse',

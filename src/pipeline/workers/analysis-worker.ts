@@ -2,12 +2,14 @@ import { serveThread } from '#threads';
 import type { DesignRequest } from '../../analysis/design/request.ts';
 import type { Fix, Severities } from '../../base/finding.ts';
 import type { UnusedValues } from '../../base/ignored-value.ts';
+import { once } from '../../base/once.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { Value } from '../../language/model/values.ts';
 import type { CheckedSystem, CheckReport, DeploymentCard, GrowingCard } from '../api.ts';
 import { deploymentCards } from '../cards.ts';
-import { checkSystem, rememberOneAnalysis } from '../check.ts';
+import { type CheckOptions, checkSystem, rememberOneAnalysis } from '../check.ts';
 import { type DesignAnswer, designFor, quorumFix } from '../design.ts';
+import { createWorkspace } from '../edited-copies.ts';
 import { exploredCard } from '../explored-card.ts';
 import { type MappedOverview, mappedOverviewOfCode } from '../mapped-overview.ts';
 import { advisedOverview, type SystemOverview } from '../overview.ts';
@@ -33,6 +35,8 @@ export interface AnalysisRequest {
   readonly kind: 'check' | 'unused' | 'cards' | 'overview' | 'services' | 'explored' | 'stand' | 'design' | 'better' | 'view';
   /** The system, which must be free of language errors. */
   readonly code: SystemCode;
+  /** The texts of its file and of all imports, in which its fixes are tried. */
+  readonly texts?: ReadonlyMap<string, string>;
   readonly constants?: Readonly<Record<string, Value>>;
   /** The factor by which the work limits of searches are multiplied. */
   readonly effort: number;
@@ -121,21 +125,22 @@ function withoutNumbers(card: Card): Card {
 
 /** Performs a request. Cards aren't part of the result, but are sent one by one. */
 function perform({ id, request }: WorkerQuestion, answer: (message: WorkerAnswer) => void): Partial<AnalysisResult> {
-  const { kind, code, constants, effort, protocol, isFixRequested } = request;
+  const { kind, code, constants, effort, protocol, isFixRequested, texts } = request;
+  const options: CheckOptions = { constants, effort, getWorkspace: texts && once(() => createWorkspace(texts)) };
   if (kind === 'check') {
-    const { code: _code, system: _system, runnable: _runnable, ...check } = checkSystem(code, { constants, effort, isFixRequested });
+    const { code: _code, system: _system, runnable: _runnable, ...check } = checkSystem(code, { ...options, isFixRequested });
     return { check: { ...check, cards: check.cards.map(withoutNumbers) } };
   }
   if (kind === 'unused') return { unused: findUnusedValues(code, { constants, effort }, request.isForGaps) };
   if (kind === 'overview' && request.report) {
-    const checked = checkSystem(code, { constants, effort });
-    return { overview: advisedOverview({ ...request.report, systems: [checked] }, checked, { constants, effort }) };
+    const checked = checkSystem(code, options);
+    return { overview: advisedOverview({ ...request.report, systems: [checked] }, checked, options) };
   }
-  if (kind === 'services') return { overviews: overviewsOf(code, { constants, effort }, request.cutSetSize ?? 2, request.mostOverviews) };
+  if (kind === 'services') return { overviews: overviewsOf(code, options, request.cutSetSize ?? 2, request.mostOverviews) };
   if (kind === 'view') {
     const { report, text = '', severities, growing } = request;
     const onVerdict = growing ? (view: MappedOverview): void => answer({ id, kind: 'verdict', view }) : undefined;
-    return { view: mappedOverviewOfCode(code, report ?? text, { constants, effort, severities }, onVerdict) };
+    return { view: mappedOverviewOfCode(code, report ?? text, { ...options, severities }, onVerdict) };
   }
   if (kind === 'stand') return { standing: stepViewOf(code, request.exploration ?? '', request.path ?? [], request.stopsBefore) };
   if (kind === 'design' && request.wish) return { design: designFor(code, request.wish, { constants, effort }) };

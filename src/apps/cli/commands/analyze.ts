@@ -19,7 +19,8 @@ import { statementLines } from '../../../output/report/statement-lines.ts';
 import { paintedLines } from '../../../output/report/statement-text.ts';
 import { problemsFailure, stoppedFailure, strictFailure, strictFailureOf } from '../../../output/report/statements.ts';
 import { type CheckedSystem, type CheckReport, type DeploymentCard, type GrowingCard, thorough } from '../../../pipeline/api.ts';
-import { errorsIn } from '../../../pipeline/check.ts';
+import { type CheckOptions, errorsIn } from '../../../pipeline/check.ts';
+import { collectTexts } from '../../../pipeline/edited-copies.ts';
 import type { MappedOverview } from '../../../pipeline/mapped-overview.ts';
 import { advisedOverview, type SystemOverview, systemOverview } from '../../../pipeline/overview.ts';
 import type { ServiceOverview } from '../../../pipeline/services.ts';
@@ -165,7 +166,7 @@ class Analysis {
     if (!checked.system) return { overview: systemOverview({ ...report, systems }, checked), map: null };
     if (!this.isQuick) return (await this.ask('view', checked.code, { report }))?.view;
     const { advisedMappedOverview } = await import('../../../pipeline/mapped-overview.ts');
-    return advisedMappedOverview({ ...report, systems }, checked, { constants: this.constants, effort: this.options.effort });
+    return advisedMappedOverview({ ...report, systems }, checked, this.checkOptions);
   }
 
   private async overviews({ systems, ...report }: CheckReport, wanted: ReadonlySet<SystemCode>): Promise<SystemOverview[]> {
@@ -180,9 +181,12 @@ class Analysis {
   }
 
   private async overview({ systems, ...report }: CheckReport, checked: CheckedSystem): Promise<SystemOverview | null | undefined> {
-    const { constants, options } = this;
     if (checked.system && !this.isQuick) return (await this.ask('overview', checked.code, { report }))?.overview;
-    return advisedOverview({ ...report, systems }, checked, { constants, effort: options.effort });
+    return advisedOverview({ ...report, systems }, checked, this.checkOptions);
+  }
+
+  private get checkOptions(): CheckOptions {
+    return { constants: this.constants, effort: this.options.effort, getWorkspace: this.checker.getWorkspace };
   }
 
   /** The cut sets and fixes of services, and the cards of deployments. As text, each is printed as soon as it is ready. */
@@ -248,6 +252,7 @@ class Analysis {
         {
           kind,
           code,
+          texts: collectTexts(this.checker.getWorkspace(), code.uri),
           constants,
           effort: options.effort,
           cutSetSize: options.cutSets ?? defaultCutSets,

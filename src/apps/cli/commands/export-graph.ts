@@ -25,9 +25,10 @@ export function exportGraph(terminal: Terminal, format: GraphFormat, path: strin
   const checker = new Checker([uri]);
   const maps = checker.tablesOf(uri).map((table) => fileURLToPath(table));
   refuseOverwriting('export', maps, options);
-  const expansion = checker.languageErrorsOf(uri) === 0 ? expand(chosenSystem(checker.systemsOf(uri), options.system)) : null;
+  const code = checker.languageErrorsOf(uri) === 0 ? chosenSystem(checker.systemsOf(uri), options.system) : null;
+  const expansion = code && expand(code);
   if (!expansion?.system || errorsIn(expansion.findings) > 0) {
-    showErrors(terminal, checker, expansion?.findings ?? checker.languageFindingsOf(uri));
+    showErrors(terminal, checker, code ? checker.expansionFindingsOf(code) : checker.languageFindingsOf(uri));
     process.exitCode = ExitCode.specification;
     return;
   }

@@ -7,7 +7,7 @@ import { lineDiff } from '../../../output/report/line-diff.ts';
 import { repairLines } from '../../../output/report/repair-words.ts';
 import { SourceLocator } from '../../../output/report/sources.ts';
 import { thorough } from '../../../pipeline/api.ts';
-import { errorsIn, expansionOf } from '../../../pipeline/check.ts';
+import { errorsIn } from '../../../pipeline/check.ts';
 import { Checker } from '../../api/checker.ts';
 import { ExitCode, Stopped, UsageError } from '../../api/exit-code.ts';
 import { collectFiles, displayPath, isInput } from '../../api/files.ts';
@@ -48,7 +48,10 @@ export async function fix(terminal: Terminal, paths: readonly string[], options:
     }
     checker.replaceText(uri, repair.text);
     if (dryRun)
-      printErrors([...checker.languageFindingsOf(uri), ...checker.soundSystemsOf(uri).flatMap((code) => expansionOf(code).findings)]);
+      printErrors([
+        ...checker.languageFindingsOf(uri),
+        ...checker.soundSystemsOf(uri).flatMap((code) => checker.expansionFindingsOf(code)),
+      ]);
     if (errors > 0) tell(`${displayPath(uri)} is left alone, because it has errors in its syntax, names or types.\n\n`);
     tell(textOf(repair, !dryRun, checker.uris.length > 1 ? `${displayPath(uri)}: ` : ''));
     if (dryRun) terminal.print(lineDiff(displayPath(uri), text, repair.text));

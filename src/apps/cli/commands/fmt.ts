@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url';
+import type { Finding } from '../../../base/finding.ts';
 import { printableLine } from '../../../base/printable.ts';
 import { counted } from '../../../base/units.ts';
 import { formatText } from '../../../language/frontend/format/format.ts';
@@ -12,7 +13,7 @@ import { rewrite } from '../rewrite.ts';
 import type { Terminal } from '../terminal.ts';
 
 /** `dsys fmt PATH…` prints the names of the files that it changes. For standard input, it prints the formatted text. */
-export function fmt(terminal: Terminal, paths: readonly string[], { check, stdinFilename }: FmtOptions): void {
+export async function fmt(terminal: Terminal, paths: readonly string[], { check, stdinFilename }: FmtOptions): Promise<void> {
   const texts = new Map(collectFiles(paths, stdinFilename).map((uri) => [uri, readNamed(uri)]));
   const places = new SourceLocator({ textOf: (uri) => texts.get(uri), pathOf: displayPath, repositoryPathOf: repositoryPath });
   let changed = 0;
@@ -20,7 +21,7 @@ export function fmt(terminal: Terminal, paths: readonly string[], { check, stdin
   for (const [uri, text] of texts) {
     const formatted = formatText(uri, text);
     if ('findings' in formatted) {
-      for (const finding of formatted.findings) terminal.complain(renderFinding(finding, places, plain));
+      for (const finding of await tryFixes(uri, text, formatted.findings)) terminal.complain(renderFinding(finding, places, plain));
       broken++;
     } else if (isInput(uri) && !check) terminal.print(formatted.text);
     else if (formatted.text !== text) {
@@ -38,4 +39,11 @@ export function fmt(terminal: Terminal, paths: readonly string[], { check, stdin
   const isFilter = !check && paths.every((path) => path === '-');
   if (!isFilter) terminal.complain(`dsys: ${counted(texts.size, 'file')}: ${told.join(', ')}\n`);
   if (broken > 0 || (check && changed > 0)) process.exitCode = ExitCode.specification;
+}
+
+/** Trying a fix takes the type checker, which formatting doesn't load. */
+async function tryFixes(uri: string, text: string, errors: readonly Finding[]): Promise<Finding[]> {
+  const { Checker, disk } = await import('../../api/checker.ts');
+  const workspace = new Checker([uri], { ...disk, readNamed: () => text }).getWorkspace();
+  return workspace.tryFixes(workspace.check(uri), errors);
 }

@@ -120,7 +120,7 @@ type Mark = Readonly<Record<keyof NameIndex | 'problemCount', number>>;
 const maxCollectedFindings = 1000;
 
 /** The optional details of a finding. */
-type FindingDetails = Partial<Pick<Finding, 'why' | 'help' | 'isHelpInFixes' | 'labels' | 'fixes' | 'notes'>>;
+type FindingDetails = Partial<Pick<Finding, 'why' | 'help' | 'isHelpInFixes' | 'labels' | 'fixes' | 'plain' | 'notes'>>;
 
 /** The state of elaborating one file: its findings and its name index. */
 export class Elaboration implements NameIndex {

@@ -3,7 +3,7 @@ import type { Span } from '../../../base/source.ts';
 import type { Expression } from '../../model/code.ts';
 import { resolvePercentages } from '../../model/percentages.ts';
 import type { SystemCode } from '../../model/system-code.ts';
-import type { CheckedFile, Exported } from '../check-file.ts';
+import type { CheckedFile, ElaboratedFile, Exported } from '../check-file.ts';
 import type { Const, Declaration as DeclarationNode, Lemmas, ProductDeclaration, Protocol, Uses } from '../generated/ast.ts';
 import { adviseName, type ResolvedImports, type Suggestions, unusedImports } from '../imports.ts';
 import { capFindings, type ParsedFile } from '../parser.ts';
@@ -30,7 +30,7 @@ import type { FileNames, RunChoice, SystemContext, Tables } from './system-conte
  */
 
 /** Resolves the names and checks the types of a file, and produces checked code for its declarations. */
-export function elaborateFile(parsed: ParsedFile, imports: ResolvedImports, suggestions: Suggestions, tables: Tables): CheckedFile {
+export function elaborateFile(parsed: ParsedFile, imports: ResolvedImports, suggestions: Suggestions, tables: Tables): ElaboratedFile {
   return new FileElaboration(parsed, imports, suggestions, tables).run();
 }
 
@@ -75,7 +75,7 @@ class FileElaboration {
       this.addConstant(local, exported.declaration, exported.value, exported.type, exported.value.value);
   }
 
-  run(): CheckedFile {
+  run(): ElaboratedFile {
     const { declarations } = this.parsed.ast;
     this.noteImports();
     const unique = declarations.filter((node) => this.isFirst(node));
@@ -143,7 +143,7 @@ class FileElaboration {
       text,
       lines,
       ast,
-      findings: capFindings(this.allFindings()),
+      proposed: capFindings(this.allFindings()),
       imports: this.imports.imports,
       declarations: this.context.declarations,
       uses: this.context.uses,

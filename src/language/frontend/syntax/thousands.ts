@@ -13,6 +13,7 @@ export function explainThousands(finding: Finding, text: string): Finding {
   return {
     ...finding,
     help: `A comma separates arguments, also in \`${match[0]}\`. Thousands are separated by \`_\` or not at all.`,
+    plain: finding.help === undefined ? {} : { help: finding.help },
     fixes: [{ title: `Change to \`${meant}\``, edits: [{ span, text: meant }] }],
   };
 }

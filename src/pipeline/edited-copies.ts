@@ -1,0 +1,65 @@
+import type { ExpandEdited } from '../analysis/fixes/fixes.ts';
+import type { Finding } from '../base/finding.ts';
+import { isLibraryUri } from '../base/source.ts';
+import { soundSystems } from '../language/frontend/check-file.ts';
+import { libraryPath, libraryUri } from '../language/frontend/library.ts';
+import { allowances, editTexts, FixGate, type Texts } from '../language/frontend/try-fixes.ts';
+import { Workspace } from '../language/frontend/workspace.ts';
+import { type Expansion, expand, type Overrides } from '../language/model/expand/expand.ts';
+import type { System } from '../language/model/system.ts';
+import type { SystemCode } from '../language/model/system-code.ts';
+
+/* Tries the fixes that only an expanded system can judge, in a copy of its text. */
+
+/** The findings of an expansion, or some of them, with the fixes that pass. */
+export function tryExpansionFixes(
+  getWorkspace: () => Workspace,
+  code: SystemCode,
+  overrides: Overrides,
+  original: Expansion,
+  findings: readonly Finding[] = original.findings,
+): readonly Finding[] {
+  if (!findings.some(({ fixes }) => fixes?.length)) return findings;
+  const workspace = getWorkspace();
+  const check = (texts: Texts): readonly Finding[] => expandCopy(workspace, code, overrides, texts).findings;
+  const gate = new FixGate({ textOf: (uri) => workspace.text(uri), check }, allowances.asked);
+  const known = [...workspace.check(code.uri).proposed, ...original.findings];
+  return findings.map((finding) => gate.offer(finding, known));
+}
+
+/** For the fixes of an analysis. An edited text must not have more errors than the original. */
+export function expandingEdits(getWorkspace: () => Workspace, code: SystemCode, overrides: Overrides, original: Expansion): ExpandEdited {
+  const countErrors = (findings: readonly Finding[]): number => findings.filter(({ severity }) => severity === 'error').length;
+  return (edits): System | null => {
+    const workspace = getWorkspace();
+    const texts = editTexts(edits, (uri) => workspace.text(uri));
+    if (!texts) return null;
+    const files = [...new Set([code.uri, ...texts.keys()])].map((uri) => workspace.check(uri));
+    const known = countErrors([...files.flatMap(({ proposed }) => proposed), ...original.findings]);
+    const { system, findings } = expandCopy(workspace, code, overrides, texts);
+    return countErrors(findings) > known ? null : system;
+  };
+}
+
+/** Its findings include those of syntax, names and types. */
+function expandCopy(workspace: Workspace, { uri, name }: SystemCode, overrides: Overrides, texts: Texts): Expansion {
+  const files = workspace.checkEdited(uri, texts);
+  const mistakes = files.flatMap(({ proposed }) => proposed);
+  const code = files
+    .slice(0, 1)
+    .flatMap(soundSystems)
+    .find((each) => each.name === name);
+  if (!code) return { system: null, findings: mistakes };
+  const { system, findings } = expand(code, overrides);
+  return { system, findings: [...mistakes, ...findings] };
+}
+
+/** The texts of a file and of all that it imports, for a worker, which can't read any. */
+export function collectTexts(workspace: Workspace, uri: string): Texts {
+  return new Map(workspace.withImports(uri).map((each) => [each, workspace.text(each) ?? '']));
+}
+
+export function createWorkspace(texts: Texts): Workspace {
+  const list = (): string[] => [...texts.keys()].filter(isLibraryUri).map(libraryPath);
+  return new Workspace({ readText: (uri) => texts.get(uri), library: { list, read: (path) => texts.get(libraryUri(path)) } });
+}
