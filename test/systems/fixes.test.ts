@@ -2,7 +2,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withEdits } from '../../src/base/edits.ts';
+import { nodeLibrary } from '../../src/language/frontend/node-library.ts';
+import { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
+import { checkFile } from '../../src/pipeline/check.ts';
 import { check } from '../analysis/engine/commands.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
 import { textOf } from './print.ts';
@@ -46,4 +49,56 @@ test('no offered fix worsens any score', () => {
     casesOf(scaleToSample(1500), scaleToSample(225)),
   );
   expect(tried).toBeGreaterThan(scaleToSample(20));
+}, 600_000);
+
+/** Not all of such a system is in its text: a map declares zones and places nodes, and another file has a size. */
+const scattered = fc.record({
+  countries: fc.array(fc.constantFrom('north', 'south', 'east'), { minLength: 1, maxLength: 3 }).map((more) => ['north', 'south', ...more]),
+  declared: fc.constantFrom('', 'zone north, south, east', 'zone north, south, east, west'),
+  members: fc.constantFrom('site', 'own', 'site + own'),
+  size: fc.constantFrom('1', '2', '3', 'size'),
+  budget: fc.constantFrom('outage 1 of [north, south]', 'outage any zone', 'crash 1 of own'),
+});
+
+test('the edits of a fix do what was judged, also if maps and other files have a part in the system', () => {
+  const [uri, map, shared] = ['file:///main.dsys', 'file:///sites.gml', 'file:///shared.dsys'];
+  const workspace = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
+  const errorsOf = (texts: Record<string, string>, fixes: boolean) => {
+    for (const [each, text] of Object.entries(texts)) workspace.setText(each, text);
+    return checkFile(workspace, uri, { fixes }).findings.filter(({ severity }) => severity === 'error');
+  };
+  let tried = 0;
+  fc.assert(
+    fc.property(scattered, ({ countries, declared, members, size, budget }) => {
+      const sites = countries.map((name, at) => `node [ id ${at} label "s${at}" Country "${name}" ]`);
+      const texts = {
+        [map]: `graph [ ${sites.join(' ')} edge [ source 0 target 1 ] ]`,
+        [shared]: 'const size = 2',
+        [uri]: `import Etcd from "dsys/products"
+import size from "./shared"
+system Registry {
+  ${declared}
+  node site from "sites.gml" (zones: "Country")
+  node own[${size}] in [north, south]
+  link mesh(site + own)
+  faults Loss { ${budget} }
+  run Etcd on ${members}
+}`,
+      };
+      for (const { title, edits } of errorsOf(texts, true).flatMap(({ fixes = [] }) => fixes)) {
+        const edited = Object.entries(texts).map(([each, text]) => [
+          each,
+          withEdits(
+            text,
+            edits.filter(({ span }) => span.uri === each),
+          ),
+        ]);
+        const left = errorsOf(Object.fromEntries(edited), false).map(({ message }) => message);
+        expect(left, `${title}\n${texts[uri]}`).toEqual([]);
+        tried++;
+      }
+    }),
+    casesOf(400, 40),
+  );
+  expect(tried).toBeGreaterThan(5);
 }, 600_000);

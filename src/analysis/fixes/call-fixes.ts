@@ -36,11 +36,13 @@ function codeOf(calls: readonly CallCode[], { span }: WorkloadCall): CallCode | 
   return calls.find((call) => call.span.start === span.start && call.span.uri === span.uri);
 }
 
-/** Finds the same call in a modified system, by its source position. */
-export function callAt(system: System, { span }: WorkloadCall): { readonly workload: Workload; readonly call: WorkloadCall } | null {
-  for (const workload of system.workloads) {
-    const call = workload.calls.find((each) => each.span.start === span.start);
-    if (call !== undefined) return { workload, call };
-  }
-  return null;
+/** Finds the same call in a modified system. Its span may have moved. */
+export function callAt(
+  system: System,
+  original: Workload,
+  before: WorkloadCall,
+): { readonly workload: Workload; readonly call: WorkloadCall } | null {
+  const workload = system.workloads.find(({ name }) => name === original.name);
+  const call = workload?.calls[original.calls.indexOf(before)];
+  return workload && call ? { workload, call } : null;
 }

@@ -408,7 +408,7 @@ function argumentEdits(
   if (run === undefined) return null;
   const added = changes.flatMap(({ argument: { name, span }, text }) => (span === null ? [`${name}: ${text}`] : [])).join(', ');
   const first = run.arguments[0];
-  if (first === undefined) return [...replaced, { span: spanAfter(run.nameSpan), text: `(${added})` }];
+  if (first === undefined) return [...replaced, { span: run.emptyArguments ?? spanAfter(run.nameSpan), text: `(${added})` }];
   // Named arguments must come after the positional ones.
   const positional = run.arguments.findLast(({ span, value }) => span.start === value.span.start);
   const edit =

@@ -100,7 +100,7 @@ function targetProblem(span: Span, target: ImportTarget, suggestions: Suggestion
     case 'file':
     case 'products': {
       const errors = filesOf(target)
-        .flatMap(({ findings }) => findings)
+        .flatMap(({ proposed }) => proposed)
         .filter((finding) => finding.severity === 'error').length;
       if (errors === 0) return undefined;
       const count = errors === 1 ? 'an error' : `${errors} errors`;

@@ -32,6 +32,7 @@ const ignoredKeys: ReadonlySet<string> = new Set([
   'hasPercentSign',
   'unread',
   'nameLines',
+  'emptyArguments',
 ]);
 
 /** Whether a `shards` line can make runs differ from those with the constant `spread(role, copies).to_set()`. */

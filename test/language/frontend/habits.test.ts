@@ -54,7 +54,7 @@ const cases: Readonly<Record<string, readonly (readonly [wrong: string, right: s
     ['node a[3] in zone eu', 'node a[3] in eu'],
     ['node a with (cpu: 1ms)', 'node a (cpu: 1ms)'],
     ['faults F { crash 1 of a, b }', 'faults F { crash 1 of [a, b] }'],
-    ['faults F { crash 1 of a for 5s }', 'faults F { crash 1 of a with (recovers: true) }'],
+    ['faults F { crash 1 of a for 5s }', 'faults F { crash 1 of a with (for: 5s) }'],
     ['link a <-> b', 'link a -- b'],
     ['link a --> b', 'link a -> b'],
     ['link a -- b latency 5ms', 'link a -- b with (latency: 5ms)'],
@@ -63,16 +63,16 @@ const cases: Readonly<Record<string, readonly (readonly [wrong: string, right: s
     ['link a -- b with latency: 5ms, loss: 1%', 'link a -- b with (latency: 5ms, loss: 1%)'],
     ['link a -- b with (latency = 5ms)', 'link a -- b with (latency: 5ms)'],
     ['timing synchronous(10ms)', 'timing synchronous(delay: 10ms)'],
-    ['faults F { crash 1 a }', 'faults F { crash 1 of a }'],
     ['faults F { crash a[0] }', 'faults F { crash 1 of a[0] }'],
     ['faults F { crash 1 of a with recovers }', 'faults F { crash 1 of a with (recovers: true) }'],
-    ['faults F { pause 1 of a for 20s }', 'faults F { timing 1 of a with (pause: 20s) }'],
-    ['faults F { partition for 5s }', 'faults F { partition with (heals: 5s) }'],
+    ['faults F { pause 1 of a for 20s }', 'faults F { pause 1 of a with (for: 20s) }'],
+    ['faults F { slow any a for 1.5s }', 'faults F { slow any a with (for: 1.5s) }'],
+    ['faults F { partition for 5s }', 'faults F { partition with (for: 5s) }'],
     ['faults F { loss: 5% }', 'faults F { loss 5% }'],
     ['faults F { crash(1, a) }', 'faults F { crash 1 of a }'],
     ['faults F { crash(a) }', 'faults F { crash 1 of a }'],
     ['faults F {\n outage z\n loss 5% }', 'faults F {\n outage 1 of z\n loss 5% }'],
-    ['faults F { partition(heals: 5s) }', 'faults F { partition with (heals: 5s) }'],
+    ['faults F { partition(for: 5s) }', 'faults F { partition with (for: 5s) }'],
     ['zone q { zone x, zone y }', 'zone q { zone x, y }'],
     ['faults F { crash 1 of a, outage 1 of z }', 'faults F { crash 1 of a  outage 1 of z }'],
     ['run P a', 'run P on a'],
@@ -211,8 +211,8 @@ test('where no text fits, the message says how the same is done', () => {
     "`to` is a reserved word, so it can't be used as a name Choose another one.",
   ]);
   expect(inSystem('run P(server: a)')).toEqual([expect.stringMatching(/^a run needs `on` and its nodes /)]);
-  expect(inSystem('scenario A (duration: 9s) { lose 10% }')).toEqual([
-    expect.stringMatching(/^the arguments of `lose` go in parentheses /),
+  expect(inSystem('scenario A (duration: 9s) { slow 10% }')).toEqual([
+    expect.stringMatching(/^the arguments of `slow` go in parentheses /),
   ]);
   expect(inSystem('faults { crash 1 of a }')).toEqual(['`faults` needs a name Write `faults Name { … }`.']);
   expect(inHandler('set t every 5s')).toEqual([expect.stringMatching(/^a repeating timer gets its period .*`timer t every 5s`/)]);

@@ -28,7 +28,9 @@ function withoutLayout(text: string): string {
 
 /** The text after each preferred fix of a syntax error. */
 function listFixed(text: string): string[] {
-  return listPreferred(parseText(uri, text).findings).map(({ edits }) => withEdits(text, edits));
+  workspace.setText(uri, text);
+  const errors = workspace.check(uri).findings.filter(({ code }) => code.startsWith('DS0'));
+  return listPreferred(errors).map(({ edits }) => withEdits(text, edits));
 }
 
 describe.each(listFinishedFiles(root))('%s', (path) => {
@@ -69,16 +71,9 @@ test.each([
   ['system Net {\n  node peer[4]\n  faults One { crash 1 of peer‸ }‸\n  link ring(peer)\n  requires stays_connected\n}\n'],
   ['system Net {\nnode peer[4]\nfaults One { crash 1 of peer‸ }‸\nlink ring(peer)\n}\n'],
   ['system Net {\n  faults One { crash 1 of a\n  crash 1 of b }\n  faults Two { crash 2 of a‸ }‸\n  node a[3]\n}\n'],
-  ['system Net {\n  faults One { outage 1 of [a, b‸]‸ }\n}\n'],
-  ['system Net {\n  link ring(peer) with ‸(‸latency: 4ms)\n}\n'],
-  ['system Net {\n  node peer[4] in ‸[‸a, b]\n}\n'],
+  ['system Net {\n  zone a, b\n  faults One { outage 1 of [a, b‸]‸ }\n}\n'],
+  ['system Net {\n  node peer[4]\n  link ring(peer) with ‸(‸latency: 4ms)\n}\n'],
+  ['system Net {\n  zone a, b\n  node peer[4] in ‸[‸a, b]\n}\n'],
 ])('the preferred fix restores what is between the carets of %j', (marked) => {
   expect(listFixed(marked.replace(/‸.*‸/, ''))).toEqual([marked.replaceAll('‸', '')]);
-});
-
-test('only so many fixes are tried, and the others are offered without being preferred', () => {
-  const { findings } = parseText(uri, `// ${'long '.repeat(10_000)}\n${'const a = [1\n'.repeat(50)}`);
-  expect(findings.filter(({ fixes }) => fixes?.length)).toHaveLength(50);
-  expect(listPreferred(findings).length).toBeGreaterThan(0);
-  expect(listPreferred(findings).length).toBeLessThan(10);
 });

@@ -53,7 +53,7 @@ function lateForClients(checked: SystemUnderCheck): Finding[] {
       ];
       const search: FixSearch = (trials) =>
         trials.find(directions, (tried) => {
-          const same = callAt(tried, call);
+          const same = callAt(tried, workload, call);
           return (
             same !== null &&
             lateForClient(checked, tried, same.workload, same.call) === null &&

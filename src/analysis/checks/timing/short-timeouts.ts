@@ -31,7 +31,7 @@ export function shortTimeouts(checked: SystemUnderCheck): Finding[] {
       if (described === null) continue;
       const search: FixSearch = (trials) =>
         trials.find([{ candidates: longerTimeouts(checked, call), monotone: true }], (tried) => {
-          const same = callAt(tried, call);
+          const same = callAt(tried, workload, call);
           return same !== null && judgeCall(checked, tried, same.workload, same.call) === null;
         });
       findings.push(withFixes(search, (fixes) => ({ ...described, fixes })));

@@ -109,10 +109,7 @@ export function survivalFixes(
       // Saving the data is worth offering even if the restore then misses a goal.
       return (
         assessment.problems.length === 0 ||
-        (maySaveData &&
-          tried.backups !== system.backups &&
-          tried.nodes === system.nodes &&
-          destroyedIn(assessment.recovery?.lossiest).length === 0)
+        (maySaveData && movesBackup(system, tried) && destroyedIn(assessment.recovery?.lossiest).length === 0)
       );
     };
     return ifDecided(() => isFixed(trials.harm.engineOf(tried).assess(service, changed))) ?? false;
@@ -136,4 +133,8 @@ export function survivalFixes(
 function isKeptUp({ stop, gaps }: Assessment): boolean {
   const isUnrelated = ({ kind }: Gap): boolean => ['unplaced', 'deafness', 'sequence', 'waiting-restart'].includes(kind);
   return (stop === null || stop.cause.kind === 'disruption') && gaps.every(isUnrelated);
+}
+
+function movesBackup({ backups = [], zones }: System, tried: System): boolean {
+  return backups.some(({ place }, at) => zones[place]?.name !== tried.zones[tried.backups?.[at]?.place ?? -1]?.name);
 }

@@ -117,14 +117,11 @@ function unknownName(node: NameUse, span: Span, scope: Scope, context: Elaborati
     return errorExpression(spanOf(node));
   }
   const declaration = `Check the spelling, or declare it${node.arguments ? ' as a `fun`' : ''}.`;
-  context.unknown(
-    'DS1001',
-    span,
-    `\`${name}\` isn't declared here`,
+  const advice =
     nameAdvice(node, (environment?.types ?? context.types).enums.values()) ??
-      functionAdvice(node, given) ??
-      didYouMean(near, span, declaration),
-  );
+    functionAdvice(node, given) ??
+    didYouMean(near, span, declaration);
+  context.unknown('DS1001', span, `\`${name}\` isn't declared here`, { ...advice, ...(advice.fixes && { plain: { help: declaration } }) });
   return errorExpression(spanOf(node));
 }
 

@@ -63,6 +63,7 @@ export function elaborateRun(node: Run, index: number, system: SystemContext): R
     protocol: protocol.code.name,
     ...(product && { product: product.name }),
     arguments: given,
+    ...(chosen.arguments && items.length === 0 && { emptyArguments: spanOf(chosen.arguments) }),
     nodes,
     roles,
     uses,
