@@ -7,7 +7,6 @@ import { topologyView } from '../../src/output/editor-api/topology-view.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { thorough } from '../../src/pipeline/api.ts';
 import { errorsIn, expansionOf, soundSystems } from '../../src/pipeline/check.ts';
-import { collectTexts } from '../../src/pipeline/edited-copies.ts';
 import type { MappedOverview } from '../../src/pipeline/mapped-overview.ts';
 import { mappedOverview, outlineOverview } from '../../src/pipeline/mapped-overview.ts';
 import { AnalysisClient } from '../../src/pipeline/workers/analysis-client.ts';
@@ -106,8 +105,8 @@ export class SystemViews {
     const { session } = this;
     const report = session.report(uri);
     const asked = session.workspace.text(uri);
-    const texts = collectTexts(session.workspace, uri);
-    const request = { kind: 'view', text: report.text, texts, effort: thorough, severities: session.severitiesOf(uri) } as const;
+    const files = session.workspace.snapshot(uri);
+    const request = { kind: 'view', text: report.text, files, effort: thorough, severities: session.severitiesOf(uri) } as const;
     const systems: SystemView[] = [];
     for (const checked of report.systems) {
       const { code, system } = checked;

@@ -3,7 +3,6 @@ import { fingerprintOf } from '../../src/language/model/fingerprint.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import type { CheckedSystem, CheckReport, DeploymentCard } from '../../src/pipeline/api.ts';
 import { reportOf } from '../../src/pipeline/check.ts';
-import { collectTexts } from '../../src/pipeline/edited-copies.ts';
 import { AnalysisClient } from '../../src/pipeline/workers/analysis-client.ts';
 import type { AnalysisRequest } from '../../src/pipeline/workers/analysis-worker.ts';
 import { addUnusedValues, needsVariation } from '../../src/pipeline/workers/vary-report.ts';
@@ -205,12 +204,12 @@ export class BackgroundAnalysis {
     const report = this.session.report(uri);
     const file = this.session.file(uri);
     const isFixRequested = this.requested.has(file);
-    const texts = collectTexts(this.session.workspace, uri);
+    const files = this.session.workspace.snapshot(uri);
     const systems = await this.client.progress(`dsys: checking ${uri.split('/').at(-1)} thoroughly`, async () => {
       const checked: CheckedSystem[] = [];
       for (const system of report.systems) {
         const answer = isUnfinished(system)
-          ? await this.checkAnalyst.ask({ kind: 'check', code: system.code, texts, effort: thoroughEffort, isFixRequested })
+          ? await this.checkAnalyst.ask({ kind: 'check', code: system.code, files, effort: thoroughEffort, isFixRequested })
           : null;
         if (answer?.kind === 'stopped' && answer.why === 'cancelled') return null;
         checked.push(answer?.kind === 'done' && answer.check !== null ? { ...system, ...answer.check, lacksFixes: false } : system);

@@ -1,15 +1,21 @@
 import type { ExpandEdited } from '../analysis/fixes/fixes.ts';
 import type { Finding } from '../base/finding.ts';
-import { isLibraryUri } from '../base/source.ts';
+import { once } from '../base/once.ts';
 import { soundSystems } from '../language/frontend/check-file.ts';
-import { libraryPath, libraryUri } from '../language/frontend/library.ts';
 import { allowances, editTexts, FixGate, type Texts } from '../language/frontend/try-fixes.ts';
-import { Workspace } from '../language/frontend/workspace.ts';
+import { Workspace, type WorkspaceSnapshot } from '../language/frontend/workspace.ts';
 import { type Expansion, expand, type Overrides } from '../language/model/expand/expand.ts';
 import type { System } from '../language/model/system.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
 
 /* Tries the fixes that only an expanded system can judge, in a copy of its text. */
+
+export type { WorkspaceSnapshot };
+
+/** A worker only parses the files once it has a fix to try. */
+export function openLazily(files: WorkspaceSnapshot): () => Workspace {
+  return once(() => Workspace.fromSnapshot(files));
+}
 
 /** The findings of an expansion, or some of them, with the fixes that pass. */
 export function tryExpansionFixes(
@@ -52,14 +58,4 @@ function expandCopy(workspace: Workspace, { uri, name }: SystemCode, overrides: 
   if (!code) return { system: null, findings: mistakes };
   const { system, findings } = expand(code, overrides);
   return { system, findings: [...mistakes, ...findings] };
-}
-
-/** The texts of a file and of all that it imports, for a worker, which can't read any. */
-export function collectTexts(workspace: Workspace, uri: string): Texts {
-  return new Map(workspace.withImports(uri).map((each) => [each, workspace.text(each) ?? '']));
-}
-
-export function createWorkspace(texts: Texts): Workspace {
-  const list = (): string[] => [...texts.keys()].filter(isLibraryUri).map(libraryPath);
-  return new Workspace({ readText: (uri) => texts.get(uri), library: { list, read: (path) => texts.get(libraryUri(path)) } });
 }

@@ -61,6 +61,13 @@ test('a large system has the same errors at once, and a menu that is asked for w
   await expect.poll(() => titles(uri, CodeActionTriggerKind.Invoked), { timeout: 20_000 }).toContain('Raise `keeper` from 3 to 5 nodes');
 });
 
+test('in a long file, the fix of a typo is only tried for the menu', async () => {
+  const uri = 'file:///fixes/long.dsys';
+  const diagnostics = await client.open(uri, `${text(10).replace('on keeper', 'on keper')}// ${'long '.repeat(4000)}`);
+  expect(diagnostics.map(({ message }) => String(message))).toEqual([expect.not.stringContaining('`keeper`')]);
+  expect(await titles(uri, CodeActionTriggerKind.Automatic, { line: 5, character: 15 })).toEqual(['Change to `keeper`']);
+});
+
 test.skipIf(isSample)('a fix beyond the shared budget waits until it is asked for', { timeout: 300_000 }, async () => {
   const uri = 'file:///fixes/ring.dsys';
   const ring = `system Ring {

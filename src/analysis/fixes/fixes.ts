@@ -224,9 +224,9 @@ export class FixTrials {
     const { expandEdited } = this;
     if (!expandEdited) return ranked;
     let hasWinner = false;
-    return ranked.filter(({ edits }) => {
+    return ranked.filter(({ edits, key }) => {
       if (edits.length === 0) return true;
-      const edited = expandEdited(edits);
+      const edited = getOrInsert(this.tried, `text of ${key}`, () => expandEdited(edits));
       if (edited === null) return false;
       hasWinner ||= ifDecided(() => works(edited)) === true;
       return hasWinner;

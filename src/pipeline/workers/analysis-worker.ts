@@ -2,14 +2,13 @@ import { serveThread } from '#threads';
 import type { DesignRequest } from '../../analysis/design/request.ts';
 import type { Fix, Severities } from '../../base/finding.ts';
 import type { UnusedValues } from '../../base/ignored-value.ts';
-import { once } from '../../base/once.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { Value } from '../../language/model/values.ts';
 import type { CheckedSystem, CheckReport, DeploymentCard, GrowingCard } from '../api.ts';
 import { deploymentCards } from '../cards.ts';
 import { type CheckOptions, checkSystem, rememberOneAnalysis } from '../check.ts';
 import { type DesignAnswer, designFor, quorumFix } from '../design.ts';
-import { createWorkspace } from '../edited-copies.ts';
+import { openLazily, type WorkspaceSnapshot } from '../edited-copies.ts';
 import { exploredCard } from '../explored-card.ts';
 import { type MappedOverview, mappedOverviewOfCode } from '../mapped-overview.ts';
 import { advisedOverview, type SystemOverview } from '../overview.ts';
@@ -35,8 +34,8 @@ export interface AnalysisRequest {
   readonly kind: 'check' | 'unused' | 'cards' | 'overview' | 'services' | 'explored' | 'stand' | 'design' | 'better' | 'view';
   /** The system, which must be free of language errors. */
   readonly code: SystemCode;
-  /** The texts of its file and of all imports, in which its fixes are tried. */
-  readonly texts?: ReadonlyMap<string, string>;
+  /** The files in which its fixes are tried. */
+  readonly files?: WorkspaceSnapshot;
   readonly constants?: Readonly<Record<string, Value>>;
   /** The factor by which the work limits of searches are multiplied. */
   readonly effort: number;
@@ -125,8 +124,8 @@ function withoutNumbers(card: Card): Card {
 
 /** Performs a request. Cards aren't part of the result, but are sent one by one. */
 function perform({ id, request }: WorkerQuestion, answer: (message: WorkerAnswer) => void): Partial<AnalysisResult> {
-  const { kind, code, constants, effort, protocol, isFixRequested, texts } = request;
-  const options: CheckOptions = { constants, effort, getWorkspace: texts && once(() => createWorkspace(texts)) };
+  const { kind, code, constants, effort, protocol, isFixRequested, files } = request;
+  const options: CheckOptions = { constants, effort, getWorkspace: files && openLazily(files) };
   if (kind === 'check') {
     const { code: _code, system: _system, runnable: _runnable, ...check } = checkSystem(code, { ...options, isFixRequested });
     return { check: { ...check, cards: check.cards.map(withoutNumbers) } };

@@ -6,7 +6,7 @@ import type { Finding, Fix } from '../../../src/base/finding.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { allowances, FixGate } from '../../../src/language/frontend/try-fixes.ts';
 import { Workspace, type WorkspaceHost } from '../../../src/language/frontend/workspace.ts';
-import { checkFile } from '../../../src/pipeline/check.ts';
+import { checkFile, checkSystem } from '../../../src/pipeline/check.ts';
 import { tryWithheldFixes } from '../../../src/pipeline/withheld-fixes.ts';
 import { tokensOf } from '../../fuzz/mutated-tokens.ts';
 import { readMap } from '../../support/map-files.ts';
@@ -205,4 +205,14 @@ describe('a fix that edits another file', () => {
     const finding: Finding = { code: 'DS1001', severity: 'error', span, message: '', fixes: [{ title: '', edits: [{ span, text: ' ' }] }] };
     expect(new FixGate({ textOf: () => '', check: () => [] }, allowances.asked).offer(finding, [finding]).fixes).toBeUndefined();
   });
+});
+
+test('a worker finds the same fixes in a snapshot, also if the host spells its URIs differently', () => {
+  const canonicalUri = (each: string) => each.replace('/link/', '/real/');
+  const files = new Workspace({ ...host, canonicalUri, readText: () => 'const size = 2' });
+  const lines = 'node a[size]  faults F { crash 1 of a }  run Etcd() on a';
+  files.setText(uri, `import Etcd from "dsys/products"\nimport size from "./link/sizes"\nsystem S { ${lines} }`);
+  const copy = Workspace.fromSnapshot(structuredClone(files.snapshot(uri)));
+  const { findings } = checkSystem(files.check(uri).systems[0]!, { getWorkspace: () => copy });
+  expect(findings.flatMap(({ fixes = [] }) => fixes)).toMatchObject([{ edits: [{ span: { uri: 'file:///real/sizes.dsys' }, text: '3' }] }]);
 });

@@ -20,7 +20,6 @@ import { paintedLines } from '../../../output/report/statement-text.ts';
 import { problemsFailure, stoppedFailure, strictFailure, strictFailureOf } from '../../../output/report/statements.ts';
 import { type CheckedSystem, type CheckReport, type DeploymentCard, type GrowingCard, thorough } from '../../../pipeline/api.ts';
 import { type CheckOptions, errorsIn } from '../../../pipeline/check.ts';
-import { collectTexts } from '../../../pipeline/edited-copies.ts';
 import type { MappedOverview } from '../../../pipeline/mapped-overview.ts';
 import { advisedOverview, type SystemOverview, systemOverview } from '../../../pipeline/overview.ts';
 import type { ServiceOverview } from '../../../pipeline/services.ts';
@@ -252,7 +251,7 @@ class Analysis {
         {
           kind,
           code,
-          texts: collectTexts(this.checker.getWorkspace(), code.uri),
+          files: this.checker.getWorkspace().snapshot(code.uri),
           constants,
           effort: options.effort,
           cutSetSize: options.cutSets ?? defaultCutSets,
