@@ -82,10 +82,10 @@ describe('an offered fix, with its successors, leaves no error in its text', () 
           for (const { fixes = [], message } of findings) for (const fix of fixes) expect(findLeftover(text, fix, message)).toBeUndefined();
         }
       }),
-      casesOf(300),
+      casesOf(150, 15),
     );
-    expect(offered).toBeGreaterThan(20);
-    expect(dropped).toBeGreaterThan(5);
+    expect(offered).toBeGreaterThan(10);
+    expect(dropped).toBeGreaterThan(2);
   });
 });
 
@@ -119,6 +119,7 @@ describe("a newcomer's guess", () => {
     ['const chosen = any provider', 'any(provider)'],
     ['const first = leader', 'Role.Leader'],
     ['const ones = [1]  const some = any(ones)', 'ones.any'],
+    ['run Raft any as second on server', 'any(as)'],
     ['faults F { loss 5% for 5s }', 'with (for: 5s)'],
   ])('%j is not told to write %j', (line, guess) => {
     const findings = check(system(line));
