@@ -37,7 +37,7 @@ export function* addLinks(subject: Subject, start: Version): RepairSteps<Repaire
 
 /** A line that a later one replaces may be the very link that is missing. */
 function listRevivals({ warnings, errors: [error] }: Version): ReturnType<typeof listQuickFixes> {
-  const fixes = warnings.flatMap(({ code, fixes = [] }) => (code === 'DS2024' ? fixes : []));
+  const fixes = warnings.flatMap(({ code, untried }) => (code === 'DS2024' ? (untried?.fixes ?? []) : []));
   return error ? fixes.map((fix) => ({ error, fix })) : [];
 }
 
