@@ -105,7 +105,8 @@ export class SystemViews {
     const { session } = this;
     const report = session.report(uri);
     const asked = session.workspace.text(uri);
-    const request = { kind: 'view', text: report.text, effort: thorough, severities: session.severitiesOf(uri) } as const;
+    const files = session.workspace.snapshot(uri);
+    const request = { kind: 'view', text: report.text, files, effort: thorough, severities: session.severitiesOf(uri) } as const;
     const systems: SystemView[] = [];
     for (const checked of report.systems) {
       const { code, system } = checked;
