@@ -123,7 +123,7 @@ function explainWait(trigger: Trigger, witness: Finding['witness']): Account {
 function explainStop(engine: Engine, service: number, model: FaultModel | null, breach: Breach | null): Account {
   const { system } = engine;
   const details = {
-    why: 'An outage lasts until the first repair (`mttr`), or until the partition heals. Without an `mttr`, or with `recovers: false`, it can last for any time.',
+    why: 'An outage lasts until the first repair (`for` or `mttr`), or until the partition heals. Without such a time, or with `recovers: false`, it can last for any time.',
     help: 'Make the service survive these faults, or raise the goal.',
   };
   if (breach === null) return { ...details, trigger: createTrigger(system, model, []), facts: [] };
