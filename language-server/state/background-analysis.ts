@@ -204,11 +204,12 @@ export class BackgroundAnalysis {
     const report = this.session.report(uri);
     const file = this.session.file(uri);
     const isFixRequested = this.requested.has(file);
+    const files = this.session.workspace.snapshot(uri);
     const systems = await this.client.progress(`dsys: checking ${uri.split('/').at(-1)} thoroughly`, async () => {
       const checked: CheckedSystem[] = [];
       for (const system of report.systems) {
         const answer = isUnfinished(system)
-          ? await this.checkAnalyst.ask({ kind: 'check', code: system.code, effort: thoroughEffort, isFixRequested })
+          ? await this.checkAnalyst.ask({ kind: 'check', code: system.code, files, effort: thoroughEffort, isFixRequested })
           : null;
         if (answer?.kind === 'stopped' && answer.why === 'cancelled') return null;
         checked.push(answer?.kind === 'done' && answer.check !== null ? { ...system, ...answer.check, lacksFixes: false } : system);

@@ -9,6 +9,7 @@ import { formatCount } from '../../../base/units.ts';
 import type { Metric, RequestMetric, ServiceMetric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { Deployment } from '../../../language/model/system.ts';
+import { nameAction } from '../../../language/model/text/fault-verbs.ts';
 import type { Calls, MadeCall } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Task } from '../events/event-store.ts';
@@ -148,7 +149,7 @@ export class ServiceMonitor {
     const unknown = this.applied.find(({ action }) =>
       action.kind === 'slow' ? action.to : ['lose', 'delay', 'hold'].includes(action.kind),
     );
-    if (unknown) return `requests to services don't follow \`${unknown.action.kind}\` faults of links`;
+    if (unknown) return `requests to services don't follow \`${nameAction(unknown.action.kind)}\` faults of links`;
     const isFew = requestRateOf(graph) * (end / 1e9) <= mostRequests;
     const log = new RequestLog(graph, recorder instanceof Recorder, { from: this.calls.kernel.measureFrom, to: end });
     const routes = this.calls.kernel.links.complete ? null : new RequestRoutes(this.calls.kernel, situations.all);
