@@ -67,7 +67,9 @@ export function pathFrom(campaign: string, uri: string): string {
  * from the stored copy. `named` is the value of `--spec`, the specification's current path.
  */
 export function specificationOf(campaign: string, header: CampaignHeader, named?: string): CampaignSpecification {
-  const found = loaded(campaign, header, named);
+  const stored = loaded(campaign, header, named);
+  // Earlier seeds have no results for the goals that `check` calculates.
+  const found = header.correctedCalls ? stored : { ...stored, code: { ...stored.code, skipsGoals: true as const } };
   const why = header.correctedConstants ? null : misreadConstants(found.code, found.constants, header.scenario);
   const correction =
     (header.correctedRuns ? null : correctionOfRuns(found.code, header.scenario)) ??
@@ -75,7 +77,7 @@ export function specificationOf(campaign: string, header: CampaignHeader, named?
     (header.correctedRoutes ? null : findCorrectionOfRoutes(found.code, header.scenario)) ??
     (header.correctedReading ? null : findCorrectionOfReading(found.code, header.scenario)) ??
     (header.correctedLoad ? null : findCorrectionOfLoad(found.code, header.scenario)) ??
-    (header.correctedCalls ? null : findCorrectionOfCalls(found.code, header.scenario));
+    (header.correctedCalls ? null : findCorrectionOfCalls(stored.code, header.scenario));
   const outdated = (reason: string): CampaignSpecification => ({
     ...found,
     isCurrent: found.isCurrent && false,

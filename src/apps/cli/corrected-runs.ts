@@ -17,6 +17,7 @@ import type { Scenario } from '../../language/model/scenario.ts';
 import { allNeeds, type Service } from '../../language/model/service.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
+import { listScenarioGoals } from '../../pipeline/scenario-goals.ts';
 
 const alteringBehaviors: readonly BuiltInBehavior[] = ['equivocate', 'corrupt', 'random'];
 
@@ -81,10 +82,11 @@ export function findCorrectionOfLoad(code: SystemCode, scenarioName: string): st
   return "its protocols didn't share the `capacity`, `workers` and `queue` of nodes as services do";
 }
 
-/** A clause that says which failed calls 0.7 left out of the runs of a scenario. Null if it counted them as runs do today. */
+/** A clause that says which goals or failed calls 0.7 left out of the runs of a scenario. Null if it counted them as runs do today. */
 export function findCorrectionOfCalls(code: SystemCode, scenarioName: string): string | null {
   const { system, scenario } = expandScenario(code, scenarioName);
   if (!system || !scenario) return null;
+  if (listScenarioGoals(code, system, scenario).length > 0) return 'its runs were not held to the goals of the system';
   const workloads = scenario.workloads === 'all' ? system.workloads : [];
   const calls = [...workloads.flatMap((workload) => workload.calls), ...scenario.calls];
   if (calls.some(({ isNearest, retries }) => isNearest && retries > 0)) return 'its `nearest` calls were retried at the same distance';

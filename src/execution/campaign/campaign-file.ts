@@ -38,7 +38,7 @@ export interface CampaignHeader {
   readonly correctedLoad?: true;
   /** Set if 0.7 read a map or a traffic file in a way that gave other runs. */
   readonly correctedReading?: true;
-  /** Set if failed calls may count for more than in 0.7, or retries of `nearest` calls go elsewhere. */
+  /** Set if the runs judge goals or failed calls that 0.7 left out, or retries of `nearest` calls go elsewhere. */
   readonly correctedCalls?: true;
   /** Set if the runs may send requests to services, and the digests cover them. Those of 0.5 don't. */
   readonly digestsRequests?: true;

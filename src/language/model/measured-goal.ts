@@ -10,6 +10,6 @@ export function listGoalsOf({ faults, actions }: ScenarioCode, { measuredGoals =
 }
 
 /** The system for a scenario that dsys has written, which measures one thing. */
-export function withoutMeasuredGoals({ measuredGoals: _, ...code }: SystemCode): SystemCode {
-  return code;
+export function withoutGoals({ measuredGoals: _, ...code }: SystemCode): SystemCode {
+  return { ...code, skipsGoals: true };
 }

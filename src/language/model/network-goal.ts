@@ -41,6 +41,8 @@ export interface NetworkGoalCode extends NetworkGoal {
   /** The name by which findings and `accept` lines refer to the goals of the system. */
   readonly called: string;
   readonly requirement: Requirement;
+  /** The text of each part that `and` joins in its condition. */
+  readonly clauses: readonly string[];
   readonly nodes: Expression | null;
 }
 

@@ -34,6 +34,8 @@ const ignoredKeys: ReadonlySet<string> = new Set([
   'unread',
   'nameLines',
   'emptyArguments',
+  'skipsGoals',
+  'expectedInComments',
 ]);
 
 /** Whether a `shards` line can make runs differ from those with the constant `spread(role, copies).to_set()`. */

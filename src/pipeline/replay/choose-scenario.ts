@@ -1,7 +1,7 @@
 import type { CheckedFile } from '../../language/frontend/check-file.ts';
 import { expand } from '../../language/model/expand/expand.ts';
 import { excessOf } from '../../language/model/fault-budget.ts';
-import { withoutMeasuredGoals } from '../../language/model/measured-goal.ts';
+import { withoutGoals } from '../../language/model/measured-goal.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { Value } from '../../language/model/values.ts';
 import { type WrittenScenario, withScenario } from './scenario-text.ts';
@@ -38,7 +38,7 @@ export function chooseScenario(
   for (let copy = 1; ; copy++) {
     const candidates = candidatesFor(copy > 1 ? `${copy}` : '').map((each) => limitToAlternative(each, code));
     const saved = candidates.find(({ lines }) => own.includes(squeezed(lines.join(''))));
-    if (saved) return { kind: 'saved', scenario: saved, code: withoutMeasuredGoals(code) };
+    if (saved) return { kind: 'saved', scenario: saved, code: withoutGoals(code) };
     if (!candidates.some(isTaken)) return firstSound(source, file, candidates);
   }
 }
@@ -63,7 +63,7 @@ function firstSound(source: SystemSource, file: CheckedFile, candidates: readonl
   for (const scenario of candidates) {
     const longer = source.fileAs(withScenario(source.text, source.code, scenario));
     const found = longer.systems.find(({ name }) => name === source.code.name);
-    const code = found && withoutMeasuredGoals(found);
+    const code = found && withoutGoals(found);
     error = errorsOf(longer).find((each) => !known.includes(each)) ?? null;
     if (error !== null || code === undefined) continue;
     const { system, findings } = expand(code, { constants: source.constants ?? {}, isForRuns: true });

@@ -3,7 +3,7 @@
 import { lastWhere } from '../../../base/bisect.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Period } from '../summary/summary.ts';
-import type { CallRecord, CallSource } from './call-record.ts';
+import type { CallRecord, CallSource, RowFilter } from './call-record.ts';
 
 export interface CallOutage extends Period {
   /** Set if only this source of calls is known to have been down. */
@@ -28,7 +28,7 @@ export function findWarmTime(record: CallRecord, firstFault: number): number {
  * A caller is down from the first to the last start of an unbroken series of failed calls that has tried each of its first targets. So
  * unlucky draws are no outage. The longest comes first.
  */
-export function listCallerOutages(record: CallRecord, since: number): CallOutage[] {
+export function listCallerOutages(record: CallRecord, isExcused: RowFilter): CallOutage[] {
   const outages: CallOutage[] = [];
   const current = new Map<CallSource, Series>();
   const close = (source: CallSource, isUnfinished: boolean): void => {
@@ -40,8 +40,8 @@ export function listCallerOutages(record: CallRecord, since: number): CallOutage
   };
   for (let row = 0; row < record.length; row++) {
     const [source, start] = [record.sourceOf(row), record.startOf(row)];
-    if (record.isGood(row) || record.isHeld(row)) close(source, false);
-    else if (record.isFailed(row) && start >= since) {
+    if (record.isGood(row) || record.isHeld(row) || isExcused(row)) close(source, false);
+    else if (record.isFailed(row)) {
       const series = getOrInsert(current, source, () => ({ from: start, to: start, targets: new Set<number>() }));
       series.to = start;
       series.targets.add(record.targetOf(row));

@@ -21,8 +21,12 @@ const known = new WeakMemo<Scenario, ReadonlySet<number>>();
 export function leftOutDeployments(system: System, scenario: Scenario): ReadonlySet<number> {
   if (scenario.deployments !== 'affected') return none;
   return known.get(scenario, () => {
-    const hit = neededIn(system, scenario).filter((each) => isHit(system, scenario, each));
-    const running = addUsed(system, [...namedBy(system, scenario), ...hit]);
+    // Only the run that measures the goals of `check` starts deployments for them.
+    const lines = scenario.goalsApart
+      ? scenario
+      : { ...scenario, expectations: scenario.expectations.filter((line) => !line.isCalculated) };
+    const hit = neededIn(system, lines).filter((each) => isHit(system, scenario, each));
+    const running = addUsed(system, [...namedBy(system, lines), ...hit]);
     return new Set([...system.deployments.keys()].filter((index) => !running.has(index)));
   });
 }

@@ -23,7 +23,7 @@ export interface Account {
 }
 
 export function accountForPass(run: PassedRun): Account {
-  const hasNoGoal = run.judged.length === 0;
+  const hasNoGoal = run.judged.every(({ expectation }) => expectation.isCalculated);
   const isDeliberate = run.judged.some(({ expectation }) => asksForOneRun(expectation));
   if (isDeliberate) return findUncheckedOutage(run) ?? { explanation: explainPass(run) };
   const lossy = run.operations.find((operation) => operation.lostWrites && !listWatched(run, operation).includes('lost_writes'));

@@ -13,10 +13,16 @@ const windows = 40;
 /** Whether a node rejects most requests is decided again after this many. */
 const admissionsPerVerdict = 50;
 
+/** In ns. */
+const shortestBacklog: number = 0.1e9;
+
 /** The workers of one node, which take requests in the order of their arrival. Times are in ns. */
 export class NodeQueue {
   /** When every request that arrived had to wait for too long. */
   readonly behind: Period[] = [];
+  /** The longer times in which every request had to wait, and when the last one didn't. */
+  private readonly busy: Period[] = [];
+  private idleAt: number = 0;
   /** For each window, the work that arrived as a share of the capacity, and the longest wait. */
   private readonly loads: number[] = new Array<number>(windows).fill(0);
   readonly waits: number[] = new Array<number>(windows).fill(0);
@@ -64,6 +70,8 @@ export class NodeQueue {
   /** How long a request that arrives now would wait, or with held workers the first in line has. For `occupies`, see `serve`. */
   waitAt(now: number, timeout: number | null, occupies = true): number {
     const wait = this.waitForCore(now) + (this.held?.longestWait ?? 0);
+    if (wait === 0 && now - this.idleAt > shortestBacklog) this.busy.push({ from: this.idleAt, to: now });
+    if (wait === 0) this.idleAt = now;
     this.limit = timeout ?? this.patience;
     const isBehind = wait > this.limit;
     if (isBehind)
@@ -108,6 +116,12 @@ export class NodeQueue {
   isJammedAt(now: number): boolean {
     const wait = this.waitForCore(now) + (this.held?.longestWait ?? 0);
     return (this.wasBehind && wait > this.limit) || (this.rejectsMost && wait > 0);
+  }
+
+  /** When it has worked off what it had at this time. */
+  findIdleTime(time: number): number {
+    const backlog = this.busy.find(({ from, to }) => from <= time && time < to);
+    return backlog?.to ?? (this.idleAt <= time ? Infinity : time);
   }
 
   /** Whether it is still behind at the end of the run. */

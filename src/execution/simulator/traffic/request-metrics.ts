@@ -13,8 +13,11 @@ import type { Digest } from '../digest.ts';
 import type { ServiceRequests } from '../result.ts';
 import type { RunCourse } from '../services/course.ts';
 import { explainBacklog } from '../services/outage-causes.ts';
+import { limitOf } from '../summary/limit.ts';
 import type { ExplainedPeriod, Period } from '../summary/summary.ts';
+import { measureLoadGoal } from '../verdicts/load-goals.ts';
 import { type Estimate, summarizeLatencies, unfinishedOutage } from '../verdicts/metrics.ts';
+import { findCalculatedGoal } from '../verdicts/payment.ts';
 import { measureLatency, type ServedCalls } from '../verdicts/served.ts';
 import { addHeldWorkers } from './jam-facts.ts';
 import type { NodeQueue } from './node-queue.ts';
@@ -46,12 +49,22 @@ export class RequestMetrics {
     const record = requests.log.recordOf(service);
     const counts = record.count();
     if (sumEnded(counts) === 0) return { value: null, doubt: `no request to \`${name}\` has ended` };
-    if (metric.kind === 'latency') return this.qualifyLatency(service, measureLatency({ ...run, record }, metric));
+    const calls = { ...run, record };
+    const goal = findCalculatedGoal(run.kernel.scenario, metric);
+    const limit = goal && limitOf(run.kernel.system, goal)?.limit.value;
+    const ofGoal = limit === undefined ? null : measureLoadGoal(calls, metric, limit, (time) => this.findIdleTime(service, time));
+    if (metric.kind === 'latency') return this.qualifyLatency(service, ofGoal ?? measureLatency(calls, metric));
     const unrouted = this.findRouteDoubt(service);
     if (unrouted) return { value: null, doubt: unrouted };
-    if (kind === 'success') return known(counts.good / sumEnded(counts));
+    if (kind === 'success') return ofGoal ?? known(counts.good / sumEnded(counts));
     const inRun = record.count((row) => record.isMeasured(row) && record.endOf(row) <= this.end);
     return known(inRun.good / ((this.end - record.run.from) / 1e9));
+  }
+
+  /** When each of its nodes has worked off what it had at this time. Infinite if one never does. */
+  private findIdleTime(service: number, time: number): number {
+    const used = this.queuesOf(service).filter(({ from, to }) => from <= time && time < to);
+    return used.reduce((latest, { queue }) => Math.max(latest, queue.findIdleTime(time)), time);
   }
 
   private qualifyLatency(service: number, found: Estimate): Estimate {

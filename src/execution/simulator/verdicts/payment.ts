@@ -1,7 +1,5 @@
 import type { Metric } from '../../../language/model/metric.ts';
 import type { Expectation, Scenario } from '../../../language/model/scenario.ts';
-import { goalUnder } from '../../../language/model/service.ts';
-import { covers } from '../../../language/model/service-goal.ts';
 import type { System } from '../../../language/model/system.ts';
 import { metricsOf } from './expectations.ts';
 
@@ -16,11 +14,23 @@ interface Setting {
 }
 
 export function findPayment(setting: Setting, metric: Metric): Payment {
-  const { system, scenario } = setting;
-  const lines = scenario.expectations.flatMap(listMetrics);
-  const kinds = [...lines.flatMap((other) => (isOfSameCalls(system, metric, other) ? other.kind : [])), ...listGoalKinds(setting, metric)];
+  const kinds = listNamedKinds(setting, metric);
   if (kinds.includes('success') || kinds.includes('throughput')) return 'all';
   return kinds.includes('downtime') ? 'outages' : 'none';
+}
+
+export function namesDowntime(setting: Setting, metric: Metric): boolean {
+  return listNamedKinds(setting, metric).includes('downtime');
+}
+
+function listNamedKinds({ system, scenario }: Setting, metric: Metric): Metric['kind'][] {
+  const lines = [...scenario.expectations, ...(scenario.goalsApart ?? [])].flatMap(listMetrics);
+  return lines.flatMap((other) => (isOfSameCalls(system, metric, other) ? other.kind : []));
+}
+
+/** The goal that `check` calculates for a metric, if no `expect` line has replaced it. */
+export function findCalculatedGoal({ expectations }: Scenario, metric: Metric): Expectation | undefined {
+  return expectations.find((line) => line.isCalculated && listMetrics(line).includes(metric));
 }
 
 /** The other lines of a scenario that decide how this one counts failed calls. */
@@ -41,18 +51,4 @@ function isOfSameCalls({ services }: System, metric: Metric, other: Metric): boo
   if (!('operation' in metric)) return false;
   if ('service' in other) return other.service === services.length + metric.deployment;
   return 'operation' in other && other.operation === metric.operation && other.deployment === metric.deployment;
-}
-
-/** What the goals of a service limit under the scenario's fault model. Faults without `under` are an experiment. */
-function listGoalKinds({ system, scenario }: Setting, metric: Metric): Metric['kind'][] {
-  const service = 'service' in metric ? system.services[metric.service] : undefined;
-  const model = system.faultModels[scenario.faults ?? -1]?.name;
-  if (!service || (model === undefined && scenario.actions.length > 0)) return [];
-  const recovery = goalUnder(service, model);
-  const isExempt = model !== undefined && service.survives !== undefined && recovery === null;
-  const measures = service.goals.flatMap((goal) => (covers(goal, model) && (!isExempt || goal.faultModels) ? goal.measure : []));
-  return [
-    ...(measures.includes('failures') && metric.kind !== 'downtime' ? (['success'] as const) : []),
-    ...(measures.includes('downtime') || (recovery?.rto ?? null) !== null ? (['downtime'] as const) : []),
-  ];
 }

@@ -11,7 +11,8 @@ import type { Kernel } from '../kernel.ts';
 import { faultPeriods } from '../summary/fault-periods.ts';
 import type { Period } from '../summary/summary.ts';
 import { type Estimate, unfinishedOutage } from './metrics.ts';
-import { findPayment } from './payment.ts';
+import { findCalculatedGoal, findPayment } from './payment.ts';
+import { createSparing } from './spared-callers.ts';
 import { statistic } from './statistic.ts';
 
 /** The calls of one operation or service in a finished run. */
@@ -21,20 +22,23 @@ export interface ServedCalls {
   readonly record: CallRecord;
   /** The outages that `downtime` sees apart from the record. */
   readonly listOtherOutages?: () => readonly Period[];
+  /** The calls that count. By default, all do. */
+  readonly isJudged?: RowFilter;
 }
 
 /** A failed call is infinitely late, unless another line pays for it. An open one can only raise the figure, by its wait so far. */
 export function measureLatency(calls: ServedCalls, metric: Metric & { readonly statistic: Statistic }): Estimate {
   const { record, kernel } = calls;
   const payment = findPayment(kernel, metric);
-  const isGood: RowFilter = (row) => record.isMeasured(row) && record.isGood(row);
-  const { good, open, ...failures } = record.count();
+  const isMeasured: RowFilter = (row) => record.isMeasured(row) && (calls.isJudged?.(row) ?? true);
+  const isGood: RowFilter = (row) => isMeasured(row) && record.isGood(row);
+  const { good, open, ...failures } = record.count(isMeasured);
   if (payment === 'all' || open + failures.refused + failures.unanswered === 0)
     return { value: takeStatistic(record, metric.statistic, isGood), doubt: null };
   const warm = findWarmTime(record, findFirstFault(calls));
   const outages = payment === 'outages' ? listPaidOutages(calls, warm) : [];
   const isExcused: RowFilter = (row) => record.startOf(row) < warm || outages.some((outage) => isDuring(record, row, outage));
-  const isJudged: RowFilter = (row) => record.isMeasured(row) && (record.isGood(row) || !isExcused(row));
+  const isJudged: RowFilter = (row) => isMeasured(row) && (record.isGood(row) || !isExcused(row));
   const counts = record.count(isJudged);
   const failed = sumEnded(counts) - good;
   const value = takeWorst(record, metric.statistic, isJudged);
@@ -58,11 +62,17 @@ function takeStatistic(record: CallRecord, kind: Statistic, filter: RowFilter): 
 }
 
 /** Each start or end of a fault allows one outage, and the longest come first. So `downtime` can't pay for a steady share of failures. */
-function listPaidOutages({ kernel, applied, record, listOtherOutages }: ServedCalls, warm: number): (Period & Partial<CallOutage>)[] {
+export function listPaidOutages(
+  { kernel, applied, record, listOtherOutages }: ServedCalls,
+  warm: number,
+): (Period & Partial<CallOutage>)[] {
   const periods = faultPeriods(kernel.system, applied, kernel.end);
   const moments = new Set(periods.flatMap(({ from, to }) => (to < kernel.end ? [from, to] : [from])));
   const takeLongest = <Item>(outages: readonly Item[]): Item[] => outages.slice(0, Math.max(1, moments.size));
-  const ofCallers = groupBy(listCallerOutages(record, warm), ({ source }) => source);
+  const ofCallers = groupBy(
+    listCallerOutages(record, (row) => record.startOf(row) < warm),
+    ({ source }) => source,
+  );
   return [
     ...takeLongest(listSilences(record).filter(({ to }) => to > warm)),
     ...takeLongest(listOtherOutages?.() ?? []),
@@ -70,12 +80,14 @@ function listPaidOutages({ kernel, applied, record, listOtherOutages }: ServedCa
   ];
 }
 
-/** The longest outage of one caller, unless `success` or `throughput` judges what single callers suffer. */
-export function findCallerOutage(calls: ServedCalls, metric: Metric): CallOutage | undefined {
+/** The longest outage of one caller. An `expect` line leaves that to `success` or `throughput`, if the scenario has one. */
+function findCallerOutage(calls: ServedCalls, metric: Metric): CallOutage | undefined {
   const { record, kernel } = calls;
-  if (findPayment(kernel, metric) === 'all') return undefined;
+  const isCalculated = findCalculatedGoal(kernel.scenario, metric) !== undefined;
+  if (!isCalculated && findPayment(kernel, metric) === 'all') return undefined;
   const since = Math.max(findWarmTime(record, findFirstFault(calls)), kernel.scenario.warm_up ?? 0);
-  return listCallerOutages(record, since)[0];
+  const isSpared = isCalculated ? createSparing(calls.kernel, calls.applied, record) : () => false;
+  return listCallerOutages(record, (row) => record.startOf(row) < since || isSpared(row))[0];
 }
 
 /** `downtime` is the longer of the outage of all callers and that of one. */
@@ -94,6 +106,6 @@ export function addCallerOutage(calls: ServedCalls, metric: Metric, ofAll: Estim
   };
 }
 
-function findFirstFault({ applied }: ServedCalls): number {
+export function findFirstFault({ applied }: ServedCalls): number {
   return applied[0]?.at ?? Infinity;
 }

@@ -74,8 +74,9 @@ export function verdictsOf(system: System, scenario: Scenario, tallied: Tallied)
   const indices = [...scenario.expectations.keys()];
   return {
     verdicts: [
-      ...expectations.map(({ verdict }, at) => {
+      ...expectations.flatMap(({ verdict }, at) => {
         const expectation = scenario.expectations[at] as Expectation;
+        if (expectation.isCalculated && verdict.notChecked !== undefined) return [];
         return { ...withProductLimits(system, scenario, expectation, verdict), limit: limitOf(system, expectation)?.limit };
       }),
       ...properties,
@@ -83,7 +84,9 @@ export function verdictsOf(system: System, scenario: Scenario, tallied: Tallied)
       ...unmetVerdicts(scenario, outcomes),
       ...missedVerdicts(system, scenario, outcomes),
       // Runs without any claim are reported as not checked as a whole.
-      ...(expectations.length + properties.length > 0 ? idleFaultVerdicts(system, scenario, outcomes) : []),
+      ...(scenario.expectations.some((line) => !line.isCalculated) || properties.length > 0
+        ? idleFaultVerdicts(system, scenario, outcomes)
+        : []),
       ...noteRelays(system, scenario, outcomes),
       ...tornWriteVerdict(system, scenario),
       ...serviceVerdicts(system, scenario, outcomes),

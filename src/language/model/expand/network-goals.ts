@@ -11,7 +11,7 @@ export function addNetworkGoals(context: ExpandContext, system: System): System 
   const protocols = [...system.protocols];
   const deployments = [...system.deployments];
   for (const code of networkGoals) {
-    const { called, requirement, nodes, ...goal } = code;
+    const { called, requirement, nodes, clauses: _, ...goal } = code;
     const named = nodes ? context.nodeSet(nodes) : [...system.nodes.keys()];
     const members = named && selectNetworkNodes(system, named);
     if (!members || (goal.load === 'implied' && !system.demands?.rate.length)) continue;

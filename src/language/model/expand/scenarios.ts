@@ -119,10 +119,14 @@ function expandScenario(
   };
 }
 
-/** The probes of a service write values that no history contains, so reads of them would look like violations. */
+/** The probes of a service write values that no history contains, so reads of them would look like violations. Goals get a run of their own. */
 function rejectProbedHistories(context: ExpandContext, name: string, expectations: readonly Expectation[]): void {
   const history = expectations.find(({ expect }) => expect.kind === 'history');
-  if (history === undefined || !expectations.some(({ expect }) => expect.kind === 'metric' && measuresService(expect.condition))) return;
+  if (
+    history === undefined ||
+    !expectations.some(({ expect, isGoal }) => !isGoal && expect.kind === 'metric' && measuresService(expect.condition))
+  )
+    return;
   context.report('DS2001', 'error', history.span, `\`${name}\` can't both check a history and measure a service.`, {
     why: 'dsys measures a service by writing probe values, and reads of those values would break the history.',
     help: 'Put one of the two in an `expect` line of a scenario of its own.',

@@ -1,0 +1,42 @@
+/* A service's goals for latency and `success` in a run. `check` calculates them for the long run, while the service is up. Times are in ns. */
+
+import type { RequestMetric } from '../../../language/model/metric.ts';
+import { type RowFilter, sumEnded } from '../clients/call-record.ts';
+import { findWarmTime, isDuring } from '../clients/caller-outages.ts';
+import type { Estimate } from './metrics.ts';
+import { namesDowntime } from './payment.ts';
+import { findFirstFault, listPaidOutages, measureLatency, type ServedCalls } from './served.ts';
+import { createSparing } from './spared-callers.ts';
+
+/** A run refutes such a goal only with this many calls, which are this many times as bad as it allows. */
+const evidence = { calls: 10, factor: 2 };
+
+/** @param findIdleTime when the queues of the service have worked off what they had at some time. */
+export function measureLoadGoal(
+  calls: ServedCalls,
+  metric: RequestMetric,
+  limit: number,
+  findIdleTime: (time: number) => number,
+): Estimate {
+  const { record, kernel, applied } = calls;
+  const warm = findWarmTime(record, findFirstFault(calls));
+  const outages = listPaidOutages(calls, warm)
+    .map((outage) => ({ ...outage, to: outage.isUnfinished ? Infinity : findIdleTime(outage.to) }))
+    // An outage that never ends is left out only if another line judges it.
+    .filter(({ to }) => to < Infinity || namesDowntime(kernel, metric));
+  const isSpared = createSparing(kernel, applied, record);
+  const isJudged: RowFilter = (row) =>
+    record.isMeasured(row) &&
+    (record.isGood(row) || record.startOf(row) >= warm) &&
+    !isSpared(row) &&
+    !outages.some((outage) => isDuring(record, row, outage));
+  const counts = record.count(isJudged);
+  const found =
+    metric.kind === 'latency' ? measureLatency({ ...calls, isJudged }, metric) : { value: counts.good / sumEnded(counts), doubt: null };
+  if (sumEnded(counts) === 0 || found.value === null) return { value: null, doubt: 'no call is left to judge' };
+  const [harm, allowed] = metric.kind === 'latency' ? [found.value, limit] : [1 - found.value, 1 - limit];
+  const isLate: RowFilter = (row) => metric.kind === 'latency' && record.endOf(row) - record.startOf(row) > evidence.factor * limit;
+  const witnesses = sumEnded(record.count((row) => isJudged(row) && (record.isFailed(row) || isLate(row))));
+  const mayBeChance = harm > allowed && (harm <= evidence.factor * allowed || witnesses < evidence.calls);
+  return mayBeChance ? { value: null, doubt: 'the run is too short to tell' } : found;
+}

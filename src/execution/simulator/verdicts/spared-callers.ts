@@ -1,0 +1,17 @@
+import type { FaultAction } from '../../../language/model/scenario.ts';
+import type { CallRecord, RowFilter } from '../clients/call-record.ts';
+import { isDuring } from '../clients/caller-outages.ts';
+import type { Kernel } from '../kernel.ts';
+import { faultPeriods, type InjectedFault } from '../summary/fault-periods.ts';
+
+/** The calls of which `check` promises nothing: those during a partition, or during a fault of the caller itself or of its own links. */
+export function createSparing({ system, end }: Kernel, applied: readonly FaultAction[], record: CallRecord): RowFilter {
+  const cuts = applied.flatMap(({ action, at }) => (action.kind === 'disconnect' ? { at, ends: [...action.from, ...action.to] } : []));
+  const spares = ({ fault, nodes, from }: InjectedFault, caller: number): boolean => {
+    if (fault.kind === 'partition' || fault.kind === 'isolation' || nodes.includes(caller)) return true;
+    return cuts.some(({ at, ends }) => at === from && ends.includes(caller));
+  };
+  const periods = faultPeriods(system, applied, end);
+  const byCaller = new Map(record.sources.map(({ caller }) => [caller, periods.filter((period) => spares(period, caller))]));
+  return (row) => byCaller.get(record.sourceOf(row).caller)?.some((period) => isDuring(record, row, period)) ?? false;
+}
