@@ -123,7 +123,9 @@ test('no allowed disaster breaks a goal that `check` calls met', { timeout: 3_60
     expect(results).toHaveLength(scenarios.length);
     results.forEach(({ verdicts, shown }, at) => {
       requests += checkRequests(shown!);
-      const expectations = verdicts.filter(({ kind }) => kind === 'expectation');
+      // The goals of the file are lines of the scenario too, but claims only if `check` finds no error.
+      const isClaim = (start: number) => start >= text.length - 1 || checked.findings.every(({ severity }) => severity !== 'error');
+      const expectations = verdicts.filter(({ kind, span }) => kind === 'expectation' && isClaim(span.start));
       claims += expectations.length;
       const broken = expectations.find(({ passed }) => !passed);
       if (broken) throw new Error(`${scenarios[at]}\n${broken.detail}`);

@@ -13,6 +13,7 @@ import { nameAction } from '../../../language/model/text/fault-verbs.ts';
 import type { Calls, MadeCall } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Task } from '../events/event-store.ts';
+import { limitOf } from '../summary/limit.ts';
 import type { Period } from '../summary/summary.ts';
 import { Recorder } from '../trace/recorder.ts';
 import type { CongestedPhase } from '../traffic/congestion-watch.ts';
@@ -22,6 +23,7 @@ import { RequestRoutes } from '../traffic/request-routes.ts';
 import { mostRequests, needsRequests, Requests, requestRateOf } from '../traffic/requests.ts';
 import { Slowdowns } from '../traffic/slowdowns.ts';
 import type { Declared, Estimate } from '../verdicts/metrics.ts';
+import { findCalculatedGoal } from '../verdicts/payment.ts';
 import { addCallerOutage } from '../verdicts/served.ts';
 import { CallRoutes, hasSurroundings } from './call-routes.ts';
 import type { RunCourse } from './course.ts';
@@ -111,11 +113,19 @@ export class ServiceMonitor {
   /** The longest outage of a service, for all of its callers or for one, after the run. */
   downtimeOf(metric: ServiceMetric): Estimate {
     const { kernel } = this.calls;
-    const ofAll = this.measureOutages(metric.service);
+    const ofAll = this.allowForProbes(metric, this.measureOutages(metric.service));
     const sources = this.operators.scope.graph.traffic?.sources ?? [];
     if (sources.some(({ component, clients }) => component === metric.service && clients.length > 0)) this.requests();
     const record = this.sent?.requests.log.records.get(metric.service);
     return record ? addCallerOutage({ kernel, applied: this.applied, record }, metric, ofAll) : ofAll;
+  }
+
+  /** Probes see each end of an outage up to one interval late, which is no reason to refute a goal that `check` has calculated. */
+  private allowForProbes(metric: ServiceMetric, found: Estimate): Estimate {
+    const { system, scenario } = this.calls.kernel;
+    const goal = this.probed.size > 0 ? findCalculatedGoal(scenario, metric) : undefined;
+    const excess = (found.value ?? 0) - ((goal && limitOf(system, goal)?.limit.value) ?? Infinity);
+    return excess > 0 && excess <= 2 * this.interval ? { value: null, doubt: 'the probes are too far apart to tell' } : found;
   }
 
   private measureOutages(service: number): Estimate {
