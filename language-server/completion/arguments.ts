@@ -2,9 +2,10 @@ import { type CompletionItem, CompletionItemKind, InsertTextFormat } from 'vscod
 import { valueDeclaration } from '../../src/language/frontend/elaborate/attributes.ts';
 import { type Declaration, wordDeclaration } from '../../src/language/frontend/elaborate/context.ts';
 import { positionalNames } from '../../src/language/frontend/elaborate/fault-actions.ts';
+import { leaderDeclaration } from '../../src/language/frontend/elaborate/fault-targets.ts';
 import { anyOf } from '../../src/language/frontend/elaborate/system-context.ts';
+import { findCurrentWord, respellAction } from '../../src/language/frontend/old-spellings.ts';
 import {
-  budgetAttributes,
   bursty,
   callAttributes,
   channelAttributes,
@@ -21,10 +22,10 @@ import { behaviorEntries } from '../../src/language/model/builtins/behaviors.ts'
 import {
   type ArgumentWord,
   faultActionWords,
-  isFaultAction,
   isReferenceWord,
   type ReferenceWord,
 } from '../../src/language/model/builtins/fault-actions.ts';
+import { actionsByVerb, faultWords } from '../../src/language/model/builtins/faults.ts';
 import { linkShapeWords } from '../../src/language/model/builtins/link-shapes.ts';
 import { messageAttributes, operationAttributes, scalingAttributes } from '../../src/language/model/builtins/load-attributes.ts';
 import { pauseAttributes } from '../../src/language/model/builtins/pauses.ts';
@@ -96,9 +97,8 @@ function storesItems({ argument, isEmpty, names }: Parentheses): ArgumentItems |
 }
 
 function actionAt({ block, statement }: CompletionContext, { callee, isOutermost }: Parentheses): Words | undefined {
-  return block === 'scenario' && isOutermost && statement === callee && isFaultAction(callee)
-    ? faultActionWords[callee].arguments
-    : undefined;
+  const action = actionsByVerb.get(respellAction(callee));
+  return block === 'scenario' && isOutermost && statement === callee && action ? faultActionWords[action].arguments : undefined;
 }
 
 function trafficWords(isWith: boolean, hasFile: boolean): Words | undefined {
@@ -164,7 +164,7 @@ function attributesAt(
     case 'protocol scales':
       return isWith ? scalingAttributes : undefined;
     default:
-      return block === 'faults' && isWith ? optionOf<Words>(budgetAttributes, statement) : undefined;
+      return block === 'faults' && isWith ? optionOf(faultWords, findCurrentWord(statement) ?? statement)?.attributes : undefined;
   }
 }
 
@@ -233,12 +233,13 @@ function placeItems(takes: ReferenceWord['takes'], names: NamesAt): ArgumentItem
         items: [...names.ofSystem('zone'), ...names.ofSystem('domain')].map((each) => declarationItem(each, CompletionItemKind.Module)),
         orExpression: false,
       };
-    case 'nodes': {
+    case 'nodes':
+    case 'ends':
+    case 'sides': {
       const snippet = { insertText: 'any($1)', insertTextFormat: InsertTextFormat.Snippet };
-      return {
-        items: [{ ...declarationItem(anyOf, CompletionItemKind.Function), ...snippet, sortText: fit.suitable }],
-        orExpression: true,
-      };
+      const any = { ...declarationItem(anyOf, CompletionItemKind.Function), ...snippet };
+      const leader = declarationItem(leaderDeclaration, CompletionItemKind.Variable);
+      return { items: [any, leader].map((item) => ({ ...item, sortText: fit.suitable })), orExpression: true };
     }
     case 'behavior': {
       const builtIn = Object.entries(behaviorEntries).map(([name, entry]) =>
@@ -249,9 +250,6 @@ function placeItems(takes: ReferenceWord['takes'], names: NamesAt): ArgumentItem
         orExpression: false,
       };
     }
-    case 'ends':
-    case 'sides':
-      return { items: [], orExpression: true };
   }
 }
 

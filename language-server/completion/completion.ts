@@ -15,6 +15,7 @@ import type { Type } from '../../src/language/model/types.ts';
 import { toRange } from '../host/convert.ts';
 import type { Session } from '../runs/session.ts';
 import { argumentItems, declarationItem, exampleItem } from './arguments.ts';
+import { anyItem, isAtLabel, labelItems } from './budgets.ts';
 import { changeItems } from './changes.ts';
 import { type CompletionContext, completionContext } from './context.ts';
 import { findOperandType, findPartType } from './expected.ts';
@@ -97,6 +98,7 @@ function listItems(session: Session, file: CheckedFile, context: CompletionConte
   if (next.parts.has('Accept.deployment')) return [...deploymentItems(file, offset), ...at.ofSystem('service').map(item)];
   if (next.parts.has('Change.deployment')) return deploymentItems(file, offset);
   if (next.parts.has('Exploration.start')) return at.ofSystem('scenario').map(item);
+  if (isAtLabel(context, next)) return [...(context.previousWord === 'any' ? [] : next.keywords()), ...labelItems(context, at)];
   const ofChanges = changeItems(context, next, file, offset);
   if (ofChanges) return ofChanges;
   const needed = serviceItems(context, next, at, deploymentItems(file, offset), offset);
@@ -148,7 +150,8 @@ function listItems(session: Session, file: CheckedFile, context: CompletionConte
   const enums = isCompared && context.statement !== 'expect' ? at.ofProtocols('enum').map(({ type }) => type) : [declared];
   items.push(...enums.flatMap((type) => enumItems(type, at)), ...names(takes));
   if (takes?.includes('Duration') && !argument?.items.length) items.push(exampleItem(takes === 'Duration' ? '5s' : '10ms'));
-  if (next.parts.has('Budget.count') && context.previousWord === context.statement) items.push(...['1', '2', '10%'].map(exampleItem));
+  if (next.parts.has('Budget.count') && context.previousWord === context.statement)
+    items.push(...['1', '2', '10%'].map(exampleItem), anyItem);
   if (context.previousWord === 'link' && context.statement === 'link')
     return [...items.filter(({ sortText }) => sortText === fit.expected), ...wordItems(linkShapeEntries, at), ...items];
   if (context.previousWord === 'as' || context.previousWord === 'is') items.push(...carriedItems);

@@ -1,6 +1,6 @@
 import { outcomeNames } from '../../src/base/outcomes.ts';
-import { budgetEntries } from '../../src/language/model/builtins/budgets.ts';
 import { faultActionWords } from '../../src/language/model/builtins/fault-actions.ts';
+import { actionsByVerb, faultWords } from '../../src/language/model/builtins/faults.ts';
 import { corruptAction, needWords, partitionGoal, serviceGoals } from '../../src/language/model/builtins/services.ts';
 import { snippetOf } from './snippets.ts';
 
@@ -14,12 +14,22 @@ export interface KeywordEntry {
 const word = (label: string, about: string, snippet: string): KeywordEntry => ({ label, about, snippet });
 
 /** The most common fault actions. */
-const usualActions = ['crash', 'outage', 'partition', 'byzantine', 'disconnect', 'isolate', 'slow', 'pause'];
+const usualActions = ['crash', 'outage', 'partition', 'byzantine', 'cut', 'isolate', 'slow', 'pause'];
 
 /** The fault actions, which can appear in a scenario on their own or after `at` and `when`. The common ones come first. */
-export const faultActions: readonly KeywordEntry[] = Object.entries({ ...faultActionWords, corrupt: corruptAction })
-  .map(([name, { summary, example }]) => word(name, summary, snippetOf(example)))
+export const faultActions: readonly KeywordEntry[] = [...actionsByVerb]
+  .map(([verb, action]) => word(verb, faultActionWords[action].summary, snippetOf(faultActionWords[action].example)))
+  .concat(word('corrupt', corruptAction.summary, snippetOf(corruptAction.example)))
   .sort((a, b) => rankOf(a.label) - rankOf(b.label));
+
+/** Makes a tab stop of the count, the targets and each value. The zones of an example aren't the user's, so their list is left empty. */
+function budgetSnippetOf(example: string): string {
+  let stop = 0;
+  return example.replace(/\[.*\]|(?<= )(?!of |with |\()[\w%]+/g, (value) => {
+    stop += 1;
+    return value.startsWith('[') ? `[\${${stop}}]` : `\${${stop}:${value === 'Store' ? 'store' : value}}`;
+  });
+}
 
 function rankOf(action: string): number {
   const at = usualActions.indexOf(action);
@@ -271,18 +281,8 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
   ],
   specification: [...state, word('operation', 'What a call does.', 'operation ${1:Name}(${2}): ${3:Int} { reply ${0:value} }')],
   faults: [
-    word('crash', budgetEntries.crash.summary, 'crash ${1:1} of ${0:replica}'),
-    word('byzantine', budgetEntries.byzantine.summary, 'byzantine ${1:1} of ${0:replica}'),
-    word('omission', budgetEntries.omission.summary, 'omission ${1:1} of ${0:replica} with (side: send)'),
-    word('timing', budgetEntries.timing.summary, 'timing ${1:1} of ${2:replica} with (slowdown: ${0:10})'),
-    word('outage', budgetEntries.outage.summary, 'outage ${1:1} of [${0}]'),
+    ...Object.entries(faultWords).map(([verb, { summary, example }]) => word(verb, summary, budgetSnippetOf(example))),
     word('outage any zone', 'Any one of the innermost zones can be down.', 'outage any zone'),
-    word('rolling', budgetEntries.rolling.summary, 'rolling ${1:1} of ${0:replica}'),
-    word('corrupt', budgetEntries.corrupt.summary, 'corrupt ${0:store}'),
-    word('partition', budgetEntries.partition.summary, 'partition with (heals: ${0:30s})'),
-    word('cut', budgetEntries.cut.summary, 'cut ${1:1} of ${0:replica}'),
-    word('loss', budgetEntries.loss.summary, 'loss ${0:1%}'),
-    word('duplicate', budgetEntries.duplicate.summary, 'duplicate ${0:1%}'),
   ],
   workload: [word('call', 'A call that clients make.', 'call ${1:Operation()} with (rate: ${2:10/s}, timeout: ${0:5s})')],
   scenario: [

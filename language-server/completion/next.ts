@@ -39,10 +39,7 @@ export class NextTokens {
 function fitOfKeyword({ token, slot, begins }: NextWord): Fit {
   if (begins) return fit.known;
   if (ofExpressions.test(slot)) return fit.possible;
-  return slot === 'Budget.unit' ||
-    token === 'across' ||
-    ['Run or', 'Scenario for'].includes(`${slot} ${token}`) ||
-    (token === 'from' && slot.startsWith('NodeGroup'))
+  return token === 'across' || ['Run or', 'Scenario for'].includes(`${slot} ${token}`) || (token === 'from' && slot.startsWith('NodeGroup'))
     ? fit.suitable
     : fit.expected;
 }

@@ -1,3 +1,4 @@
+import { findCurrentWord } from '../../src/language/frontend/old-spellings.ts';
 import { markdownFence } from '../../src/output/report/markdown.ts';
 import { completionContext, wordAt } from '../completion/context.ts';
 import { beginnings } from '../completion/keywords.ts';
@@ -15,10 +16,11 @@ export function keywordAt(
 ): { readonly markdown: string; readonly range: { start: number; end: number } } | null {
   const found = wordAt(text, offset);
   if (!found) return null;
-  const { word, start } = found;
-  const end = start + word.length;
+  const { word: written, start } = found;
+  const end = start + written.length;
   const { block, dot, previousWord } = completionContext(text, end);
   if (dot >= 0) return null;
+  const word = (block === 'faults' && findCurrentWord(written)) || written;
   const begins = beginnings[block]
     .filter(({ label }) => label.split(' ')[0] === word || label === `${previousWord} ${word}`)
     .map(({ about, snippet }) => ({ about, example: withoutStops(snippet) }));
@@ -80,12 +82,18 @@ const joiningWords: Readonly<Record<string, Explanation>> = {
     about: 'Places nodes in zones, which take turns. In code, it tests or goes through the elements of a collection.',
     example: 'node replica[3] in [a, b, c]\nif sender in votes { return }',
   },
-  any: { about: 'Any one of them can fail.', example: 'outage any zone' },
+  any: {
+    about: 'Any one of them can fail: a `zone`, a `domain`, a domain with a label, a node of a group, a `node`, or for `cut` a `link`.',
+    example: 'outage any zone\nbyzantine any operator\ncrash any replica\ncut any link',
+  },
   zone: { about: 'The budget counts whole zones instead of nodes.', example: 'outage any zone' },
   because: { about: 'The reason, which reports quote.', example: 'accept lost_writes of cache because "It is only a cache."' },
   forall: { about: 'Whether a condition holds for all elements.', example: 'forall a, b in correct: a.term == b.term' },
   exists: { about: 'Whether a condition holds for some element.', example: 'exists m in correct: m.leading' },
-  leader: { about: 'The picture of a run crowns each member for which this holds.', example: 'show leader: leading' },
+  leader: {
+    about: 'Says which members lead. The picture of a run crowns them, and a fault action can name them as `leader`.',
+    example: 'show leader: leading',
+  },
   decided: {
     about: 'The decisions of a member, which the picture of a run compares with those of the others.',
     example: 'show decided: blocks',

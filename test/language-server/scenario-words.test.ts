@@ -2,7 +2,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { CompletionItem, Hover } from 'vscode-languageserver-protocol';
 import { expectationWords } from '../../src/language/frontend/elaborate/metrics.ts';
 import {
-  budgetAttributes,
   callAttributes,
   channelAttributes,
   linkAttributes,
@@ -15,6 +14,7 @@ import {
 import { behaviorNames } from '../../src/language/model/builtins/behaviors.ts';
 import { criteria } from '../../src/language/model/builtins/criteria.ts';
 import { faultActionWords, isReferenceWord } from '../../src/language/model/builtins/fault-actions.ts';
+import { actionsByVerb, faultVerbs } from '../../src/language/model/builtins/faults.ts';
 import { linkShapeWords } from '../../src/language/model/builtins/link-shapes.ts';
 import { scheduleWords } from '../../src/language/model/builtins/schedules.ts';
 import { LspClient } from '../support/lsp-client.ts';
@@ -87,7 +87,7 @@ const hover = async (marked: string) => {
   const found = await client.request<Hover | null>('textDocument/hover', (await at(marked)).place);
   return (found?.contents as { value: string } | undefined)?.value ?? '';
 };
-const actions = Object.entries(faultActionWords);
+const actions = [...actionsByVerb].map(([verb, action]) => [verb, faultActionWords[action]] as const);
 const named = (words: object) => Object.keys(words);
 
 describe('fault actions', () => {
@@ -112,7 +112,7 @@ describe('fault actions', () => {
 
   test('their snippets speak of the nodes and zones of the system, and each is right as it is unfolded', async () => {
     const offered = await items(scenario('|'));
-    const snippets = offered.filter(({ label }) => label in faultActionWords).map(({ insertText }) => insertText ?? '');
+    const snippets = offered.filter(({ label }) => actionsByVerb.has(label)).map(({ insertText }) => insertText ?? '');
     expect(snippets).toContain(`crash(\${1:server[0]}, for: \${2:5s})`);
     expect(snippets).toContain(`outage(\${1:north}, for: \${2:5s})`);
     const unfolded = snippets.map((snippet) => `at 1s ${snippet.replace(/\$\{\d+:([^}]*)\}/g, '$1')}`);
@@ -196,11 +196,13 @@ describe('attributes', () => {
     ['a zone', file('zone west (|)'), zoneAttributes],
     ['a workload’s call', file('run Store on server\n workload W on user { call Get() to any(server) with (|) }'), callAttributes],
     ...Object.entries(timingModels).map(([model, words]): [string, string, object] => [model, file(`timing ${model}(|)`), words]),
-    ...Object.entries(budgetAttributes).map(([kind, words]): [string, string, object] => [
-      kind,
-      file(`faults G { ${kind === 'partition' ? kind : `${kind} 1 of ${kind === 'outage' ? '[north]' : 'server'}`} with (|) }`),
-      words,
-    ]),
+    ...Object.entries(faultVerbs)
+      .filter(([, { attributes }]) => named(attributes).length > 0)
+      .map(([kind, { attributes: words }]): [string, string, object] => [
+        kind,
+        file(`faults G { ${kind === 'partition' ? kind : `${kind} 1 of ${kind === 'outage' ? '[north]' : 'server'}`} with (|) }`),
+        words,
+      ]),
   ])('of %s: all that there are', async (_, text, words) => {
     expect((await labels(text)).toSorted()).toEqual(named(words).toSorted());
   });

@@ -1,5 +1,7 @@
+import { groupBy } from '../../src/base/group-by.ts';
+import { listed } from '../../src/base/units.ts';
+import { oldSpellings } from '../../src/language/frontend/old-spellings.ts';
 import {
-  budgetAttributes,
   callAttributes,
   explorationAttributes,
   linkAttributes,
@@ -10,10 +12,10 @@ import {
   zoneAttributes,
 } from '../../src/language/model/builtins/attributes.ts';
 import { behaviorEntries } from '../../src/language/model/builtins/behaviors.ts';
-import { budgetEntries } from '../../src/language/model/builtins/budgets.ts';
 import { criteria } from '../../src/language/model/builtins/criteria.ts';
-import { faultActionEntries } from '../../src/language/model/builtins/fault-action-entries.ts';
+import { faultActionEntries, leaderEntry } from '../../src/language/model/builtins/fault-action-entries.ts';
 import { faultActionWords, isReferenceWord } from '../../src/language/model/builtins/fault-actions.ts';
+import { faultWords } from '../../src/language/model/builtins/faults.ts';
 import {
   distributionFunctions,
   drawFunctions,
@@ -162,9 +164,10 @@ export const sections: readonly Section[] = [
     about: [
       'Use them in a scenario: after `at 5s`, after `when` and a condition, or on their own to take effect at the start.',
       'Sets of nodes are groups, zones, single nodes, or several of these, as in `[replica[0], client]`.',
-      'The affected nodes can also depend on the run: `crash(replica.filter(m => m.leading))`.',
+      'The affected nodes can also depend on the run: `crash(leader)`, `crash(any(replica \\ leader, 2))` or `crash(replica.filter(m => m.term > 2))`.',
+      'The terms of `+`, `\\` and `&` are evaluated from left to right when the fault is injected. In `a + any(b)`, the draw avoids `a`.',
     ].join('\n'),
-    words: faultActionEntries,
+    words: { ...faultActionEntries, leader: leaderEntry },
   },
   { title: 'Arguments of fault actions', words: actionArguments() },
   { title: 'Byzantine behaviors', words: behaviorEntries },
@@ -175,11 +178,18 @@ export const sections: readonly Section[] = [
     words: valueEntries(explorationAttributes),
   },
   { title: 'Schedules', about: 'For the scenario option `schedule`, and for `--schedule` on the command line.', words: scheduleEntries },
-  { title: 'Fault budgets', about: 'As in `faults OneCrash { crash 1 of replica }`.', words: budgetEntries },
+  {
+    title: 'Fault budgets',
+    about: [
+      'As in `faults OneCrash { crash 1 of replica }`. Instead of `1 of …`, a budget can count a label: `outage any zone`, `crash 2 nodes`.',
+      'A label is, in this order, `zone` (the innermost ones), `domain`, a label of domains, a node group, or `node`. For `cut`, it is `link`.',
+    ].join('\n'),
+    words: faultWords,
+  },
   {
     title: 'Attributes of fault budgets',
-    about: 'As in `crash 1 of replica with (recovers: true)`.',
-    words: { ...valueEntries(Object.assign({}, ...Object.values(budgetAttributes))) },
+    about: 'As in `crash 1 of replica with (for: 30s)`.',
+    words: budgetAttributes(),
   },
   { title: 'Attributes of nodes', about: 'As in `node replica[3] (cpu: 1ms)`.', words: valueEntries(nodeAttributes) },
   {
@@ -227,6 +237,49 @@ export const sections: readonly Section[] = [
   { title: 'Attributes of `stores`', words: storesAttributes },
 ];
 
+/** The attributes of all budgets, those that several share once, each with the budgets that have it. */
+function budgetAttributes(): Readonly<Record<string, WordEntry>> {
+  const all = Object.entries(faultWords).flatMap(([verb, { attributes }]) =>
+    Object.entries(attributes).map(([name, word]) => ({ verb, entry: valueEntry(name, word) })),
+  );
+  const alike = [...groupBy(all, ({ entry }) => `${entry.signature} ${entry.summary}`)];
+  return Object.fromEntries(
+    alike.map(([key, uses]) => {
+      const { entry } = uses[0]!;
+      return [
+        key,
+        {
+          ...entry,
+          summary: `Of ${listed(
+            uses.map(({ verb }) => verb),
+            9,
+          )}. ${entry.summary}`,
+        },
+      ];
+    }),
+  );
+}
+
+function oldSpellingsSection(): string {
+  const rows = oldSpellings.map(({ old, current, place }) => {
+    const where =
+      typeof place === 'string' ? `the verb of ${place === 'action' ? 'an' : 'a'} ${place}` : `an attribute of ${listed(place)}`;
+    return `| \`${old}\` | \`${current}\` | ${where} |`;
+  });
+  return [
+    '## Old spellings',
+    '',
+    'These words of earlier releases mean the same as the current ones. They cause no finding, and `dsys fmt` keeps them.',
+    '',
+    '| old | current | as |',
+    '|---|---|---|',
+    ...rows,
+    '| `timing … with (slowdown: 1, pause: D)` | `pause … with (for: D)` | a budget. Without `slowdown: 1`, it also allows a tenfold slowdown |',
+    '| `timing … with (slowdown: 1, skew: D)` | `skew … with (offset: D)` | a budget, likewise |',
+    '| `crash 1 domain of [a, b]` | `outage 1 of [a, b]`, `outage any LABEL` | a budget |',
+  ].join('\n');
+}
+
 /** The arguments of all actions, those that several share once. */
 function actionArguments(): Readonly<Record<string, WordEntry>> {
   const found: Record<string, WordEntry> = {};
@@ -254,7 +307,7 @@ function placed(names: Readonly<Record<string, NameEntry>>): Readonly<Record<str
 }
 
 export function referencePage(): string {
-  return `${[introduction, ...sections.map(sectionText)].join('\n\n')}\n`;
+  return `${[introduction, ...sections.map(sectionText), oldSpellingsSection()].join('\n\n')}\n`;
 }
 
 const introduction = `# Built-ins

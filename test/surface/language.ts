@@ -1,11 +1,12 @@
 import { readdirSync } from 'node:fs';
 import { outcomeNames } from '../../src/base/outcomes.ts';
+import { type OldSpelling, oldSpellings } from '../../src/language/frontend/old-spellings.ts';
 import { keywords } from '../../src/language/frontend/syntax/tokens.ts';
 import * as attributes from '../../src/language/model/builtins/attributes.ts';
 import { behaviors } from '../../src/language/model/builtins/behaviors.ts';
-import { budgetEntries } from '../../src/language/model/builtins/budgets.ts';
 import { criteria } from '../../src/language/model/builtins/criteria.ts';
 import { type ArgumentWord, faultActionWords, isReferenceWord } from '../../src/language/model/builtins/fault-actions.ts';
+import { actionsByVerb, faultWords } from '../../src/language/model/builtins/faults.ts';
 import { functions } from '../../src/language/model/builtins/functions.ts';
 import { generators } from '../../src/language/model/builtins/generators.ts';
 import { linkShapeWords } from '../../src/language/model/builtins/link-shapes.ts';
@@ -43,8 +44,9 @@ export function recordLanguage(recorder: Recorder): void {
   for (const [kind, words] of Object.entries(signatures))
     for (const [name, { signature }] of Object.entries(words)) recordSignature(language, `${kind} ${name}`, signature);
 
-  for (const [name, action] of Object.entries(faultActionWords))
-    recordArguments(language.add(`fault action ${name}`), 'argument', action.arguments);
+  for (const [verb, action] of actionsByVerb)
+    for (const name of [verb, ...oldWords(verb, (place) => place === 'action')])
+      recordArguments(language.add(`fault action ${name}`), 'argument', faultActionWords[action].arguments);
   for (const [name, { nodes, options }] of Object.entries(linkShapeWords)) {
     const shape = language.add(`link shape ${name}`);
     for (const [index, place] of nodes.entries()) shape.add(`argument ${place}`, { position: index + 1, required: true });
@@ -65,8 +67,13 @@ export function recordLanguage(recorder: Recorder): void {
     pauses: pauseAttributes,
     shards: shardAttributes,
   };
-  language.addAll('fault budget', Object.keys(budgetEntries));
-  for (const [name, words] of Object.entries(attributes.budgetAttributes)) places[`fault budget ${name}`] = words;
+  for (const [verb, { attributes: words }] of Object.entries(faultWords)) {
+    for (const name of [verb, ...oldWords(verb, (place) => place === 'budget')]) {
+      const isHere = (place: OldSpelling['place']) => typeof place !== 'string' && place.some((each) => each === name);
+      const old = Object.entries(words).flatMap(([word, value]) => oldWords(word, isHere).map((each) => [each, value] as const));
+      places[`fault budget ${name}`] = { ...words, ...Object.fromEntries(old) };
+    }
+  }
   for (const [name, words] of Object.entries(attributes.timingModels)) places[`timing model ${name}`] = words;
   for (const [place, words] of Object.entries(places)) recordArguments(language.add(place), 'attribute', words);
   for (const [name, { number }] of Object.entries(scheduleWords)) language.add(`schedule ${name}`, { argument: number });
@@ -82,6 +89,9 @@ export function recordLanguage(recorder: Recorder): void {
   const pages = readdirSync(new URL('../../docs/checks', import.meta.url));
   recorder.addAll('finding', pages.flatMap((page) => /^DS\d+/.exec(page) ?? []).sort());
 }
+
+const oldWords = (word: string, isHere: (place: OldSpelling['place']) => boolean) =>
+  oldSpellings.filter(({ current, place }) => current === word && isHere(place)).map(({ old }) => old);
 
 /** Splits `name(a: A, b?: B): R`, so that an optional argument can be added at the end. */
 function recordSignature(language: Recorder, name: string, signature: string): void {

@@ -6,6 +6,7 @@ import { compiledGrammar } from '../../src/language/frontend/generated/rules.ts'
 import { parseText } from '../../src/language/frontend/parser.ts';
 import type { Element } from '../../src/language/frontend/syntax/grammar.ts';
 import * as attributes from '../../src/language/model/builtins/attributes.ts';
+import { faultVerbs } from '../../src/language/model/builtins/faults.ts';
 import { distributionFunctions, quorumFunctions } from '../../src/language/model/builtins/functions.ts';
 import { linkShapes } from '../../src/language/model/builtins/link-shapes.ts';
 import * as services from '../../src/language/model/builtins/services.ts';
@@ -64,7 +65,7 @@ const tables: Readonly<Record<string, object>> = {
   Assume: services.assumeAttributes,
   failover: services.failoverArguments,
   grace: services.graceArguments,
-  ...attributes.budgetAttributes,
+  ...Object.fromEntries(Object.entries(faultVerbs).map(([verb, word]) => [verb, word.attributes])),
   ...attributes.timingModels,
 };
 
@@ -72,7 +73,6 @@ const tables: Readonly<Record<string, object>> = {
 export function unlistedTables(): string[] {
   const listed: unknown[] = [
     ...Object.values(tables),
-    attributes.budgetAttributes,
     services.serviceCallAttributes,
     attributes.nodeAttributes,
     attributes.channelAttributes,
@@ -91,6 +91,7 @@ export function constructsOfBuiltIns(): string[] {
     ...Object.keys(functions).map((name) => `${name}()`),
     ...Object.keys(services.serviceGoals).map((name) => `Goal.measure=${name}`),
     ...networkFigures.map((name) => `NameUse.name=${name}`),
+    ...['zone', 'domain', 'provider', 'duct', 'db', 'node', 'link'].map((label) => `Budget.unit=${label}`),
     ...['hubs()', 'links()', 'NameUse.name=link_utilization'],
     ...['Goal.sample=latency', 'Goal.measure=utilization', 'Goal.measure=success', 'serving(key)'],
     ...Object.keys(attributes.timingModels).map((name) => `Timing.model=${name}`),

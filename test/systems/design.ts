@@ -185,7 +185,7 @@ export interface Budget {
   readonly targets: readonly string[];
   readonly recovers: boolean | null;
   readonly loses: 'all' | 'unsynced' | null;
-  /** The `pause` of a timing budget, or the `heals` of a partition. */
+  /** The longest pause of a timing budget, or the `for` of a partition, a crash or an outage. */
   readonly length: number | null;
   readonly extras: readonly string[];
 }
@@ -255,6 +255,8 @@ export function innermostZones({ zones }: Pick<Design, 'zones'>, zone: string | 
   if (inner.length === 0) return zone === null ? [] : [zone];
   return inner.flatMap(({ name }) => innermostZones({ zones }, name));
 }
+
+export const labelOf = (domain: string) => (domain === 'pipe' ? 'duct' : 'provider');
 
 export const nodesOf = ({ name, size }: Group) => Array.from({ length: size }, (_, at) => (size === 1 ? name : `${name}[${at}]`));
 

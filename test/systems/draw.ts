@@ -10,6 +10,7 @@ import {
   type Fallible,
   type Group,
   innermostZones,
+  labelOf,
   named,
   namesOf,
   plainGroupsOf,
@@ -52,7 +53,21 @@ export function draw(dice: Dice, without: readonly Feature[] = []): Design {
   const slowed = design.traffic.length > 0 && dice.chance(30) ? addSlowness(dice, design) : design;
   const own = dice.fork();
   const hasRelays = design.scenery.some(({ doubt }) => doubt === 'relays');
-  return hasRelays && !without.includes('routes') && own.chance(60) ? addRoutes(own, slowed) : slowed;
+  const routed = hasRelays && !without.includes('routes') && own.chance(60) ? addRoutes(own, slowed) : slowed;
+  return {
+    ...routed,
+    models: routed.models.map((model) => ({ ...model, budgets: model.budgets.map((each) => vary(dice, routed, each)) })),
+  };
+}
+
+/** Bounds some repairs by a `for`, which is as often above the `mttr` as below it. Widens some budgets to all domains of their label. */
+function vary(dice: Dice, { domains }: Design, budget: Budget): Budget {
+  const { kind, recovers, isOfPlaces, targets } = budget;
+  const isRepaired = (kind === 'crash' || kind === 'outage') && recovers === true;
+  const length = isRepaired ? dice.maybe(50, dice.chance(85) ? dice.between(1, 20) : 70) : budget.length;
+  const providers = namesOf(domains).filter((name) => labelOf(name) === 'provider');
+  const isWidened = isOfPlaces && targets.some((name) => providers.includes(name)) && dice.chance(30);
+  return { ...budget, length, targets: isWidened ? providers : targets };
 }
 
 class Drawing {

@@ -7,14 +7,19 @@ import {
   type Group,
   innermostZones,
   type Line,
+  labelOf,
   type Need,
   named,
+  namesOf,
   type Service,
   type Zone,
 } from './design.ts';
 import { protocols } from './protocols.ts';
 
-export const textOf = (design: Design): string => new Printer(design).file();
+export const textOf = (design: Design): string => new Printer(design, true).file();
+
+/** The same text, except that each budget lists its targets. */
+export const textWithoutLabelsOf = (design: Design): string => new Printer(design, false).file();
 
 type Optional = string | null | false;
 
@@ -28,9 +33,14 @@ const ratesOf = ({ rates, extras }: Fallible) => [rates && `mtbf: ${rates.mtbf /
 class Printer {
   private readonly constants: string[] = [];
   private state: number;
+  private readonly labelsDomains: boolean;
 
-  constructor(private readonly design: Design) {
+  constructor(
+    private readonly design: Design,
+    private readonly usesLabels: boolean,
+  ) {
     this.state = design.spelling;
+    this.labelsDomains = this.either(false, true, true);
   }
 
   file(): string {
@@ -39,7 +49,7 @@ class Printer {
     const heads = used.map((name) => protocols[name].source ?? `import ${name} from "dsys/products"`);
     // A domain can name only earlier ones.
     const domains = design.domains.map((each) =>
-      words('domain', this.either('', 'provider'), each.name, '=', each.members.join(' + '), withAttributes(...ratesOf(each))),
+      words('domain', this.labelsDomains && labelOf(each.name), each.name, '=', each.members.join(' + '), withAttributes(...ratesOf(each))),
     );
     const members = [...this.infrastructure(), ...this.recoveries(), ...this.demands()];
     // A shape such as `ring(nodes)` follows the order of the nodes.
@@ -154,23 +164,43 @@ class Printer {
   }
 
   private budget(budget: Budget): string {
-    const { kind, count, targets, recovers, loses, length, extras } = budget;
+    const { kind, targets, length, extras } = budget;
     const nodes = targets.join(' + ');
     if (kind === 'corrupt') return `corrupt ${nodes}`;
-    if (kind === 'partition') return words(kind, withAttributes(time('heals', length), ...extras));
+    if (kind === 'partition') return words(kind, withAttributes(time('for', length), ...extras));
     if (kind === 'loss' || kind === 'duplicate') return words(kind, '1%', nodes && `on ${nodes}`);
-    const more = withAttributes(recovers !== null && `recovers: ${recovers}`, loses && `loses: ${loses}`, time('pause', length), ...extras);
-    return words(budget.isOfPlaces ? this.placeBudget(budget) : `${kind} ${count} of ${nodes || 'nodes'}`, more);
+    const [verb, ...given] = this.verbAndAttributes(budget);
+    return words(verb, this.counted(budget), withAttributes(...given));
   }
 
-  private placeBudget({ kind, count, targets }: Budget): string {
+  private verbAndAttributes({ kind, recovers, loses, length, extras }: Budget): [string, ...Optional[]] {
+    const isImplied = kind !== 'timing' && length !== null && recovers === true && this.either(true, true, false);
+    const common = [recovers !== null && !isImplied && `recovers: ${recovers}`, loses && `loses: ${loses}`, ...extras];
+    if (kind !== 'timing') return [kind, length !== null && `for: ${this.duration(length)}`, ...common];
+    if (length !== null && list(common) === '') return ['pause', time('for', length)];
+    if (length === null && /^skew: \w+$/.test(list(common))) return ['skew', list(common).replace('skew', 'offset')];
+    return ['slow', time('pause', length), ...common];
+  }
+
+  private counted(budget: Budget): string {
+    const { kind, count, isOfPlaces, targets } = budget;
+    const inNumber = (label: string) => (count === 1 ? label : `${label}${label.endsWith('x') ? 'es' : 's'}`);
     const places = `of [${list(targets.length > 0 ? targets : innermostZones(this.design))}]`;
-    const unit = count === 1 ? this.either('zone', 'domain') : this.either('zones', 'domains');
-    const spellings = [kind === 'outage' ? `outage ${count} ${places}` : `${kind} ${count} ${unit} ${places}`];
-    if (targets.length === 0) spellings.push(count === 1 ? `${kind} any zone` : `${kind} ${count} zones`);
-    if (kind === 'outage' && !targets.some((name) => named(this.design.externals, name)))
-      spellings.push(`crash ${count} ${unit} ${places}`);
-    return this.either(...spellings);
+    const unit = kind !== 'outage' && inNumber(kind === 'crash' ? 'zone' : this.either('zone', 'domain'));
+    const listed = isOfPlaces ? words(`${count}`, unit, places) : `${count} of ${targets.join(' + ') || 'nodes'}`;
+    const number = count === 1 ? this.either('any', 'any', '1') : count;
+    const chosen = this.either(listed, ...this.labelsOf(budget).map((label) => `${number} ${inNumber(label)}`));
+    return this.usesLabels ? chosen : listed;
+  }
+
+  /** The labels that count exactly the targets of a budget. */
+  private labelsOf({ kind, isOfPlaces, targets }: Budget): string[] {
+    if (kind === 'cut') return targets.length === 0 ? ['link'] : [];
+    if (targets.length === 0) return [isOfPlaces ? 'zone' : 'node'];
+    if (!isOfPlaces) return targets.length === 1 && named(this.design.groups, targets[0]!) ? [...targets] : [];
+    const domains = namesOf(this.design.domains);
+    const counts = (label: string) => domains.filter((name) => label === 'domain' || (this.labelsDomains && labelOf(name) === label));
+    return ['domain', 'provider', 'duct'].filter((label) => String(counts(label).toSorted()) === String(targets.toSorted()));
   }
 
   private service({ name, lines, survives, availability, downtime, serves, loadGoals }: Service): string {

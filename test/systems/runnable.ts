@@ -3,6 +3,9 @@ import type { Design, ProtocolName } from './design.ts';
 import { textOf } from './print.ts';
 import { protocols } from './protocols.ts';
 
+/** The first of the members that hear each other leads. `of` is `m.` outside the protocol. */
+export const leads = (of: string) => `not ${of}is_cut_off and ${of}heard.keys.all(p => p > ${of ? 'm' : 'self'})`;
+
 /** A member answers while it hears from a quorum, but not for `pause` after any member has fallen silent or the quorum has returned. */
 const watching = (pause: string) => `
   message Beat
@@ -20,7 +23,8 @@ const watching = (pause: string) => `
     if is_cut_off and has_quorum { ready = monotonic + ${pause} }
     is_cut_off = not has_quorum
   }
-  fun serves(): Bool = not is_cut_off and monotonic >= ready`;
+  fun serves(): Bool = not is_cut_off and monotonic >= ready
+  show leader: ${leads('')}`;
 
 const answering = 'on op: Put { if serves() { stored = max(stored, op.key)  reply } }';
 

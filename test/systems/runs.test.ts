@@ -67,7 +67,7 @@ function actionOf(design: Design, { target, effect, end, origin }: Fault): strin
   const lasts = end === Infinity ? '' : `, for: ${end >= long ? '365d' : `${end}s`}`;
   if (effect === 'corrupted') return `corrupt(${target})`;
   if (effect === 'unreachable' && end < Infinity) return `pause(${target}${lasts})`;
-  if (effect === 'unreachable') return origin.startsWith('byzantine') ? `byzantine(${target}, silent)` : `omit(${target})`;
+  if (effect === 'unreachable') return origin.startsWith('byzantine') ? `byzantine(${target}, silent)` : `omission(${target})`;
   const isPlace = named([...design.zones, ...design.domains, ...design.externals], target);
   return `${isPlace ? 'outage' : 'crash'}(${target}${effect === 'destroyed' && end < Infinity ? ', loses: all' : ''}${lasts})`;
 }

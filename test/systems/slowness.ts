@@ -18,7 +18,7 @@ export function addSlowness(dice: Dice, design: Design): Design {
     recovers: null,
     loses: null,
     length: null,
-    extras: [`slowdown: ${dice.pick([3, 30])}`, ...dice.each(50, ['heals: 20s'])],
+    extras: [`factor: ${dice.pick([3, 30])}`, ...dice.each(50, ['for: 20s'])],
   });
   const extend = <Item extends { readonly extras: readonly string[] }>(item: Item, ...more: string[]) => ({
     ...item,

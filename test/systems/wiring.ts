@@ -76,11 +76,11 @@ function listActions(network: Network, written: readonly LinkLine[]): Wiring['ac
   const { links } = network;
   const copies = written.flatMap(({ from, to, count }) => {
     const parallel = links.filter((link) => link.from === from && link.to === to);
-    return parallel.length === count ? { text: `disconnect(${from}, ${to}, copy: 1)`, lost: parallel.slice(1) } : [];
+    return parallel.length === count ? { text: `cut(${from}, ${to}, copy: 1)`, lost: parallel.slice(1) } : [];
   });
   return [
     { text: 'outage(pipe)', lost: lostWith(network, 'pipe') },
-    { text: 'disconnect(north + south)', lost: links.filter(({ name }) => name) },
+    { text: 'cut(north + south)', lost: links.filter(({ name }) => name) },
     ...copies.slice(0, 1),
   ];
 }

@@ -128,9 +128,9 @@ function budgetsLike(system: System, deployment: Deployment, fault: ClickedFault
     .flatMap((budget): NodeBudget[] => {
       if (budget.kind !== 'crash' && budget.kind !== 'outage') return [];
       const nodes = budget.kind === 'outage' ? budget.zones.flatMap((zone) => system.zones[zone]?.nodes ?? []) : budget.nodes;
-      const { recovers, loses, isRolling } = budget;
+      const { recovers, lasts, loses, isRolling } = budget;
       return nodes.some((node) => members.has(node))
-        ? [{ ...plain, recovers, ...(loses && { loses }), ...(isRolling && { isRolling }) } as NodeBudget]
+        ? [{ ...plain, recovers, ...(lasts && { lasts }), ...(loses && { loses }), ...(isRolling && { isRolling }) } as NodeBudget]
         : [];
     });
   return like.length === 0 ? [plain] : uniqueBy(like, (budget) => JSON.stringify(budget));

@@ -3,6 +3,7 @@ import type { FaultKind, ReplayFault } from '../../base/replay.ts';
 import type { Slowness } from '../../base/traffic.ts';
 import { ifDecided } from '../../base/work.ts';
 import type { Budget, Loss } from '../../language/model/budget.ts';
+import { limitOfCrashes, listStopBudgets, timeToRepair } from '../../language/model/crash-lengths.ts';
 import { findCopy } from '../../language/model/network/link-ends.ts';
 import type { LinkId } from '../../language/model/network/link-id.ts';
 import { endsOf } from '../../language/model/network/link-id.ts';
@@ -13,7 +14,7 @@ import type { Course, FaultWitness } from '../engine/index.ts';
 import { longestPartition } from '../facts/longest-partition.ts';
 import { NodeSubset } from '../facts/node-subset.ts';
 import { serviceGraphOf } from '../needs/service-graph.ts';
-import type { Sequence } from '../services/sequences.ts';
+import type { Fault, Sequence } from '../services/sequences.ts';
 import { type Incident, openEnded } from '../services/timeline/incident.ts';
 import { wholeScopeOf } from '../services/timeline/scope.ts';
 
@@ -77,13 +78,18 @@ export class WitnessFaults {
 
   /** @param ending what becomes of the faults that are active after the last step. */
   ofSequence(sequence: Sequence, ending: Exclude<Repairs, Incident>): ReplayFault[] {
-    const pace = stepTime + this.graces();
+    const limitOf = ({ kind, domain, nodes: [node = -1] }: Fault): number =>
+      kind === 'crash' || kind === 'outage'
+        ? limitOfCrashes(listStopBudgets(this.budgets, kind, kind === 'outage' ? domain : node))
+        : Infinity;
+    // A fault that outlasts the `for` of its budget would show nothing about the fault model.
+    const pace = Math.min(stepTime + this.graces(), ...sequence.map(({ fault }) => Math.floor(limitOf(fault) / sequence.length)));
     return sequence.flatMap(({ fault, isRepair }, step): ReplayFault[] => {
       if (isRepair) return [];
       const repair = sequence.findIndex((other, later) => later > step && other.fault === fault);
       const left = { late: openEnded, soon: pace, mttr: fault.length }[ending];
       const end = repair >= 0 ? repair * pace : (sequence.length - 1) * pace + left;
-      const times = { at: step * pace, lasts: lastsOf(end - step * pace) };
+      const times = { at: step * pace, lasts: lastsOf(Math.min(end - step * pace, limitOf(fault))) };
       const nodes = nodeNames(this.system, fault.nodes);
       if (fault.kind === 'outage') return [{ ...zoneFault(this.system.zones[fault.domain] as Zone, null), ...times }];
       if (fault.kind === 'byzantine') return [{ kind: 'byzantine', nodes, attack: 'silence', ...times }];
@@ -185,8 +191,13 @@ function stopOf(
 ): { readonly loses: Loss | null; readonly lasts: Lasts } {
   const recovering = budgets.filter(({ recovers }) => recovers);
   const loses = recovering.find((budget) => budget.loses === 'all')?.loses ?? recovering.find((budget) => budget.loses)?.loses ?? null;
-  if (typeof repair === 'number') return { loses: repair === Infinity ? null : loses, lasts: lastsOf(repair) };
-  if (repair === 'mttr') return { loses: null, lasts: budgets.some(({ isPermanent }) => isPermanent) ? null : (mttr ?? 'unknown') };
+  const limit = limitOfCrashes(budgets);
+  if (typeof repair === 'number') return { loses: repair === Infinity ? null : loses, lasts: lastsOf(Math.min(repair, limit)) };
+  if (limit < Infinity) return { loses: null, lasts: limit };
+  if (repair === 'mttr') {
+    const longest = Math.max(mttr ?? Infinity, ...budgets.map((budget) => timeToRepair(budget, mttr)));
+    return { loses: null, lasts: budgets.some(({ isPermanent }) => isPermanent) ? null : lastsOf(Math.min(longest, openEnded)) };
+  }
   return { loses: null, lasts: recovering.length > 0 && recovering.length === budgets.length ? 'unknown' : null };
 }
 

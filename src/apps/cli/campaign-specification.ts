@@ -18,6 +18,7 @@ import { displayPath, singleFile } from '../api/files.ts';
 import { installed } from '../api/installation.ts';
 import {
   correctionOfRuns,
+  findCorrectionOfChaos,
   findCorrectionOfLoad,
   findCorrectionOfReading,
   findCorrectionOfRounds,
@@ -73,6 +74,7 @@ export function specificationOf(campaign: string, header: CampaignHeader, named?
     (header.correctedRounds ? null : findCorrectionOfRounds(found.code, header.scenario)) ??
     (header.correctedRoutes ? null : findCorrectionOfRoutes(found.code, header.scenario)) ??
     (header.correctedReading ? null : findCorrectionOfReading(found.code, header.scenario)) ??
+    (header.correctedChaos ? null : findCorrectionOfChaos(found.code, header.scenario)) ??
     (header.correctedLoad ? null : findCorrectionOfLoad(found.code, header.scenario));
   const outdated = (reason: string): CampaignSpecification => ({
     ...found,
@@ -112,6 +114,7 @@ export function isSameCode(a: { path: string; header: CampaignHeader }, b: { pat
     'correctedRounds',
     'correctedRoutes',
     'correctedLoad',
+    'correctedChaos',
     'correctedReading',
   ] as const;
   if (corrections.some((mark) => a.header[mark] !== b.header[mark])) return false;

@@ -20,6 +20,7 @@ import { reason } from '../api/reason.ts';
 import { hasSameMeaning, pathFrom, sourcesOf, specificationOf } from './campaign-specification.ts';
 import {
   correctionOfRuns,
+  findCorrectionOfChaos,
   findCorrectionOfLoad,
   findCorrectionOfReading,
   findCorrectionOfRounds,
@@ -233,6 +234,7 @@ function headerOf(
     ...(correctionOfRuns(code, scenario) ? { correctedRuns: true } : {}),
     ...(findCorrectionOfRounds(code, scenario) ? { correctedRounds: true } : {}),
     ...(findCorrectionOfRoutes(code, scenario) ? { correctedRoutes: true } : {}),
+    ...(findCorrectionOfChaos(code, scenario) ? { correctedChaos: true } : {}),
     ...(findCorrectionOfLoad(code, scenario) ? { correctedLoad: true } : {}),
     ...(findCorrectionOfReading(code, scenario) ? { correctedReading: true } : {}),
     ...(sendsRequests(code, scenario) ? { digestsRequests: true } : {}),

@@ -80,6 +80,15 @@ export function findCorrectionOfLoad(code: SystemCode, scenarioName: string): st
   return "its protocols didn't share the `capacity`, `workers` and `queue` of nodes as services do";
 }
 
+/** A clause that says how `chaos` drew other faults up to 0.7. Null if it draws the same ones today. */
+export function findCorrectionOfChaos(code: SystemCode, scenarioName: string): string | null {
+  const { system, scenario } = expandScenario(code, scenarioName);
+  if (!scenario?.actions.some(({ action }) => action.kind === 'chaos')) return null;
+  const budgets = system?.faultModels[scenario.faults ?? -1]?.budgets ?? [];
+  const differs = budgets.some((each) => each.kind === 'timing' && each.slowdown === 1 && (each.pause ?? each.skew) !== undefined);
+  return differs ? 'its `chaos` drew slowdowns without any effect in place of some pauses or clock jumps' : null;
+}
+
 /** Whether the runs of a scenario may send requests to services. */
 export function sendsRequests(code: SystemCode, scenarioName: string): boolean {
   const { system, scenario } = expandScenario(code, scenarioName);

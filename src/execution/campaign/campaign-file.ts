@@ -36,6 +36,8 @@ export interface CampaignHeader {
   readonly correctedRoutes?: true;
   /** Set if messages may wait at their nodes for other times than in 0.6. */
   readonly correctedLoad?: true;
+  /** Set if `chaos` draws from a budget that allows pauses or clock jumps, but no slowdown. Up to 0.7, it drew other faults. */
+  readonly correctedChaos?: true;
   /** Set if 0.7 read a map or a traffic file in a way that gave other runs. */
   readonly correctedReading?: true;
   /** Set if the runs may send requests to services, and the digests cover them. Those of 0.5 don't. */

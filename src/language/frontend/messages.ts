@@ -1,6 +1,8 @@
 import type { Finding, Fix, Label } from '../../base/finding.ts';
 import { type Span, spanBefore, spanNear } from '../../base/source.ts';
-import { faultActions, isFaultAction } from '../model/builtins/fault-actions.ts';
+import { faultActions } from '../model/builtins/fault-actions.ts';
+import { actionsByVerb } from '../model/builtins/faults.ts';
+import { respellAction } from './old-spellings.ts';
 import { didYouMean } from './suggestions.ts';
 import type { Brackets, UnclosedBrace } from './syntax/brackets.ts';
 import { type Correction, foreignSyntaxAt } from './syntax/corrections.ts';
@@ -230,6 +232,8 @@ function wrongWord({ found, before, startsLine, items, span }: Stop): Explanatio
   if (item === undefined || !WORD.test(found) || !(startsLine || /^[{}]?$/.test(before))) return null;
   const better = misplaced(found, item);
   if (!better) return null;
+  if ('budget' in better)
+    return { message: `a \`faults\` block has no \`${found}\``, help: `Write a budget such as \`${better.budget}\`.` };
   if ('place' in better) return { message: `\`${found}\` goes ${better.place}` };
   return { message: `write \`${better.meant}\` instead of \`${found}\``, fixes: [change(span, better.meant)] };
 }
@@ -250,10 +254,11 @@ function withoutBraces({ found, span }: Stop, { expected, within }: ParseError):
   return { span, message: 'a block needs braces', help: `Write \`{ … }\` ${found === 'then' ? 'instead of `then`' : 'around it'}.` };
 }
 
-/** Explains a fault action without parentheses, as in `lose 10%`. */
+/** Explains a fault action without parentheses, as in `loss 10%`. */
 function withoutParentheses({ before, startsLine, span }: Stop, { expected }: ParseError): Explanation | null {
-  if (!isFaultAction(before) || startsLine || !expected.includes('Arguments')) return null;
-  return { span, message: `the arguments of \`${before}\` go in parentheses`, help: `Write it as in \`${faultActions[before].example}\`.` };
+  const action = actionsByVerb.get(respellAction(before));
+  if (!action || startsLine || !expected.includes('Arguments')) return null;
+  return { span, message: `the arguments of \`${before}\` go in parentheses`, help: `Write it as in \`${faultActions[action].example}\`.` };
 }
 
 function expectation({ found, before, startsLine, atEnd, lineEnds, items }: Stop, expected: readonly string[]): Explanation {

@@ -17,6 +17,8 @@ export interface ActiveFault {
   readonly target: number;
   /** The length of the pause in ns, if the node is paused. */
   readonly pause?: number;
+  /** How long a crash or an outage lasts, in ns. Absent if any length will do. */
+  readonly lasts?: number;
 }
 
 export type CountedKind = 'crash' | 'byzantine' | 'timing' | 'omission' | 'outage';
@@ -47,13 +49,15 @@ export function excessOf(system: System, model: FaultModel, actions: readonly Fa
   const found: BudgetExcess[] = [];
   let ongoing: Ongoing[] = [];
   let uncoveredBefore = 0;
+  const limitsCrashes = model.budgets.some((budget) => 'lasts' in budget);
+  const measure = (fault: FaultAction, node: number): number => (limitsCrashes ? measureCrash(actions, fault, node) : 0);
   for (const action of actions) {
     if (action.when || action.choices) continue;
     ongoing = after(
       ongoing.filter(({ until }) => until > action.at),
       action,
     );
-    const { faults, ...active } = uncoveredFaults(system, model, ongoing);
+    const { faults, ...active } = uncoveredFaults(system, model, ongoing, measure);
     if (faults.length > uncoveredBefore) found.push({ action, faults, ...active, missing: null });
     else {
       const missing = missingBudget(action, model);
@@ -62,6 +66,16 @@ export function excessOf(system: System, model: FaultModel, actions: readonly Fa
     uncoveredBefore = faults.length;
   }
   return found;
+}
+
+/** How long a crash or an outage keeps a node down, in ns. It is 0 if only a run can tell, and Infinity if nothing ends it. */
+export function measureCrash(actions: readonly FaultAction[], { action, at, when }: FaultAction, node: number): number {
+  const own = ('for' in action ? action.for : null) ?? Infinity;
+  if (action.kind !== 'crash') return own;
+  const ends = actions.filter(({ action: other }) => (other.kind === 'recover' || other.kind === 'join') && other.nodes.includes(node));
+  const isDelayed = when !== undefined || action.after_sends !== null || action.after_syncs !== null;
+  if (ends.some((end) => end.when || end.choices || (isDelayed && end.at >= at))) return 0;
+  return Math.min(own, ...ends.filter((end) => end.at >= at).map((end) => end.at - at));
 }
 
 /** The active faults after an action. */
@@ -91,37 +105,50 @@ function countedAs(action: PlainAction): CountedKind | null {
 }
 
 /** Computes a maximum matching of the active faults to the model's budgets, and returns the faults that remain unmatched. */
-function uncoveredFaults(system: System, model: FaultModel, ongoing: readonly Ongoing[]): Omit<BudgetExcess, 'action' | 'missing'> {
-  const failing = { crash: new Set<number>(), byzantine: new Set<number>(), timing: new Set<number>(), omission: new Set<number>() };
+function uncoveredFaults(
+  system: System,
+  model: FaultModel,
+  ongoing: readonly Ongoing[],
+  measure: (fault: FaultAction, node: number) => number,
+): Omit<BudgetExcess, 'action' | 'missing'> {
+  const failing = { byzantine: new Set<number>(), timing: new Set<number>(), omission: new Set<number>() };
   const pauses = new Map<number, number>();
-  const zones = new Set<number>();
+  const zones = new Map<number, number>();
+  const downtimes = new Map<number, number>();
   for (const { action } of ongoing) {
     const fault = action.action;
     const kind = countedAs(fault);
-    if ('zone' in fault) zones.add(fault.zone);
-    else if (kind && kind !== 'outage' && 'nodes' in fault) for (const node of fault.nodes) failing[kind].add(node);
-    if (fault.kind === 'pause') for (const node of fault.nodes) pauses.set(node, Math.max(fault.for, pauses.get(node) ?? 0));
+    if ('zone' in fault) keepLongest(zones, fault.zone, fault.for ?? Infinity);
+    else if (kind && kind !== 'outage' && kind !== 'crash' && 'nodes' in fault) for (const node of fault.nodes) failing[kind].add(node);
+    if (fault.kind === 'pause') for (const node of fault.nodes) keepLongest(pauses, node, fault.for);
+    if (fault.kind === 'crash') for (const node of fault.nodes) keepLongest(downtimes, node, measure(action, node));
   }
-  const { crash: crashed, byzantine, timing: slow, omission: omitting } = failing;
+  const { byzantine, timing: slow, omission: omitting } = failing;
   const outages = match(
-    [...zones].map((target) => ({ kind: 'outage', target })),
+    [...zones].map(([target, lasts]) => ({ kind: 'outage', target, lasts })),
     system,
     model.budgets,
   );
   // An outage that no outage budget covers counts as a crash of each node in the zone.
-  for (const { target } of outages.uncovered) for (const node of system.zones[target]?.nodes ?? []) crashed.add(node);
+  for (const { target, lasts = 0 } of outages.uncovered)
+    for (const node of system.zones[target]?.nodes ?? []) keepLongest(downtimes, node, lasts);
   const coveredZones = outages.payers.flat().map(({ target }) => target);
   const down = new Set(coveredZones.flatMap((zone) => system.zones[zone]?.nodes ?? []));
   const due: ActiveFault[] = [];
   for (const node of byzantine) due.push({ kind: 'byzantine', target: node });
-  for (const node of crashed) if (!down.has(node) && !byzantine.has(node)) due.push({ kind: 'crash', target: node });
+  for (const [node, lasts] of downtimes)
+    if (!down.has(node) && !byzantine.has(node)) due.push({ kind: 'crash', target: node, ...(lasts > 0 && { lasts }) });
   for (const node of slow) {
-    if (down.has(node) || byzantine.has(node) || crashed.has(node)) continue;
+    if (down.has(node) || byzantine.has(node) || downtimes.has(node)) continue;
     const pause = pauses.get(node);
     due.push({ kind: 'timing', target: node, ...(pause !== undefined && { pause }) });
   }
   for (const node of omitting) if (!down.has(node) && !byzantine.has(node)) due.push({ kind: 'omission', target: node });
   return { faults: fewestUncovered(due, system, withoutPaid(system, model.budgets, outages.payers)), all: due, coveredZones };
+}
+
+function keepLongest(lengths: Map<number, number>, target: number, length: number): void {
+  lengths.set(target, Math.max(length, lengths.get(target) ?? 0));
 }
 
 /** The budgets that are left for node faults. An outage budget that covers crashes becomes one that counts whole domains. */
@@ -186,6 +213,7 @@ const covers: Readonly<Record<string, readonly CountedKind[]>> = {
 
 /** Whether a budget allows this fault, regardless of its count. */
 export function budgetCovers(budget: Budget, fault: ActiveFault, system: System): boolean {
+  if ('lasts' in budget && (fault.lasts ?? 0) > (budget.lasts ?? Infinity)) return false;
   if (fault.kind === 'outage') {
     return budget.kind === 'outage' && budget.zones.some((zone) => isZoneWithin(system.zones, fault.target, zone));
   }

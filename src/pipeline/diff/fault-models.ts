@@ -4,6 +4,7 @@ import { groupBy } from '../../base/group-by.ts';
 import { formatDuration } from '../../base/units.ts';
 import { inBoth } from '../../base/versions.ts';
 import type { Budget, CutBudget } from '../../language/model/budget.ts';
+import { findMttr, type StopBudget, timeToRepair } from '../../language/model/crash-lengths.ts';
 import { canCut, linksAmong } from '../../language/model/cut-links.ts';
 import { isDomain, isEmptyZone, isZoneWithin, zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
 import type { StoreFault } from '../../language/model/service.ts';
@@ -65,6 +66,7 @@ function missedNodes(match: SystemMatch, old: Line, now: Line): number[] {
 function allows(match: SystemMatch, old: Line, now: Line): boolean {
   if (old.kind !== now.kind || missedNodes(match, old, now).length > 0) return false;
   if (old.kind === 'cut' && now.kind === 'cut' && !cutsAsMuch(match, old, now)) return false;
+  if (!lastsAsLong(match, old, now)) return false;
   if (!listSlowExternals(old).every((name) => listSlowExternals(now).includes(name))) return false;
   const isByShare = 'share' in old && 'share' in now;
   const [before, after] = [strengthsOf(old, isByShare), strengthsOf(now, isByShare)];
@@ -95,6 +97,15 @@ function allows(match: SystemMatch, old: Line, now: Line): boolean {
     modeOf(old) === modeOf(now) &&
     (sides.size === 1 || ('side' in now && now.side === 'both'))
   );
+}
+
+/** Whether a `for` on either side lets no crash or outage end sooner. A changed `mttr` is a change of the system, not of the line. */
+function lastsAsLong({ systems }: SystemMatch, old: Line, now: Line): boolean {
+  if (!('recovers' in old) || !('recovers' in now) || (old.lasts ?? now.lasts) === undefined) return true;
+  const listTimes = (system: System, line: StopBudget): number[] =>
+    (line.kind === 'outage' ? line.zones : line.nodes).map((target) => timeToRepair(line, findMttr(system, line.kind, target)));
+  const longest = listTimes(systems.old, old).reduce((most, time) => Math.max(most, time), 0);
+  return listTimes(systems.now, now).every((time) => time >= longest);
 }
 
 /** Whether the links that the old line could cut can still be cut, if they are still there. */

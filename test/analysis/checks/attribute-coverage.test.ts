@@ -3,13 +3,13 @@ import { describe, expect, it } from 'vitest';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import {
-  budgetAttributes,
   callAttributes,
   linkAttributes,
   nodeAttributes,
   timingModels,
   zoneAttributes,
 } from '../../../src/language/model/builtins/attributes.ts';
+import { faultVerbs } from '../../../src/language/model/builtins/faults.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 
@@ -65,7 +65,7 @@ const table: Record<string, [Parameters<typeof raft>[0], RegExp] | { reason: str
   'node.capacity': harmless('It is only the unit of `serving`, which has its own checks.'),
   'node.workers': harmless('Only the requests of services take them, and those have their own checks.'),
   'node.queue': harmless('Only the requests of services wait in it.'),
-  'timing.heals': harmless('For protocols, the node counts as slow throughout.'),
+  'slow.for': harmless('For protocols, the node counts as slow throughout.'),
   'zone.source': harmless('It only names the zone for `dsys audit`.'),
   'node.source': [{ node: 'source: "StatefulSet/q"' }, /assumed: the model matches its sources/],
   'node.signatures': [{ node: 'signatures: bls' }, /not-checked: .*the CPU time of signatures/],
@@ -95,20 +95,24 @@ const table: Record<string, [Parameters<typeof raft>[0], RegExp] | { reason: str
   'crash.loses': [{ faults: 'crash 1 of q with (recovers: true, loses: all)' }, /DS3001/],
   'omission.side': [{ faults: 'omission 1 of q with (side: receive)' }, /not-checked: whether a member that sends but can't receive/],
   'omission.recovers': harmless('The node counts as down throughout.'),
-  'timing.slowdown': [{ node: 'cpu: 1ms', faults: 'timing 1 of q with (slowdown: 1000)' }, /DS3002/],
-  'timing.skew': [{ faults: 'timing 1 of q with (skew: 1h)' }, /not-checked: how `Raft` copes with clock skew/],
-  'timing.pause': [{ faults: 'timing 2 of q with (slowdown: 1, pause: 1h)' }, /DS3013/],
-  'timing.recovers': harmless('The node counts as slow throughout.'),
+  'slow.factor': [{ node: 'cpu: 1ms', faults: 'timing 1 of q with (slowdown: 1000)' }, /DS3002/],
+  'slow.skew': [{ faults: 'timing 1 of q with (skew: 1h)' }, /not-checked: how `Raft` copes with clock skew/],
+  'slow.pause': [{ faults: 'timing 2 of q with (slowdown: 1, pause: 1h)' }, /DS3013/],
+  'slow.recovers': harmless('The node counts as slow throughout.'),
   ...Object.fromEntries(
     ['crash', 'omission', 'byzantine', 'cut'].flatMap((kind) =>
       ['chosen', 'risk'].map((name) => [`${kind}.${name}`, harmless('Quorums still face the worst choice.')]),
     ),
   ),
+  'pause.for': [{ faults: 'pause 2 of q with (for: 1h)' }, /DS3013/],
+  'skew.offset': [{ faults: 'skew 1 of q with (offset: 1h)' }, /not-checked: how `Raft` copes with clock skew/],
+  'crash.for': harmless('For protocols, the node counts as down throughout. The goals of services read it.'),
+  'outage.for': harmless('For protocols, the zone counts as down throughout. The goals of services read it.'),
   'byzantine.colludes': harmless('Requirements always assume that Byzantine nodes work together.'),
   'byzantine.recovers': [{ faults: 'byzantine 1 of q with (recovers: true)' }, /not-checked: an attacker who moves/],
   'outage.recovers': harmless('A zone that comes back counts as down, and the summary assumes that its disks survive.'),
   'outage.loses': [{ faults: 'outage 1 of [a, b, c] with (recovers: true, loses: all)' }, /DS3001/],
-  'partition.heals': [{ faults: 'partition with (heals: 1h)' }, /holds: .* a partition that heals within 1h/],
+  'partition.for': [{ faults: 'partition with (heals: 1h)' }, /holds: .* a partition that heals within 1h/],
   'partition.delays': harmless('The checks allow for late and for lost messages either way.'),
   'call.bundle': [{ more: bundled }, /not-checked: the load of `Submit`/],
   'call.rate': [{ node: 'cpu: 1ms', call: 'rate: 5000/s, timeout: 1s' }, /DS360[12]/],
@@ -123,7 +127,8 @@ const table: Record<string, [Parameters<typeof raft>[0], RegExp] | { reason: str
 describe('no attribute is ignored in silence', () => {
   it('has an entry for each attribute', () => {
     const places = { zone: zoneAttributes, node: nodeAttributes, link: linkAttributes, call: callAttributes };
-    const all = Object.entries({ ...places, ...timingModels, ...budgetAttributes });
+    const budgets = Object.entries(faultVerbs).map(([verb, { attributes }]) => [verb, attributes] as const);
+    const all = [...Object.entries({ ...places, ...timingModels }), ...budgets];
     expect(Object.keys(table).sort()).toEqual(all.flatMap(([place, words]) => Object.keys(words).map((word) => `${place}.${word}`)).sort());
   });
 

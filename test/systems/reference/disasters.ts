@@ -66,8 +66,8 @@ function faultOf(design: Design, { kind, recovers, loses, length }: Budget, targ
   switch (kind) {
     case 'crash':
     case 'outage':
-      if (!recovers) return { target, origin, effect: 'destroyed', end: Infinity };
-      return { target, origin, effect: loses === 'all' ? 'destroyed' : 'stopped', end: repairTimeOf(design, target) };
+      if (!recovers && length === null) return { target, origin, effect: 'destroyed', end: Infinity };
+      return { target, origin, effect: loses === 'all' ? 'destroyed' : 'stopped', end: length ?? repairTimeOf(design, target) };
     case 'rolling':
       return { target, origin, effect: 'stopped', end: repairTimeOf(design, target) };
     case 'omission':

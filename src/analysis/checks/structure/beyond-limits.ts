@@ -7,6 +7,7 @@ import { LinkFinder } from '../../../language/model/network/link-finder.ts';
 import type { FaultAction, Scenario } from '../../../language/model/scenario.ts';
 import type { Budget, FaultModel, Loss, System } from '../../../language/model/system.ts';
 import { largestDrift } from '../../facts/drift.ts';
+import { longCrash } from './long-crash.ts';
 
 /** Why a fault model doesn't cover an action, however few nodes it affects. */
 export interface UncoveredFault {
@@ -71,6 +72,7 @@ export function uncoveredFault(system: System, scenario: Scenario, model: FaultM
     overtaking(system, action) ??
     lostData(action, model, reaching, () => comesBack(system, scenario, timed)) ??
     longPartition(scenario, model, timed) ??
+    longCrash(system, scenario, model, timed) ??
     unbudgetedChoice(system, model, timed)
   );
 }

@@ -1,6 +1,7 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import type { Slowness } from '../../../base/traffic.ts';
+import { findMttr, timeToRepair } from '../../../language/model/crash-lengths.ts';
 import { isDomainBudget } from '../../../language/model/domains.ts';
 import { nodesOfQuorum } from '../../../language/model/quorum-values.ts';
 import type { Budget, FaultModel, System } from '../../../language/model/system.ts';
@@ -21,7 +22,7 @@ export type CountedBudget = Extract<Budget, { readonly recovers: boolean }>;
 export type Spending = readonly {
   readonly budget: CountedBudget;
   readonly targets: readonly number[];
-  /** The time until the repair in ns, if a scenario states it. Otherwise the `mttr` applies. */
+  /** The time until the repair in ns, if a scenario states it. Otherwise the `for` of the budget or the `mttr` applies. */
   readonly repair?: number;
 }[];
 
@@ -186,12 +187,15 @@ export function modelOfDisaster(model: PlannedFaults, { spending, split }: Disas
 }
 
 /** Whether a fault model allows a disaster, with faults of the same kind that last at least as long. */
-export function allows(model: FaultModel, { spending, split, external, slowness }: Disaster): boolean {
+export function allows(system: System, model: FaultModel, { spending, split, external, slowness }: Disaster): boolean {
   if (external !== undefined || slowness) return false;
   if (split !== null && split.heals > (longestPartition({ model }) ?? Infinity)) return false;
   const budgets = model.budgets.filter(takesAway).filter((budget) => !isDomainBudget(budget));
-  const faults = spending.flatMap(({ budget, targets }) =>
-    targets.map((target) => budgets.filter((other) => isLike(budget, other) && targetsOf(other).has(target))),
+  const faults = spending.flatMap(({ budget, targets, repair }) =>
+    targets.map((target) => {
+      const length = repair ?? timeToRepair(budget, findMttr(system, budget.kind, target));
+      return budgets.filter((other) => isLike(budget, other) && length <= (other.lasts ?? Infinity) && targetsOf(other).has(target));
+    }),
   );
   const holders = new Map(budgets.map((budget): [CountedBudget, number[]] => [budget, []]));
   // An augmenting path, as in bipartite matching.

@@ -204,7 +204,7 @@ export class Planner implements Setting {
   /** A service without a `survives` line has to stay up, unless it only counts through other services. */
   private demandsOn({ users }: Cluster, disaster: Disaster): Demand[] {
     const { system, model } = this;
-    const others = model.plan ? [] : system.faultModels.filter((each) => each.name !== model.name && allows(each, disaster));
+    const others = model.plan ? [] : system.faultModels.filter((each) => each.name !== model.name && allows(system, each, disaster));
     return [...users.keys()].flatMap((index): Demand[] => {
       const service = system.services[index] as Service;
       if (service.survives)

@@ -12,7 +12,8 @@ export function longestRepair(asked: AskedQuestion): Answer {
   const outlasts = (time: number): boolean => facts.under(outlasting(system, failures, time)).available(quorum).verdict !== 'holds';
   if (!outlasts(0)) return { value: 0 };
   const repairs = [...system.groups.map(({ attributes }) => attributes.mttr), ...system.zones.map(({ mttr }) => mttr)];
-  const ascending = [...new Set(repairs)].filter((time) => time !== null).sort((a, b) => a - b);
+  const stated = failures.budgets.flatMap((budget) => ('lasts' in budget && budget.lasts) || []);
+  const ascending = [...new Set([...repairs, ...stated])].filter((time) => time !== null).sort((a, b) => a - b);
   const value = ascending.find((time) => !outlasts(time)) ?? Infinity;
   const length = value === Infinity ? 'any time, because no `mttr` limits the faults' : formatDuration(value);
   return { value, remarks: [`Under \`${model.name}\`, \`${asked.texts[0]}\` can be unavailable for ${length}.`] };

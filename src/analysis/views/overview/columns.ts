@@ -92,7 +92,7 @@ export function columnsOf(system: System, { components }: ServiceGraph): ColumnP
   const title = unplanned.length === 0 ? 'any one node' : `${lead} ${groupsAndNodes(system, some)}`;
   for (const { model, budget } of some.length === 0 ? [] : crashes) {
     const crash = oneCrash(budget, targetsOf(system, budget) ?? [], budget.kind !== 'byzantine' && budget.recovers);
-    addPart('node', title, model, { ...crash, ...(budget.isRolling && { isRolling: true }) });
+    addPart('node', title, model, { ...crash, ...(budget.lasts && { lasts: budget.lasts }), ...(budget.isRolling && { isRolling: true }) });
   }
 
   for (const { model, budget } of budgets) {

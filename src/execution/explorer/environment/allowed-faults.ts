@@ -1,3 +1,4 @@
+import { limitOfCrashes, listStopBudgets } from '../../../language/model/crash-lengths.ts';
 import { isDomainBudget, isZoneWithin } from '../../../language/model/domains.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import type { Budget, System } from '../../../language/model/system.ts';
@@ -222,6 +223,14 @@ export class AllowedFaults {
       this.crashBudgets.some((budget) => budget.recovers && covers(budget, node, status)) ||
       zones.some((zone) => this.system.zones[zone]?.nodes.includes(node))
     );
+  }
+
+  /** The time in ns within which a crashed node is back, under every budget that can take it down. */
+  longestCrash(node: number): number {
+    const { zones } = this.system;
+    const crashes = this.crashes > 0 ? listStopBudgets(this.crashBudgets, 'crash', node) : [];
+    const outages = this.outageBudgets.filter((budget) => budget.zones.some((zone) => zones[zone]?.nodes.includes(node)));
+    return limitOfCrashes([...crashes, ...outages]);
   }
 
   /** Whether a message can arrive twice. */

@@ -56,6 +56,8 @@ interface FaultState {
   readonly pauses: number;
   /** The zone whose nodes are in the middle of crashing, or -1. */
   readonly failingZone: number;
+  /** The crashed nodes that a `for` brings back, each with the time in ns by which it does. */
+  readonly down: readonly { readonly node: number; readonly until: number }[];
 }
 
 export interface FaultTransition {
@@ -81,6 +83,8 @@ export class NetworkFaults {
   private readonly pauseBudgets: readonly PauseBudget[];
   /** The longest duration of a partition in ns, or null if it may never heal. */
   private readonly heals: number | null;
+  /** The longest crash of each node that has a limit, in ns. Without a clock, a limit only means that the node comes back. */
+  private readonly crashLimits: ReadonlyMap<number, number>;
   private readonly sides: readonly (readonly number[])[];
   private readonly states: FaultState[] = [];
   private readonly ids = new Map<string, number>();
@@ -113,6 +117,8 @@ export class NetworkFaults {
     const atOnce = this.pauseBudgets.reduce((sum, { count, nodes: targets }) => sum + Math.min(count, targets.length), 0);
     this.pauses = atOnce === 0 ? 0 : (pauses ?? Math.min(atOnce, nodes.length));
     this.longestPause = Math.max(0, ...this.pauseBudgets.map(({ pause }) => pause));
+    const limits = duration === null ? [] : nodes.map((node) => [node, faults.longestCrash(node)] as const);
+    this.crashLimits = new Map(limits.filter(([, limit]) => limit <= (duration ?? 0)));
   }
 
   /**
@@ -128,7 +134,7 @@ export class NetworkFaults {
   ): NetworkFaults | null {
     const budgets = budgetsOf(system, exploration);
     const made = new NetworkFaults(budgets, exploration, faults, nodes, tracksLosses(exploration), interner);
-    return made.initialEvents.length + made.partitions + made.outages + made.pauses > 0 ? made : null;
+    return made.initialEvents.length + made.partitions + made.outages + made.pauses + made.crashLimits.size > 0 ? made : null;
   }
 
   /** The fault state at the start of a run, in which `failed` zones went down before their nodes started. */
@@ -137,7 +143,7 @@ export class NetworkFaults {
     const outages = this.outages - failed;
     const omitting = event?.kind === 'omission' ? event.omitting : [];
     const until = Number.POSITIVE_INFINITY;
-    return this.intern({ omitting, side: [], until, partitions, outages, paused: [], pauses, failingZone: -1 });
+    return this.intern({ omitting, side: [], until, partitions, outages, paused: [], pauses, failingZone: -1, down: [] });
   }
 
   /** The partitions, heals and outages that can happen at time `now` (ns). `statuses` has a `NodeStatus` for each node index. */
@@ -163,8 +169,15 @@ export class NetworkFaults {
       for (const side of this.sides) add({ kind: 'partition', side }, { side, until, partitions: state.partitions - 1 });
     }
     if (state.outages > 0) {
-      for (const zone of this.faults.failingZones(statuses))
-        add({ kind: 'outage', zone }, { failingZone: zone, outages: state.outages - 1 });
+      for (const zone of this.faults.failingZones(statuses)) {
+        // The outage also keeps down the nodes that have crashed before it.
+        const inside = this.faults.system.zones[zone]?.nodes ?? [];
+        const down = state.down.map(({ node, until }) => ({
+          node,
+          until: inside.includes(node) ? now + (this.crashLimits.get(node) ?? 0) : until,
+        }));
+        add({ kind: 'outage', zone }, { failingZone: zone, outages: state.outages - 1, down });
+      }
     }
     return transitions;
   }
@@ -192,10 +205,11 @@ export class NetworkFaults {
     return this.isSplit(id) || this.loses(id, from, to);
   }
 
-  /** The earliest time in ns by which a partition or a pause must end. */
+  /** The earliest time in ns by which a partition, a pause or a crash must end. */
   nextDeadline(id: number): number {
-    const { until, paused } = this.states[id] as FaultState;
-    return paused.reduce((first, pause) => Math.min(first, pause.until), until);
+    const { until, paused, down } = this.states[id] as FaultState;
+    const earlier = (first: number, fault: { readonly until: number }): number => Math.min(first, fault.until);
+    return down.reduce(earlier, paused.reduce(earlier, until));
   }
 
   /** Whether a paused node must resume at time `now` (ns). */
@@ -224,6 +238,16 @@ export class NetworkFaults {
   resumed(id: number, node: number): number {
     const state = this.states[id] as FaultState;
     return this.intern({ ...state, paused: state.paused.filter((pause) => pause.node !== node) });
+  }
+
+  /** The fault state after a node has crashed at time `now`, or has recovered. `end` is the end of the run. Both are in ns. */
+  withCrash(id: number, node: number, isDown: boolean, now: number, end: number): number {
+    const limit = this.crashLimits.get(node);
+    if (limit === undefined) return id;
+    const state = this.states[id] as FaultState;
+    const others = state.down.filter((each) => each.node !== node);
+    const own = isDown && now + limit <= end ? [{ node, until: now + limit }] : [];
+    return this.intern({ ...state, down: [...others, ...own].sort((a, b) => a.node - b.node) });
   }
 
   /** Whether this fault state may last forever. */

@@ -70,6 +70,10 @@ export class NodeStateTable {
     return this.status[state] === NodeStatus.up;
   }
 
+  isCrashed(state: number): boolean {
+    return !this.isUp(state) && !this.isByzantine(state);
+  }
+
   isByzantine(state: number): boolean {
     return this.behavior[state] !== 0 || this.status[state] === NodeStatus.byzantine;
   }

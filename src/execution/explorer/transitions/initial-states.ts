@@ -105,6 +105,8 @@ export class InitialStates {
         for (const node of startFaults.pausedIn(starts)) {
           faultStates = faultStates.flatMap((id) => networkFaults.pauseTransitions(id, node, 0, clock.end).map(({ next }) => next));
         }
+        const crashed = cache.nodes.filter((_, at) => cache.nodeStates.isCrashed(cache.outcomes.nextOf(starts[at] as number)));
+        for (const node of crashed) faultStates = faultStates.map((id) => networkFaults.withCrash(id, node, true, 0, clock.end));
       }
       const left = budgets.initial - crashes * budgets.oneCrash + early * budgets.oneEarlyFault;
       for (const faultState of faultStates) if (this.allowsClocks(starts, faultState)) this.buildOne(starts, left, faultState);

@@ -436,6 +436,7 @@ export class SuccessorGenerator {
     }
     if (networkFaults)
       next[layout.faultState] = goesDown && time.isPaused(nodeIndex) ? networkFaults.resumed(faultState, node) : faultState;
+    if (isFault) this.trackCrash(outcome, nodeIndex, action);
     if (layout.signatures >= 0)
       next[layout.signatures] = this.model.byzantineMessages?.signatures?.after(current[layout.signatures] as number, outcome) ?? 0;
     // With a clock, the outcome of a crash in the middle of a step already says exactly which messages left.
@@ -444,6 +445,17 @@ export class SuccessorGenerator {
     length = state.withoutUndeliverable(length);
     state.updateObligations(isFault, length);
     return length;
+  }
+
+  /** Starts or ends the time that a `for` gives a crashed node. */
+  private trackCrash(outcome: number, nodeIndex: number, action: number): void {
+    const { layout, nodeStates, state } = this;
+    const { cache, clock, networkFaults } = this.model;
+    if (!clock || !networkFaults) return;
+    const isDown = nodeStates.isCrashed(this.outcomes.nextOf(outcome));
+    if (isDown && !this.actions.isCrash(action)) return;
+    const faultState = state.next[layout.faultState] as number;
+    state.next[layout.faultState] = networkFaults.withCrash(faultState, cache.nodes[nodeIndex] as number, isDown, state.now, clock.end);
   }
 
   /** The client history after a node's answers. If the node crashes, its answers in flight may be lost. */

@@ -12,7 +12,7 @@ import { listUnionTerms } from './union-terms.ts';
 const linksBetween: Declaration = builtinDeclaration(
   'links',
   'links(a: Set<Node>, b: Set<Node>)',
-  withExample('The links between two sets of nodes, for a `domain`, a `cut` or `disconnect`.', 'domain duct atlantic = links(eu, us)'),
+  withExample('The links between two sets of nodes, for a `domain` or a `cut`.', 'domain duct atlantic = links(eu, us)'),
 );
 
 /** Call it once the groups and zones are declared, and before the domains. */

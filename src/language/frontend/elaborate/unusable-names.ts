@@ -73,7 +73,7 @@ function ofSystem(name: string, use: Span, { members }: System): Unusable | null
     case 'External':
       return noValue('service', 'Name it in a `needs` line, alone or in a list of alternatives such as `atleast(1, [Eu, Us])`.');
     case 'Link':
-      return noValue('link', `Name it in a \`domain\`, in \`cut 1 of ${name}\` or in \`disconnect(${name})\`. Join several with \`+\`.`);
+      return noValue('link', `Name it in a \`domain\`, in \`cut 1 of ${name}\` or in \`cut(${name})\`. Join several with \`+\`.`);
     case 'FaultModel':
       return noValue('fault model', `Every fault model is checked. To run a scenario with it, write \`under ${name}\`.`);
     case 'Workload':

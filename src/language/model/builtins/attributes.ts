@@ -1,7 +1,6 @@
 import { bounds } from '../bounds.ts';
 import { accessAttributes, populationAttributes } from './access.ts';
 import { computeAttributes, workerAttributes } from './load-attributes.ts';
-import { randomChoice } from './random-choice.ts';
 import { replayOptions } from './replay-options.ts';
 import type { AttributeWords } from './value-word.ts';
 import type { WordEntry } from './word.ts';
@@ -237,7 +236,7 @@ export function isTimingModel(name: string): name is keyof typeof timingModels {
   return Object.hasOwn(timingModels, name);
 }
 
-/** An attribute of omission budgets and of the `omit` action. */
+/** An attribute of the `omission` budget and action. */
 export const side = {
   takes: {
     send: 'The node loses messages that it sends.',
@@ -259,77 +258,6 @@ export const loses = {
   otherwise: 'nothing',
   example: 'unsynced',
 } as const;
-
-const recovers = {
-  takes: 'Bool',
-  default: false,
-  summary: 'Whether the failed nodes or zones recover.',
-  example: 'true',
-} as const;
-
-/** The attributes of each kind of fault budget that accepts any. */
-export const budgetAttributes = {
-  crash: { recovers, loses, ...randomChoice },
-  omission: { side, recovers, ...randomChoice },
-  cut: randomChoice,
-  timing: {
-    slowdown: {
-      takes: 'Real',
-      allowed: bounds.slowdown,
-      default: 10,
-      summary: 'How many times slower the node can be.',
-      example: '20',
-    },
-    skew: {
-      takes: 'Duration',
-      allowed: bounds.positive,
-      summary: "The maximum offset of the node's clock. Under `chaos`, clocks jump forward or back, and return later.",
-      otherwise: 'clocks do not jump',
-      example: '200ms',
-    },
-    pause: {
-      takes: 'Duration',
-      allowed: bounds.positive,
-      summary: 'The longest time that the node can be paused, as in a long garbage collection or a virtual machine migration.',
-      otherwise: 'it is never paused',
-      example: '10s',
-    },
-    recovers,
-    heals: {
-      takes: 'Duration',
-      allowed: bounds.positive,
-      summary: 'How long the slowdown lasts for the requests of services.',
-      otherwise: 'forever',
-      example: '40s',
-    },
-  },
-  byzantine: {
-    colludes: {
-      takes: 'Bool',
-      default: false,
-      summary: 'Whether `chaos` can also make these nodes collude, as the `collude` behavior does.',
-      example: 'true',
-    },
-    recovers,
-    ...randomChoice,
-  },
-  outage: { recovers, loses },
-  partition: {
-    heals: {
-      takes: 'Duration',
-      allowed: bounds.positive,
-      summary: 'How long a partition lasts.',
-      otherwise: 'forever',
-      example: '30s',
-    },
-    delays: {
-      takes: 'Bool',
-      default: false,
-      summary: 'Whether messages between the sides arrive after the partition heals, instead of being lost.',
-      example: 'true',
-    },
-  },
-} as const satisfies Readonly<Record<string, AttributeWords>>;
 
 /** The attributes of a call in a scenario. */
 export const scenarioCallAttributes = {

@@ -1,15 +1,23 @@
-import type { ArgumentWord, FaultActionName } from './fault-actions.ts';
-import { faultActionWords } from './fault-actions.ts';
+import { type ArgumentWord, type FaultActionName, faultActionNames, faultActionWords } from './fault-actions.ts';
+import { verbOfAction } from './faults.ts';
 import { valuesText } from './value-word.ts';
 import type { WordEntry } from './word.ts';
 
 /** The entries for hover, completion and the reference. */
 export const faultActionEntries = Object.fromEntries(
-  Object.entries(faultActionWords).map(([name, { summary, example, arguments: words }]): [string, WordEntry] => [
-    name,
-    { signature: `${name}(${Object.entries(words).map(argumentText).join(', ')})`, summary, example: `at 5s ${example}` },
-  ]),
+  faultActionNames.map((name): [string, WordEntry] => {
+    const { summary, example, arguments: words } = faultActionWords[name];
+    const signature = `${verbOfAction(name)}(${Object.entries(words).map(argumentText).join(', ')})`;
+    return [name, { signature, summary, example: `at 5s ${example}` }];
+  }),
 ) as Readonly<Record<FaultActionName, WordEntry>>;
+
+export const leaderEntry: WordEntry = {
+  signature: 'leader(deployment?)',
+  summary:
+    'In a fault action, the correct members for which `show leader:` holds. Without a `when`, the action waits until there is one. Name the deployment if several have a leader.',
+  example: 'at 5s crash(leader, for: 10s)',
+};
 
 /** Formats an argument for a signature: `nodes`, `sides…`, `for?: Duration`. */
 function argumentText([name, word]: readonly [string, ArgumentWord]): string {

@@ -52,7 +52,11 @@ interface FaultActionWord {
   readonly draws?: true;
 }
 
-const nodes = { takes: 'nodes', required: true, summary: 'The affected nodes. `any(…)` picks one of them at random.' } as const;
+const nodes = {
+  takes: 'nodes',
+  required: true,
+  summary: 'The affected nodes. `any(…)` draws one at random, and `leader` is whoever leads.',
+} as const;
 const from = { takes: 'ends', default: 'all nodes', summary: 'The sending end of the links. Without it, all nodes.' } as const;
 const to = { takes: 'ends', default: 'all nodes', summary: 'The receiving end of the links. Without it, all nodes.' } as const;
 const otherEnd = { takes: 'ends', summary: 'If given, the action affects the links between the two sets instead.' } as const;
@@ -91,6 +95,7 @@ const until = {
   example: '20s',
 } as const;
 
+/** The actions by their names in the model and in stored files. `actionsByVerb` has the words that users write. */
 export const faultActions = {
   crash: {
     summary: 'Nodes crash and lose their `var` variables and timers. With `for`, they restart and run `on recover`.',
@@ -151,7 +156,7 @@ export const faultActions = {
     budget: 'partition',
     band: 'partition',
   },
-  heal: { summary: 'Ends every partition and every `disconnect`.', example: 'heal()', arguments: {}, ends: 'partition' },
+  heal: { summary: 'Ends every partition and every `cut`.', example: 'heal()', arguments: {}, ends: 'partition' },
   isolate: {
     summary: 'Nodes keep running, but cannot reach any other node.',
     example: 'isolate(replica[0], for: 5s)',
@@ -206,7 +211,7 @@ export const faultActions = {
   },
   omit: {
     summary: 'Nodes lose some of the messages that they send or receive, as a broken network card does.',
-    example: 'omit(replica[0], side: send, share: 30%, for: 5s)',
+    example: 'omission(replica[0], side: send, share: 30%, for: 5s)',
     arguments: {
       nodes,
       side,
@@ -225,7 +230,7 @@ export const faultActions = {
   },
   lose: {
     summary: 'Links lose messages.',
-    example: 'lose(client, replica, probability: 10%, for: 5s)',
+    example: 'loss(client, replica, probability: 10%, for: 5s)',
     arguments: { from, to, probability, message, for: lasts },
     budget: 'loss',
     band: 'omission',
@@ -277,7 +282,7 @@ export const faultActions = {
   },
   disconnect: {
     summary: 'The links between two sets of nodes fail, while both sets still reach all other nodes (a partial partition).',
-    example: 'disconnect(replica[0], replica[1], for: 5s)',
+    example: 'cut(replica[0], replica[1], for: 5s)',
     arguments: {
       from: { takes: 'ends', required: true, summary: 'One end of the links. Or, without `to`, named links or `links(a, b)`.' },
       to: { takes: 'ends', required: true, summary: 'The other end of the links.' },

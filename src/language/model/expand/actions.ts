@@ -8,9 +8,9 @@ import { targetedCopy, targetedLinks } from '../fault-targets.ts';
 import type { LinkEnds } from '../network/link-ends.ts';
 import { groupLinks } from '../network/link-ends.ts';
 import type { LinkFinder } from '../network/link-finder.ts';
-import type { FaultAction, NodeChoice } from '../scenario.ts';
-import type { Deployment } from '../system.ts';
-import type { ActionCode } from '../system-code.ts';
+import { type FaultAction, listSelections, type NodeChoice } from '../scenario.ts';
+import type { Deployment, Network } from '../system.ts';
+import type { ActionCode, LinkSelector } from '../system-code.ts';
 import type { ExpandContext } from './context.ts';
 import { type ActionTarget, expandActionTarget, expandWhen } from './fault-states.ts';
 import { checkSlowExternal } from './faults.ts';
@@ -27,10 +27,16 @@ export function expandActions(
   links: LinkFinder,
   deployments: readonly Deployment[],
 ): FaultAction[] {
-  const { network } = links;
-  const [first, ...others] = code.links ? groupLinks(network, selectLinks(context, network, code.links)) : [];
+  const [first, ...others] = code.links ? listEnds(context, links.network, code.links) : [];
   const timed = code.links && !first ? null : expandAction(context, code, links, deployments, first);
   return timed ? [timed, ...others.map((ends) => ({ ...timed, action: { ...timed.action, ...ends } }))] : [];
+}
+
+/** A system without `link` lines lists no links, but its `links(a, b)` still have these ends. */
+function listEnds(context: ExpandContext, network: Network, selectors: readonly LinkSelector[]): LinkEnds[] {
+  const pairs = selectors.filter((selector) => selector.kind === 'between');
+  if (!network.complete || pairs.length < selectors.length) return groupLinks(network, selectLinks(context, network, selectors));
+  return pairs.map(({ from, to }) => ({ from: context.nodeSet(from) ?? [], to: context.nodeSet(to) ?? [], copy: null }));
 }
 
 function expandAction(
@@ -48,10 +54,10 @@ function expandAction(
   if (code.external && !checkSlowExternal(context, code.external, code.span)) return null;
   reportIdle(context, code, action, links);
   reportUntil(context, code, action, at);
-  const when = code.when ? expandWhen(context, code.when, deployments) : undefined;
+  const choices = choicesOf(sets);
+  const when = code.when ? expandWhen(context, code.when, deployments) : listSelections(choices).find(({ awaits }) => awaits)?.awaits;
   if (when === null) return null;
   reportIdleOptions(context, code, action, deployments);
-  const choices = choicesOf(sets);
   return { at, span: code.span, action, ...(when ? { when } : {}), ...(choices.length > 0 ? { choices } : {}) };
 }
 
@@ -171,6 +177,23 @@ function reportIdle(context: ExpandContext, code: ActionCode, action: PlainActio
     context.report('DS2015', 'warning', code.span, 'This action reorders nothing: all these links are `fifo`.', {
       why: 'A link with `fifo: true` always delivers messages in the order sent.',
       help: 'Remove the action, or remove `fifo` from the links.',
+    });
+  }
+}
+
+/** Warns about each `recover` whose nodes no earlier action of the scenario can have taken down (DS2014). */
+export function reportIdleRecoveries(context: ExpandContext, actions: readonly FaultAction[]): void {
+  const takesDown = ({ action }: FaultAction, nodes: ReadonlySet<number>): boolean => {
+    if (action.kind === 'outage') return context.zones[action.zone]?.nodes.some((node) => nodes.has(node)) === true;
+    if (action.kind !== 'crash' && action.kind !== 'leave' && action.kind !== 'churn') return action.kind === 'chaos';
+    return action.nodes.some((node) => nodes.has(node));
+  };
+  for (const { action, at, when, span } of actions) {
+    if (action.kind !== 'recover' || action.nodes.length === 0) continue;
+    const nodes = new Set(action.nodes);
+    if (actions.some((other) => (when || other.at <= at) && takesDown(other, nodes))) continue;
+    context.report('DS2014', 'warning', span, 'This `recover` has no effect: nothing crashes these nodes before it.', {
+      help: 'To restart them, write `crash(…, for: 10s)` instead.',
     });
   }
 }

@@ -18,7 +18,7 @@ import type { ExpectationCode, ScenarioCode } from '../system-code.ts';
 import { nodesOf } from '../value-operations.ts';
 import type { Value } from '../values.ts';
 import { someExpression } from '../walk.ts';
-import { expandActions } from './actions.ts';
+import { expandActions, reportIdleRecoveries } from './actions.ts';
 import type { ExpandContext } from './context.ts';
 import { expandScenarioCall } from './deployments.ts';
 import { expandRules } from './exploration-rules.ts';
@@ -73,6 +73,7 @@ function expandScenario(
   }
   const replicas = asked && scenarioReplicas(context, nodesOf(asked) ?? [], attributes.valueSpan('replicas') ?? code.span, deployments);
   const actions = code.actions.flatMap((action) => expandActions(context, action, links, deployments));
+  reportIdleRecoveries(context, actions);
   const calls = code.calls.map((call) => expandScenarioCall(context, call, deployments)).filter((call) => call !== null);
   for (const action of [...uniqueBy(actions, ({ span }) => spanKey(span)), ...calls]) {
     if (action.at < duration) continue;

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import {
-  budgetAttributes,
   callAttributes,
   linkAttributes,
   nodeAttributes,
@@ -9,7 +8,7 @@ import {
   timingModels,
   zoneAttributes,
 } from '../../../../src/language/model/builtins/attributes.ts';
-import { budgetEntries } from '../../../../src/language/model/builtins/budgets.ts';
+import { faultWords } from '../../../../src/language/model/builtins/faults.ts';
 import { linkShapeEntries, linkShapeWords } from '../../../../src/language/model/builtins/link-shapes.ts';
 import { scalingAttributes } from '../../../../src/language/model/builtins/load-attributes.ts';
 import { scheduleEntries } from '../../../../src/language/model/builtins/schedules.ts';
@@ -169,17 +168,17 @@ const places: readonly Place[] = [
     at: (scenario) => ({ scenario: `duration: 2s, ${scenario}`, shards: 'copies: 3, policy: any' }),
   },
   ...Object.entries(timingModels).map(([name, words]): Place => ({ name, words, at: (timing) => ({ timing: `${name}(${timing})` }) })),
-  ...Object.entries(budgetAttributes).flatMap(([kind, words]): Place[] => {
+  ...Object.entries(faultWords).flatMap(([kind, { attributes: words }]): Place[] => {
     const budget = kind === 'partition' ? kind : `${kind} ${kind === 'outage' ? '1 of [eu, us]' : '4 of replica'}`;
     const own = Object.fromEntries(Object.entries(words).filter(([name]) => !ofDraws.includes(name)));
     const drawn = Object.fromEntries(Object.entries(words).filter(([name]) => ofDraws.includes(name)));
     const at = (attributes: string): Places => ({
       budget: `${budget}${behind(attributes)}`,
-      ...(kind === 'timing' && { node: 'cpu: 9ms' }),
+      ...(kind === 'slow' && { node: 'cpu: 9ms' }),
     });
     const withGoal = (attributes: string): Places => ({ ...at(attributes), shape: 'ring(replica)  requires worst_diameter <= 1' });
     return [
-      { name: `a ${kind} budget`, words: own, at, besides: { delays: 'heals: 300ms' } },
+      { name: `a ${kind} budget`, words: own, at, besides: { delays: 'for: 300ms' } },
       { name: `a ${kind} budget, for a goal`, words: drawn, at: withGoal, besides: { risk: 'chosen: random' } },
     ];
   }),
@@ -201,7 +200,7 @@ describe.each(places.filter(({ words }) => Object.values(words).some(({ required
     );
     // Whether a slow node gets fast again matters to nothing yet.
     const optional = Object.entries(words).filter(
-      ([attribute, word]) => !word.required && !(name === 'a timing budget' && attribute === 'recovers'),
+      ([attribute, word]) => !word.required && !(name === 'a slow budget' && attribute === 'recovers'),
     );
 
     test.each(optional)('%s does something', (attribute, { example }) => {
@@ -215,7 +214,7 @@ test.each(Object.entries(scheduleEntries).filter(([name]) => name !== 'latency')
   expect(told({ scenario: `duration: 2s, seeds: 1, ${example}` })).not.toBe(told({ scenario: 'duration: 2s, seeds: 1' }));
 });
 
-test.each(Object.entries(budgetEntries))('the budget %s does something', (_, { example }) => {
+test.each(Object.entries(faultWords))('the budget %s does something', (_, { example }) => {
   expect(told({ budget: example })).not.toBe(told({ budget: '' }));
 });
 

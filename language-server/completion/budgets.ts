@@ -1,0 +1,31 @@
+import { type CompletionItem, CompletionItemKind } from 'vscode-languageserver';
+import { pluralOf } from '../../src/base/units.ts';
+import type { CompletionContext } from './context.ts';
+import type { NamesAt } from './names.ts';
+import type { NextTokens } from './next.ts';
+import { fit } from './ranking.ts';
+
+export const anyItem: CompletionItem = {
+  label: 'any',
+  kind: CompletionItemKind.Keyword,
+  detail: 'Any one zone, domain, node or link.',
+  sortText: fit.suitable,
+};
+
+/** Whether the cursor follows the count of a budget. */
+export function isAtLabel({ block }: CompletionContext, { parts }: NextTokens): boolean {
+  return block === 'faults' && parts.has('Budget.unit');
+}
+
+/** The labels that the budget at the cursor can count, in the plural unless it counts one. */
+export function labelItems({ statement, previousWord }: CompletionContext, names: NamesAt): CompletionItem[] {
+  const domains = names.ofSystem('domain');
+  const nouns = domains.flatMap(({ detail }) => /^domain (\w+) \w+/.exec(detail)?.[1] ?? []);
+  const places = ['zone', ...(domains.length > 0 ? ['domain'] : []), ...nouns];
+  const isOne = previousWord === 'any' || previousWord === '1';
+  const inNumber = (word: string): string => (isOne ? word : pluralOf(word));
+  const ofNodes = statement === 'outage' ? [] : [...names.ofSystem('group').map(({ name }) => name), inNumber('node')];
+  const labels = statement === 'cut' ? [inNumber('link')] : [...places.map(inNumber), ...ofNodes];
+  const sortText = previousWord === 'any' ? fit.expected : fit.suitable;
+  return [...new Set(labels)].map((label) => ({ label, kind: CompletionItemKind.Keyword, sortText }));
+}
