@@ -101,6 +101,10 @@ function actionAt({ block, statement }: CompletionContext, { callee, isOutermost
   return block === 'scenario' && isOutermost && statement === callee && action ? faultActionWords[action].arguments : undefined;
 }
 
+function budgetWords(verb: string): Words | undefined {
+  return optionOf(faultWords, findCurrentWord(verb) ?? verb)?.attributes;
+}
+
 function trafficWords(isWith: boolean, hasFile: boolean): Words | undefined {
   if (!isWith) return undefined;
   return hasFile ? trafficFileAttributes : trafficAttributes;
@@ -164,7 +168,7 @@ function attributesAt(
     case 'protocol scales':
       return isWith ? scalingAttributes : undefined;
     default:
-      return block === 'faults' && isWith ? optionOf(faultWords, findCurrentWord(statement) ?? statement)?.attributes : undefined;
+      return block === 'faults' && isWith ? budgetWords(statement) : undefined;
   }
 }
 

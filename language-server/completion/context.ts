@@ -1,3 +1,4 @@
+import { oldSpellings } from '../../src/language/frontend/old-spellings.ts';
 import { type BlockKind, beginnings } from './keywords.ts';
 
 export interface CompletionContext {
@@ -114,7 +115,7 @@ export function completionContext(text: string, offset: number): CompletionConte
     } else if (piece === ']' || piece === ')') {
       if (top.kind === (piece === ']' ? 'brackets' : 'parentheses')) frames.pop();
     } else if (top.kind === 'parentheses') readArgument(top, piece, last);
-    else if (top.kind === 'braces' && !precedesName(last, top.statement) && firstWords.get(block)?.has(piece)) top.statement = piece;
+    else if (top.kind === 'braces' && !precedesName(last, top.statement) && beginsStatement(block, piece)) top.statement = piece;
     if (word.test(piece)) {
       if (startsHead(piece, block)) headWords = [];
       headWords.push(piece);
@@ -143,6 +144,15 @@ export function completionContext(text: string, offset: number): CompletionConte
 }
 
 /** Whether the next word is a name even if it is a keyword too, as in `node backup`. */
+function beginsStatement(block: BlockKind, word: string): boolean {
+  const isOfFaults = block === 'faults' || block === 'scenario';
+  return firstWords.get(block)?.has((isOfFaults && findCurrentVerb(word)) || word) === true;
+}
+
+function findCurrentVerb(word: string): string | undefined {
+  return oldSpellings.find(({ old, place }) => old === word && typeof place === 'string')?.current;
+}
+
 function precedesName(last: string, statement: string): boolean {
   return (
     /^(?:\.|of|in|across|as)$/.test(last) || (last === statement && /^(?:node|zone|external|standby|backup|rebuild|assume)$/.test(last))

@@ -1,4 +1,5 @@
 import { type CompletionItem, CompletionItemKind } from 'vscode-languageserver';
+import { findCurrentWord } from '../../src/language/frontend/old-spellings.ts';
 import type { NextWord } from '../../src/language/frontend/syntax/next.ts';
 import { type Fit, fit } from './ranking.ts';
 
@@ -26,7 +27,9 @@ export class NextTokens {
     return this.words
       .filter(
         ({ token, slot }) =>
-          /^[a-z]/.test(token) && !/^(?:Argument\.name|Attribute\.name|SendWord\.name|Postfix\.member|Goal\.isLimited)$/.test(slot),
+          /^[a-z]/.test(token) &&
+          !(slot === 'Budget.kind' && findCurrentWord(token)) &&
+          !/^(?:Argument\.name|Attribute\.name|SendWord\.name|Postfix\.member|Goal\.isLimited)$/.test(slot),
       )
       .map((word) => ({
         label: word.token,

@@ -362,3 +362,38 @@ test('a `stores` line offers its missing attributes, and explains them', async (
   expect((await labels(line('value: m.value, |'))).toSorted()).toEqual(['length', 'primary', 'values', 'version']);
   expect(await hover(line('value: m.value, ver|sion: m.value, primary: true'))).toContain('Identifies the state of the data');
 });
+
+describe('the words of faults', () => {
+  const block = (line: string) => file(`domain provider cloud = north\n  faults G {\n    ${line}\n  }`);
+
+  test('a block begins with the current verbs only', async () => {
+    expect((await labels(block('|'))).toSorted()).toEqual([...named(faultVerbs), 'outage any zone'].toSorted());
+  });
+
+  test.each([
+    ['outage any |', ['zone', 'domain', 'provider']],
+    ['crash any |', ['zone', 'domain', 'provider', 'server', 'user', 'node']],
+    ['cut any |', ['link']],
+  ])('`%s` offers its labels', async (line, expected) => {
+    expect((await labels(block(line))).toSorted()).toEqual(expected.toSorted());
+  });
+
+  test('a count can be `any`, or be followed by `of` or a plural', async () => {
+    expect(await labels(block('crash |'))).toContain('any');
+    expect(await labels(block('outage 2 |'))).toEqual(expect.arrayContaining(['of', 'zones', 'providers']));
+  });
+
+  test.each(['crash(|)', 'partition(|)', 'cut(server, |)'])('`%s` offers `leader`', async (action) => {
+    expect(await labels(scenario(`at 1s ${action}`))).toContain('leader');
+  });
+
+  test.each([
+    [block('tim|ing 1 of server'), 'slow 1 of'],
+    [block('timing 1 of server with (slow|down: 2)'), 'factor: Real'],
+    [block('partition with (he|als: 2s)'), 'for: Duration'],
+    [scenario('at 1s discon|nect(server, user)'), 'cut(from'],
+    [scenario('at 1s crash(lea|der)'), 'show leader:'],
+  ])('a hover has the current word: %#', async (text, shown) => {
+    expect(await hover(text)).toContain(shown);
+  });
+});

@@ -29,7 +29,8 @@ import type { Recorder } from './record.ts';
 /** The built-in words of the language, and the codes of findings. */
 export function recordLanguage(recorder: Recorder): void {
   const language = recorder.add('language');
-  language.addAll('keyword', [...keywords.keys()].sort());
+  // Like all labels of budgets, these two plurals need no keyword.
+  language.addAll('keyword', [...keywords.keys(), 'zones', 'domains'].sort());
   const signatures: Record<string, Readonly<Record<string, WordEntry>>> = {
     name: { ...givenNames },
     'name in scenarios': { byzantine: byzantineMembers },

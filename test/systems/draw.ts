@@ -56,7 +56,7 @@ export function draw(dice: Dice, without: readonly Feature[] = []): Design {
   const routed = hasRelays && !without.includes('routes') && own.chance(60) ? addRoutes(own, slowed) : slowed;
   return {
     ...routed,
-    models: routed.models.map((model) => ({ ...model, budgets: model.budgets.map((each) => vary(dice, routed, each)) })),
+    models: routed.models.map((model) => ({ ...model, budgets: model.budgets.map((each) => vary(own, routed, each)) })),
   };
 }
 

@@ -14,7 +14,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 /** Why a campaign of scenario `X` is closed if it lacks the mark of today's runs. */
 function whyOutdated(
   text: string,
-  mark: 'correctedRuns' | 'correctedRounds' | 'correctedRoutes' | 'correctedLoad' | 'correctedReading' = 'correctedRuns',
+  mark: `corrected${'Runs' | 'Rounds' | 'Routes' | 'Load' | 'Reading' | 'Chaos'}` = 'correctedRuns',
 ): string | null {
   const [file, path] = [join(folder, 'main.dsys'), join(folder, 'seeds.campaign')];
   writeFileSync(file, text);
@@ -130,4 +130,12 @@ it.each([
   const lines = name === 't.csv' ? 'node a  node b  traffic "t.csv" with (unit: 1Mbps)' : `node p from "${name}"`;
   const text = `system S { ${lines}  scenario X (duration: 1s) { expect stays_connected } }`;
   expect(whyOutdated(text, 'correctedReading') !== null).toBe(isClosed);
+});
+
+it.each([
+  ['pause any n with (for: 1s)', true],
+  ['slow any n with (pause: 1s)', false],
+])('a campaign of 0.7 with chaos under `%s` is closed: %s', (budget, isClosed) => {
+  const text = `system S { node n[2]  faults F { ${budget} }  scenario X under F (duration: 1s) { chaos(rate: 5/s) } }`;
+  expect(whyOutdated(text, 'correctedChaos') !== null).toBe(isClosed);
 });

@@ -138,3 +138,28 @@ test.each([
   expect(result!.explored!.notChecked.join().includes('while it relays them')).toBe(isListed);
   expect(result!.explored!.isProof).toBe(!isListed);
 });
+
+const beats = `role x { timer beat every 10ms  on timeout beat { send M to y } }
+  role y { var last = 0s  var late = false  timer t every 10ms  on m: M { last = now }  on timeout t { late = late or now - last > 55ms } }
+  invariant Heard { forall m in y: not m.late }`;
+
+test.each([
+  ['crash any a with (for: 20ms)', true],
+  ['crash any a with (for: 50ms)', false],
+  ['crash any a with (recovers: true)', false],
+  ['crash any a with (for: 20ms)  crash any a with (recovers: true)', false],
+  ['outage 1 of [both] with (for: 20ms)', true],
+  ['outage 1 of [both] with (for: 50ms)', false],
+])('a sender is back in time under %s: %s', (faults, holds) => {
+  const { results } = reportOf(`protocol P { message M  ${beats} }
+system S {
+  node a  node b
+  domain both = a
+  timing synchronous(delay: 10ms)
+  faults F { ${faults} }
+  run P on x: a, y: b
+  explore E under F (duration: 80ms, step: 10ms, crashes: 1) { }
+}`);
+  expect(results[0]!.explored!.isProof).toBe(holds);
+  expect(results[0]!.shown?.violations[0]?.property).toBe(holds ? undefined : 'Heard');
+});

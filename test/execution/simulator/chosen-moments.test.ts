@@ -306,3 +306,68 @@ system Figure8 {
     expect(twin.through).toBeGreaterThanOrEqual(3);
   });
 });
+
+describe('`leader`', () => {
+  /** `east[1]` leads from 10ms on, and `west[1]` from `late` on. */
+  const led = (actions: string, late = '30ms') =>
+    systemOf(`
+protocol Late(wait: Duration) {
+  timer t
+  var leading = false
+  on start { set t after wait }
+  on timeout t { leading = self == members[1] }
+  show leader: leading
+}
+system S {
+  node east[3]  node west[3]
+  run Late(wait: 10ms) as first on east
+  run Late(wait: ${late}) as second on west
+  scenario X (duration: 1s, seeds: 1) { ${actions} }
+}`);
+  const seeds = Array.from({ length: 12 }, (_, seed) => seed);
+
+  it('waits for the leader of each deployment that it names', () => {
+    expect(applied(run(led('crash(leader(first))')))).toEqual(['10.000001: crash 1']);
+    expect(applied(run(led('crash(leader(first) + leader(west))')))).toEqual(['30.000001: crash 1 4']);
+  });
+
+  it('is a term of sets, in which a draw avoids the earlier terms', () => {
+    const drawn = (set: string) => {
+      const system = led(`at 20ms crash(${set})`);
+      return [...new Set(seeds.flatMap((seed) => applied(run(system, seed))))].map((line) => line.split('crash ')[1]).sort();
+    };
+    expect(drawn('leader(first) + any(east)')).toEqual(['0 1', '1 2']);
+    expect(drawn('any(east \\ leader(first))')).toEqual(['0', '2']);
+    expect(drawn('east[0] + (any(east) + any(east))')).toEqual(['0 1 2']);
+  });
+
+  it.each([
+    ['leader(second)', /`when second has a leader`: it never came true/],
+    ['leader(first) + leader(second)', /crash\(leader\(first\) \+ leader\(second\)\).*matched no node/],
+  ])('is not checked if %s never leads', (set, said) => {
+    const system = led(`crash(${set})`, '2s');
+    const programs = system.deployments.map(({ index }) => compileDeployment(system, index));
+    const result = runScenario({ system, programs, scenario: system.scenarios[0]!, variant: null, firstSeed: 1, seeds: 1, trace: false });
+    expect(notCheckedIn(result).join()).toMatch(said);
+  });
+});
+
+describe('`chaos`', () => {
+  const drawnUnder = (budget: string) => {
+    const system = systemOf(`system S { zone eu, us  node n[4] in [eu, us]  faults F { ${budget} }
+      scenario X under F (duration: 30s) { chaos(rate: 1/s) } }`);
+    return run(system).applied.map(({ action }) => action);
+  };
+
+  it.each(['crash any n', 'outage any zone'])('ends each fault of `%s` within its `for`', (budget) => {
+    const lengths = drawnUnder(`${budget} with (for: 50ms)`).map((action) => ('for' in action && action.for) || Infinity);
+    expect(Math.max(...lengths)).toBe(50e6);
+  });
+
+  it.each([
+    ['pause', 'for'],
+    ['skew', 'offset'],
+  ])('draws no slowdown from `%s`', (verb, attribute) => {
+    expect(new Set(drawnUnder(`${verb} any n with (${attribute}: 1s)`).map(({ kind }) => kind))).toEqual(new Set([verb]));
+  });
+});

@@ -263,3 +263,15 @@ it('a shorter grace period is worse, even if no outage has a stated length', () 
     'better: Shop rides out an outage of `Auth` for 5min (was 1min)',
   ]);
 });
+
+it.each([
+  ['for: 20s', 'for: 19s', true],
+  ['for: 20s', 'for: 21s', false],
+  ['for: 20s', 'recovers: true', true],
+  ['for: 5s', 'recovers: true', false],
+  ['recovers: true', 'for: 5s', true],
+  ['recovers: true', 'for: 10s', false],
+])('with an `mttr` of 10s, a crash with `%s` and then `%s` is weaker: %s', (before, after, isWeaker) => {
+  const write = (attribute: string) => `system S { node n[2] (mtbf: 1d, mttr: 10s)  faults F { crash any n with (${attribute}) } }`;
+  expect(worseIn(write(before), write(after)).join().includes('`F` is weaker')).toBe(isWeaker);
+});

@@ -101,8 +101,9 @@ function describe(
   const worst = (faults[0] as ActiveFault).kind;
   const alike = all.filter((fault) => fault.kind === worst);
   const longest = Math.max(...alike.map(({ pause = 0 }) => pause));
+  const briefest = Math.min(...alike.map(({ lasts = 0 }) => lasts));
   const words = {
-    crash: 'down',
+    crash: briefest > 0 && briefest < Infinity ? `down for ${formatDuration(briefest)}` : 'down',
     byzantine: 'Byzantine',
     timing: alike.every(({ pause }) => pause !== undefined) ? `paused for ${formatDuration(longest)}` : 'slow',
     omission: 'dropping messages',

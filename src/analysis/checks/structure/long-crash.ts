@@ -5,10 +5,14 @@ import { type ActiveFault, budgetCovers, measureCrash } from '../../../language/
 import { targetedNodes } from '../../../language/model/fault-targets.ts';
 import type { FaultAction, Scenario } from '../../../language/model/scenario.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
-import type { UncoveredFault } from './beyond-limits.ts';
 
 /** A crash or an outage that lasts longer than the `for` of every budget that allows it. */
-export function longCrash(system: System, { actions }: Scenario, model: FaultModel, timed: FaultAction): UncoveredFault | null {
+export function longCrash(
+  system: System,
+  { actions }: Scenario,
+  model: FaultModel,
+  timed: FaultAction,
+): { readonly reason: string; readonly change: string } | null {
   const { action, choices } = timed;
   if (action.kind !== 'crash' && action.kind !== 'outage' && action.kind !== 'churn') return null;
   if (!model.budgets.some((budget) => 'lasts' in budget)) return null;

@@ -124,7 +124,7 @@ function elaborateLeader(name: string, node: NameUse, system: SystemContext): Ac
         return leads ? { kind: 'method', method, receiver, arguments: [leads], type, span } : [];
       })
       .reduce((left, right) => ({ kind: 'binary', operator, left, right, type, span }));
-  const text = node.arguments ? `\`${calledAs(deployed)}\` has a leader` : 'there is a leader';
+  const text = node.arguments ? `${calledAs(deployed)} has a leader` : 'there is a leader';
   const awaits: WhenCode = { run, condition: ask('any', 'or', BOOL), text, after: null, isImplied: true };
   return { name, value: ask('filter', '|', NODES), choice: { one: false, state: { run, text: textOf(node) }, awaits } };
 }
