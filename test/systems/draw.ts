@@ -22,6 +22,7 @@ import type { Dice } from './dice.ts';
 import { NeedDrawing, withEnoughCapacity, withoutAlternativeCycles } from './draw-needs.ts';
 import { type Feature, shares } from './features.ts';
 import { protocols } from './protocols.ts';
+import { doubtsOf } from './reference/doubts.ts';
 import { addRoutes } from './routes.ts';
 import { budgetExtras, listPartitionExtras, nodeExtras, regions, sceneryOf, zoneExtras } from './scenery.ts';
 import { addSlowness } from './slowness.ts';
@@ -60,12 +61,14 @@ export function draw(dice: Dice, without: readonly Feature[] = []): Design {
   };
 }
 
-/** Bounds some repairs by a `for`, which is as often above the `mttr` as below it. Widens some budgets to all domains of their label. */
-function vary(dice: Dice, { domains }: Design, budget: Budget): Budget {
+/** Bounds some repairs by a `for`, which can be above or below the `mttr`. Widens some budgets to all domains of their label. */
+function vary(dice: Dice, design: Design, budget: Budget): Budget {
   const { kind, recovers, isOfPlaces, targets } = budget;
   const isRepaired = (kind === 'crash' || kind === 'outage') && recovers === true;
-  const length = isRepaired ? dice.maybe(50, dice.chance(85) ? dice.between(1, 20) : 70) : budget.length;
-  const providers = namesOf(domains).filter((name) => labelOf(name) === 'provider');
+  // Where the reference has doubts, it can't confirm that a shorter repair meets a goal.
+  const percent = doubtsOf(design, { budgets: [budget] }).length === 0 ? 60 : 20;
+  const length = isRepaired ? dice.maybe(percent, dice.chance(70) ? dice.between(1, 20) : 70) : budget.length;
+  const providers = namesOf(design.domains).filter((name) => labelOf(name) === 'provider');
   const isWidened = isOfPlaces && targets.some((name) => providers.includes(name)) && dice.chance(30);
   return { ...budget, length, targets: isWidened ? providers : targets };
 }

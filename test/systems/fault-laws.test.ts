@@ -69,17 +69,14 @@ test('respelling changes no run', () => {
   );
 });
 
-test('a label equals its list', () => {
-  const seen = new Set<string>();
-  const labeled = drafts.filter((design) => textOf(design) !== textWithoutLabelsOf(design));
+test.each(['zone', 'domain', 'provider', 'db', 'node', 'link'])('`any %s` equals its list', (label) => {
+  const labeled = drafts.filter((design) => new RegExp(` (any|\\d) ${label}s?\\b(?! of)`).test(textOf(design)));
   fc.assert(
     fc.property(labeled, (design) => {
-      for (const [, label] of textOf(design).matchAll(/ (?:any|\d) (zone|domain|provider|db|node)s?\b(?! of)/g)) seen.add(label!);
       expect(modelsOf(textOf(design))).toBe(modelsOf(textWithoutLabelsOf(design)));
     }),
-    casesOf(600),
+    casesOf(50, 5),
   );
-  expect([...seen].sort()).toEqual(['db', 'domain', 'node', 'provider', 'zone']);
 });
 
 test('`leader` equals `when` with a filter', () => {

@@ -33,14 +33,16 @@ const ratesOf = ({ rates, extras }: Fallible) => [rates && `mtbf: ${rates.mtbf /
 class Printer {
   private readonly constants: string[] = [];
   private state: number;
-  private readonly labelsDomains: boolean;
+  private faultState: number;
+  private readonly labels: ReadonlyMap<string, string>;
 
   constructor(
     private readonly design: Design,
     private readonly usesLabels: boolean,
   ) {
     this.state = design.spelling;
-    this.labelsDomains = this.either(false, true, true);
+    this.faultState = design.spelling;
+    this.labels = new Map(design.domains.map(({ name }) => [name, this.either('', labelOf(name))]));
   }
 
   file(): string {
@@ -49,7 +51,7 @@ class Printer {
     const heads = used.map((name) => protocols[name].source ?? `import ${name} from "dsys/products"`);
     // A domain can name only earlier ones.
     const domains = design.domains.map((each) =>
-      words('domain', this.labelsDomains && labelOf(each.name), each.name, '=', each.members.join(' + '), withAttributes(...ratesOf(each))),
+      words('domain', this.labels.get(each.name)!, each.name, '=', each.members.join(' + '), withAttributes(...ratesOf(each))),
     );
     const members = [...this.infrastructure(), ...this.recoveries(), ...this.demands()];
     // A shape such as `ring(nodes)` follows the order of the nodes.
@@ -64,6 +66,12 @@ class Printer {
   private either<Spelling>(...spellings: Spelling[]): Spelling {
     this.state = (this.state * 48_271) % 2_147_483_647;
     return spellings[this.state % spellings.length]!;
+  }
+
+  /** Like `either`, but leaves the spellings of everything else as they are. */
+  private eitherFault<Spelling>(...spellings: Spelling[]): Spelling {
+    this.faultState = (this.faultState * 16_807) % 2_147_483_647;
+    return spellings[this.faultState % spellings.length]!;
   }
 
   private infrastructure(): string[] {
@@ -174,9 +182,9 @@ class Printer {
   }
 
   private verbAndAttributes({ kind, recovers, loses, length, extras }: Budget): [string, ...Optional[]] {
-    const isImplied = kind !== 'timing' && length !== null && recovers === true && this.either(true, true, false);
+    const isImplied = kind !== 'timing' && length !== null && recovers === true && this.eitherFault(true, true, false);
     const common = [recovers !== null && !isImplied && `recovers: ${recovers}`, loses && `loses: ${loses}`, ...extras];
-    if (kind !== 'timing') return [kind, length !== null && `for: ${this.duration(length)}`, ...common];
+    if (kind !== 'timing') return [kind, time('for', length), ...common];
     if (length !== null && list(common) === '') return ['pause', time('for', length)];
     if (length === null && /^skew: \w+$/.test(list(common))) return ['skew', list(common).replace('skew', 'offset')];
     return ['slow', time('pause', length), ...common];
@@ -185,11 +193,16 @@ class Printer {
   private counted(budget: Budget): string {
     const { kind, count, isOfPlaces, targets } = budget;
     const inNumber = (label: string) => (count === 1 ? label : `${label}${label.endsWith('x') ? 'es' : 's'}`);
-    const places = `of [${list(targets.length > 0 ? targets : innermostZones(this.design))}]`;
-    const unit = kind !== 'outage' && inNumber(kind === 'crash' ? 'zone' : this.either('zone', 'domain'));
-    const listed = isOfPlaces ? words(`${count}`, unit, places) : `${count} of ${targets.join(' + ') || 'nodes'}`;
-    const number = count === 1 ? this.either('any', 'any', '1') : count;
-    const chosen = this.either(listed, ...this.labelsOf(budget).map((label) => `${number} ${inNumber(label)}`));
+    const number = count === 1 ? this.eitherFault('any', 'any', '1') : count;
+    const labeled = this.labelsOf(budget).map((label) => `${number} ${inNumber(label)}`);
+    if (!isOfPlaces) {
+      const nodes = `${count} of ${targets.join(' + ') || 'nodes'}`;
+      const chosen = this.eitherFault(nodes, ...labeled);
+      return this.usesLabels ? chosen : nodes;
+    }
+    const unit = inNumber(this.either('zone', kind === 'crash' ? 'zone' : 'domain'));
+    const listed = words(`${count}`, kind !== 'outage' && unit, `of [${list(targets.length > 0 ? targets : innermostZones(this.design))}]`);
+    const chosen = this.either(listed, ...labeled);
     return this.usesLabels ? chosen : listed;
   }
 
@@ -199,7 +212,7 @@ class Printer {
     if (targets.length === 0) return [isOfPlaces ? 'zone' : 'node'];
     if (!isOfPlaces) return targets.length === 1 && named(this.design.groups, targets[0]!) ? [...targets] : [];
     const domains = namesOf(this.design.domains);
-    const counts = (label: string) => domains.filter((name) => label === 'domain' || (this.labelsDomains && labelOf(name) === label));
+    const counts = (label: string) => domains.filter((name) => label === 'domain' || this.labels.get(name) === label);
     return ['domain', 'provider', 'duct'].filter((label) => String(counts(label).toSorted()) === String(targets.toSorted()));
   }
 

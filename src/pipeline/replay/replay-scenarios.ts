@@ -272,7 +272,14 @@ class ReplayWriter {
     if (!isHarm) return Math.max(tolerated, typeof predicted === 'number' ? Math.ceil(predicted / second) * 2 * second : 0);
     const takeovers = hasTakeovers ? [] : this.listTakeovers(component);
     const shortest = Math.min(range?.least || Infinity, typeof predicted === 'number' ? predicted : Infinity, ...takeovers);
-    return Math.min(tolerated, Math.floor(shortest / 2e6) * 1e6);
+    return Math.min(tolerated, Math.floor(Math.min(shortest, this.findFirstRepair()) / 2e6) * 1e6);
+  }
+
+  /** When the `for` of a budget ends the first fault, which can end even a stop without a predicted length. */
+  private findFirstRepair(): number {
+    const budgets = this.system.faultModels.find(({ name }) => name === this.replay.faultModel)?.budgets ?? [];
+    const limits = budgets.flatMap((budget) => ('lasts' in budget && budget.lasts) || []);
+    return Math.min(...limits.filter((limit) => this.replay.faults.some(({ lasts }) => lasts === limit)));
   }
 
   private lostData({ subject, goal, takes = 0 }: DurationMeasure): Written {
