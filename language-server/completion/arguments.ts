@@ -243,7 +243,8 @@ function placeItems(takes: ReferenceWord['takes'], names: NamesAt): ArgumentItem
       const snippet = { insertText: 'any($1)', insertTextFormat: InsertTextFormat.Snippet };
       const any = { ...declarationItem(anyOf, CompletionItemKind.Function), ...snippet };
       const leader = declarationItem(leaderDeclaration, CompletionItemKind.Variable);
-      return { items: [any, leader].map((item) => ({ ...item, sortText: fit.suitable })), orExpression: true };
+      const sortText = takes === 'nodes' ? fit.suitable : fit.known;
+      return { items: [any, leader].map((item) => ({ ...item, sortText })), orExpression: true };
     }
     case 'behavior': {
       const builtIn = Object.entries(behaviorEntries).map(([name, entry]) =>

@@ -15,7 +15,7 @@ import { behaviorEntries } from '../../src/language/model/builtins/behaviors.ts'
 import { criteria } from '../../src/language/model/builtins/criteria.ts';
 import { faultActionEntries, leaderEntry } from '../../src/language/model/builtins/fault-action-entries.ts';
 import { faultActionWords, isReferenceWord } from '../../src/language/model/builtins/fault-actions.ts';
-import { faultWords } from '../../src/language/model/builtins/faults.ts';
+import { actionsByVerb, faultWords } from '../../src/language/model/builtins/faults.ts';
 import {
   distributionFunctions,
   drawFunctions,
@@ -167,7 +167,7 @@ export const sections: readonly Section[] = [
       'The affected nodes can also depend on the run: `crash(leader)`, `crash(any(replica \\ leader, 2))` or `crash(replica.filter(m => m.term > 2))`.',
       'The terms of `+`, `\\` and `&` are evaluated from left to right when the fault is injected. In `a + any(b)`, the draw avoids `a`.',
     ].join('\n'),
-    words: { ...faultActionEntries, leader: leaderEntry },
+    words: { ...Object.fromEntries([...actionsByVerb].map(([verb, action]) => [verb, faultActionEntries[action]])), leader: leaderEntry },
   },
   { title: 'Arguments of fault actions', words: actionArguments() },
   { title: 'Byzantine behaviors', words: behaviorEntries },
@@ -246,16 +246,8 @@ function budgetAttributes(): Readonly<Record<string, WordEntry>> {
   return Object.fromEntries(
     alike.map(([key, uses]) => {
       const { entry } = uses[0]!;
-      return [
-        key,
-        {
-          ...entry,
-          summary: `Of ${listed(
-            uses.map(({ verb }) => verb),
-            9,
-          )}. ${entry.summary}`,
-        },
-      ];
+      const verbs = uses.map(({ verb }) => verb);
+      return [key, { ...entry, summary: `${entry.summary} For ${listed(verbs, 9)}.` }];
     }),
   );
 }
