@@ -5,6 +5,7 @@ import { mentioned } from '../../src/analysis/facts/mentions.ts';
 import { evaluateRequirement } from '../../src/analysis/rules/evaluate.ts';
 import { hasUnknownLostDisks } from '../../src/analysis/rules/gaps/unknown-safety.ts';
 import { risksOf } from '../../src/analysis/views/summary/risks.ts';
+import type { Outcome } from '../../src/base/outcomes.ts';
 import { Random } from '../../src/base/random.ts';
 import { formatDuration } from '../../src/base/units.ts';
 import type { Program } from '../../src/compiler/program.ts';
@@ -88,7 +89,10 @@ export function wrongHold({ name, system: written, programs, scenario }: Target,
     scenario.actions.some(({ action }) => action.kind === 'chaos') &&
     safe.length === given.deployments.length &&
     given.deployments.every(promises);
-  const history = isHardened ? result.expectations.findIndex(({ held }, at) => !held && !undecided[at]) : -1;
+  const broken = isHardened ? result.expectations.findIndex(({ held }, at) => !held && !undecided[at]) : -1;
+  // The checks call no history safe if they warn that the added faults lose writes, as wrong clocks do if the last writer wins.
+  const isWarned = broken >= 0 && safe.some((index) => addsRisk(given, index, 'lost_writes', model, [...given.faultModels]));
+  const history = isWarned ? -1 : broken;
   // What an adversary does to its own node is no fault of the protocol.
   const liars = applied.flatMap(({ action }) => (action.kind === 'byzantine' ? action.nodes : []));
   const isOwn = liars.some((node) => system.nodes[node]?.name === result.error?.node);
@@ -177,15 +181,18 @@ function isSafe(system: System, index: number, model: FaultModel): boolean {
   const used = new Set(deployment.uses.flatMap(({ bound }) => bound.filter((at) => at >= 0)));
   const holds = safety.every((requirement) => evaluateRequirement(requirement, facts).holds === true);
   return (
-    holds && !hasUnknownLostDisks(facts) && !risksSplitBrain(system, index, model) && [...used].every((at) => isSafe(system, at, model))
+    holds &&
+    !hasUnknownLostDisks(facts) &&
+    !addsRisk(system, index, 'split_brain', model) &&
+    [...used].every((at) => isSafe(system, at, model))
   );
 }
 
-/** Whether the summary warns of a split brain that only these faults make possible. */
-function risksSplitBrain(system: System, index: number, model: FaultModel): boolean {
+/** Whether the summary warns of a harm that only these faults make possible, and not those `before`. */
+function addsRisk(system: System, index: number, outcome: Outcome, model: FaultModel, before: FaultModel[] = []): boolean {
   const deployment = system.deployments[index];
-  if (!deployment || !system.protocols[deployment.protocol]?.risks.some(({ outcomes }) => outcomes.includes('split_brain'))) return false;
+  if (!deployment || !system.protocols[deployment.protocol]?.risks.some(({ outcomes }) => outcomes.includes(outcome))) return false;
   const count = (faultModels: FaultModel[]): number =>
-    risksOf({ ...system, faultModels }).filter((risk) => risk.deployment === deployment && risk.outcomes.includes('split_brain')).length;
-  return count([model]) > count([]);
+    risksOf({ ...system, faultModels }).filter((risk) => risk.deployment === deployment && risk.outcomes.includes(outcome)).length;
+  return count([model]) > count(before);
 }
