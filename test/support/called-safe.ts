@@ -5,7 +5,7 @@ import { mentioned } from '../../src/analysis/facts/mentions.ts';
 import { evaluateRequirement } from '../../src/analysis/rules/evaluate.ts';
 import { hasUnknownLostDisks } from '../../src/analysis/rules/gaps/unknown-safety.ts';
 import { risksOf } from '../../src/analysis/views/summary/risks.ts';
-import type { Outcome } from '../../src/base/outcomes.ts';
+import type { Outcomes } from '../../src/base/outcomes.ts';
 import { Random } from '../../src/base/random.ts';
 import { formatDuration } from '../../src/base/units.ts';
 import type { Program } from '../../src/compiler/program.ts';
@@ -189,7 +189,7 @@ function isSafe(system: System, index: number, model: FaultModel): boolean {
 }
 
 /** Whether the summary warns of a harm that only these faults make possible, and not those `before`. */
-function addsRisk(system: System, index: number, outcome: Outcome, model: FaultModel, before: FaultModel[] = []): boolean {
+function addsRisk(system: System, index: number, outcome: Outcomes[number], model: FaultModel, before: FaultModel[] = []): boolean {
   const deployment = system.deployments[index];
   if (!deployment || !system.protocols[deployment.protocol]?.risks.some(({ outcomes }) => outcomes.includes(outcome))) return false;
   const count = (faultModels: FaultModel[]): number =>
