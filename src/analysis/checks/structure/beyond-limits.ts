@@ -8,6 +8,7 @@ import type { FaultAction, Scenario } from '../../../language/model/scenario.ts'
 import type { Budget, BudgetKind, FaultModel, Loss, System } from '../../../language/model/system.ts';
 import { nameBudget } from '../../../language/model/text/fault-verbs.ts';
 import { largestDrift } from '../../facts/drift.ts';
+import { longCrash } from './long-crash.ts';
 
 /** Why a fault model doesn't cover an action, however few nodes it affects. */
 export interface UncoveredFault {
@@ -73,6 +74,7 @@ export function uncoveredFault(system: System, scenario: Scenario, model: FaultM
     overtaking(system, action) ??
     lostData(action, model, reaching, () => comesBack(system, scenario, timed)) ??
     longPartition(scenario, model, timed) ??
+    longCrash(system, scenario, model, timed) ??
     unbudgetedChoice(system, model, timed)
   );
 }
