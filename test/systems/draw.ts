@@ -10,6 +10,7 @@ import {
   type Fallible,
   type Group,
   innermostZones,
+  labelOf,
   named,
   namesOf,
   plainGroupsOf,
@@ -21,6 +22,7 @@ import type { Dice } from './dice.ts';
 import { NeedDrawing, withEnoughCapacity, withoutAlternativeCycles } from './draw-needs.ts';
 import { type Feature, shares } from './features.ts';
 import { protocols } from './protocols.ts';
+import { doubtsOf } from './reference/doubts.ts';
 import { addRoutes } from './routes.ts';
 import { budgetExtras, listPartitionExtras, nodeExtras, regions, sceneryOf, zoneExtras } from './scenery.ts';
 import { addSlowness } from './slowness.ts';
@@ -52,7 +54,23 @@ export function draw(dice: Dice, without: readonly Feature[] = []): Design {
   const slowed = design.traffic.length > 0 && dice.chance(30) ? addSlowness(dice, design) : design;
   const own = dice.fork();
   const hasRelays = design.scenery.some(({ doubt }) => doubt === 'relays');
-  return hasRelays && !without.includes('routes') && own.chance(60) ? addRoutes(own, slowed) : slowed;
+  const routed = hasRelays && !without.includes('routes') && own.chance(60) ? addRoutes(own, slowed) : slowed;
+  return {
+    ...routed,
+    models: routed.models.map((model) => ({ ...model, budgets: model.budgets.map((each) => vary(own, routed, each)) })),
+  };
+}
+
+/** Bounds some repairs by a `for`, which can be above or below the `mttr`. Widens some budgets to all domains of their label. */
+function vary(dice: Dice, design: Design, budget: Budget): Budget {
+  const { kind, recovers, isOfPlaces, targets } = budget;
+  const isRepaired = (kind === 'crash' || kind === 'outage') && recovers === true;
+  // Where the reference has doubts, it can't confirm that a shorter repair meets a goal.
+  const percent = doubtsOf(design, { budgets: [budget] }).length === 0 ? 60 : 20;
+  const length = isRepaired ? dice.maybe(percent, dice.chance(70) ? dice.between(1, 20) : 70) : budget.length;
+  const providers = namesOf(design.domains).filter((name) => labelOf(name) === 'provider');
+  const isWidened = isOfPlaces && targets.some((name) => providers.includes(name)) && dice.chance(30);
+  return { ...budget, length, targets: isWidened ? providers : targets };
 }
 
 class Drawing {

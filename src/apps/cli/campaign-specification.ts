@@ -19,6 +19,7 @@ import { installed } from '../api/installation.ts';
 import {
   correctionOfRuns,
   findCorrectionOfCalls,
+  findCorrectionOfChaos,
   findCorrectionOfLoad,
   findCorrectionOfReading,
   findCorrectionOfRounds,
@@ -76,6 +77,7 @@ export function specificationOf(campaign: string, header: CampaignHeader, named?
     (header.correctedRounds ? null : findCorrectionOfRounds(found.code, header.scenario)) ??
     (header.correctedRoutes ? null : findCorrectionOfRoutes(found.code, header.scenario)) ??
     (header.correctedReading ? null : findCorrectionOfReading(found.code, header.scenario)) ??
+    (header.correctedChaos ? null : findCorrectionOfChaos(found.code, header.scenario)) ??
     (header.correctedLoad ? null : findCorrectionOfLoad(found.code, header.scenario)) ??
     (header.correctedCalls ? null : findCorrectionOfCalls(stored.code, header.scenario));
   const outdated = (reason: string): CampaignSpecification => ({
@@ -116,6 +118,7 @@ export function isSameCode(a: { path: string; header: CampaignHeader }, b: { pat
     'correctedRounds',
     'correctedRoutes',
     'correctedLoad',
+    'correctedChaos',
     'correctedReading',
     'correctedCalls',
   ] as const;

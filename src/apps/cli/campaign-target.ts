@@ -21,6 +21,7 @@ import { hasSameMeaning, pathFrom, sourcesOf, specificationOf } from './campaign
 import {
   correctionOfRuns,
   findCorrectionOfCalls,
+  findCorrectionOfChaos,
   findCorrectionOfLoad,
   findCorrectionOfReading,
   findCorrectionOfRounds,
@@ -234,6 +235,7 @@ function headerOf(
     ...(correctionOfRuns(code, scenario) ? { correctedRuns: true } : {}),
     ...(findCorrectionOfRounds(code, scenario) ? { correctedRounds: true } : {}),
     ...(findCorrectionOfRoutes(code, scenario) ? { correctedRoutes: true } : {}),
+    ...(findCorrectionOfChaos(code, scenario) ? { correctedChaos: true } : {}),
     ...(findCorrectionOfLoad(code, scenario) ? { correctedLoad: true } : {}),
     ...(findCorrectionOfReading(code, scenario) ? { correctedReading: true } : {}),
     ...(findCorrectionOfCalls(code, scenario) ? { correctedCalls: true } : {}),
