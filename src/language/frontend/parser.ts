@@ -82,7 +82,7 @@ function parseAsWritten(uri: string, text: string, before?: ParsedFile): ParsedF
   }
   const balanced = problem === undefined;
   const unchanged = balanced && tokens === read && before?.balanced ? unchangedParts(before.ast, before.findings, tokens) : new Map();
-  const { file, mistakes, dropped, bare } = parseTokens(tokens, uri, maxSyntaxErrors, balanced, unchanged, true);
+  const { file, mistakes, dropped, bare } = parseTokens(tokens, uri, maxSyntaxErrors, balanced, unchanged);
   reuseConstants(file, unchanged, tokens);
   const unclosed = problem?.kind === 'unclosed' ? closeEarlier(tokens, problem, mistakes) : undefined;
   // After an unclosed brace the parser misreads the structure, so its later errors are dropped.
@@ -161,7 +161,7 @@ function givenUp(uri: string, findings: readonly Finding[]): Finding {
 const touches = (a: Span, b: Span): boolean => a.start <= b.end && b.start <= a.end;
 
 function empty(uri: string, text: string, findings: readonly Finding[]): ParsedFile {
-  const { file } = parseTokens(tokenize(uri, '', 1), uri, 1, true, new Map(), false);
+  const { file } = parseTokens(tokenize(uri, '', 1), uri, 1, true, new Map());
   return { uri, text, lines: new LineIndex(text.length > maxFileLength ? '' : text), ast: file, findings, dropped: [], balanced: false };
 }
 

@@ -4,7 +4,7 @@ import type { FaultReach } from '../../execution/simulator/trace/annex.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
 import type { Slowdown } from '../../execution/simulator/traffic/slowdowns.ts';
 import { type BandKind, type FaultActionName, faultActionWords, isFaultAction } from '../../language/model/builtins/fault-actions.ts';
-import { nameAction } from '../../language/model/text/fault-verbs.ts';
+import { nameAction } from '../../language/model/builtins/faults.ts';
 import type { BandView, TopologyView } from './view-model.ts';
 
 interface OpenBand extends Omit<BandView, 'toMs'> {

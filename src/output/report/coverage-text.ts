@@ -2,7 +2,7 @@ import { printable } from '../../base/printable.ts';
 import { counted, formatCount } from '../../base/units.ts';
 import type { CoverageItem, CoverageReport } from '../../execution/simulator/result.ts';
 import { neverExercised } from '../../execution/simulator/verdicts/coverage-report.ts';
-import { nameAction } from '../../language/model/text/fault-verbs.ts';
+import { nameAction } from '../../language/model/builtins/faults.ts';
 import type { SourceLocator } from './sources.ts';
 import type { Style } from './style.ts';
 

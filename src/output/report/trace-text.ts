@@ -1,6 +1,6 @@
 import { formatSeconds } from '../../base/units.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
-import { nameAction } from '../../language/model/text/fault-verbs.ts';
+import { nameAction } from '../../language/model/builtins/faults.ts';
 
 /** A human-readable description of one event of a run. */
 export interface EventText {

@@ -1,7 +1,7 @@
 import type { ReplayFault } from '../../base/replay.ts';
 import { setText } from '../../base/set-text.ts';
 import { durationLiteral, formatRatio } from '../../base/units.ts';
-import { nameAction } from '../../language/model/text/fault-verbs.ts';
+import { nameAction } from '../../language/model/builtins/faults.ts';
 
 /** A repair without a stated time comes later than any goal. */
 const lateRepair = '365d';

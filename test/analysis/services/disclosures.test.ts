@@ -67,7 +67,7 @@ test.each([
 test('a goal that relies on repairs says so', () => {
   const { summary } = check(`node w (mtbf: 30d, mttr: 1min)  faults F { crash 1 of w }  accept stops of S because "Brief."
     service S { needs w  requires downtime <= 5min }`);
-  expect(summary).toMatch(/repaired within its `mttr`\n.*no further failure prolongs an outage/);
+  expect(summary).toMatch(/repaired within its `for` or `mttr`\n.*no further failure prolongs an outage/);
 });
 
 test("a failover that the needs of a member's group cause counts against the downtime goal", () => {

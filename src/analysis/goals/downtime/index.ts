@@ -140,7 +140,7 @@ function explainOutages({ card, report, remarks, assumed }: Sheet, service: Serv
   }
   if (score.verdict.kind !== 'holds') return;
   const stop = stops.find(service, score.faults);
-  if (stop) assumed('every failure that stops a service is repaired within its `mttr`');
+  if (stop) assumed('every failure that stops a service is repaired within its `for` or `mttr`');
   if (stop || findBriefStop(card, service) !== undefined) assumed('no further failure prolongs an outage');
 }
 

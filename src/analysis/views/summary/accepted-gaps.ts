@@ -1,8 +1,9 @@
 import type { GapId, GapName } from '../../../base/gap-names.ts';
 import { stringLiteral } from '../../../base/source-text.ts';
 import type { Statement } from '../../../base/statement.ts';
+import { nameAction } from '../../../language/model/builtins/faults.ts';
 import type { AcceptedGap } from '../../../language/model/system-code.ts';
-import { nameAction, nameBudget } from '../../../language/model/text/fault-verbs.ts';
+import { nameBudget } from '../../../language/model/text/fault-verbs.ts';
 import { onOneLine } from '../../wording/words.ts';
 
 /** Backticks, line breaks and a final full stop make no difference when a sentence is quoted. */

@@ -1,8 +1,8 @@
 import type { Finding } from '../../../base/finding.ts';
+import { nameAction } from '../../../language/model/builtins/faults.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
-import { nameAction } from '../../../language/model/text/fault-verbs.ts';
 import { isScripted } from '../../simulator/network/scripted-order.ts';
 
 type Refusal = Pick<Finding, 'span' | 'message' | 'help'>;

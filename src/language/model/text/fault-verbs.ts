@@ -1,14 +1,5 @@
 import type { BudgetKind } from '../budget.ts';
-import { faultVerbs } from '../builtins/faults.ts';
-
-const verbsOfActions: ReadonlyMap<string, string> = new Map(
-  Object.entries(faultVerbs).flatMap(([verb, word]): [string, string][] => ('action' in word ? [[word.action, verb]] : [])),
-);
-
-/** What users write for the action that the model and traces call `kind`. */
-export function nameAction(kind: string): string {
-  return verbsOfActions.get(kind) ?? kind;
-}
+import type { faultVerbs } from '../builtins/faults.ts';
 
 interface NamedBudget {
   readonly kind: BudgetKind | 'cut';
