@@ -203,10 +203,12 @@ export function syntaxFinding(uri: string, tokens: Tokens, brackets: Brackets, e
       expectation(stop, error.expected)),
     ...openLabel(uri, tokens, brackets, error),
   };
+  const ofWord = wrongWord(stop, plain);
+  const withoutFix = ofWord && !ofWord.fixes ? { span: stop.span, ...ofWord } : plain;
   const explanation =
     strayCloser(stop, tokens, brackets) ??
-    (correction && corrected(uri, withWrittenCloser(correction, stop, tokens, brackets), plain)) ??
-    wrongWord(stop, plain) ??
+    (correction && corrected(uri, withWrittenCloser(correction, stop, tokens, brackets), withoutFix)) ??
+    ofWord ??
     plain;
   return {
     code: 'DS0002',
