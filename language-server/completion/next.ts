@@ -29,7 +29,7 @@ export class NextTokens {
         ({ token, slot }) =>
           /^[a-z]/.test(token) &&
           !(slot === 'Budget.kind' && findCurrentWord(token)) &&
-          !/^(?:Argument\.name|Attribute\.name|SendWord\.name|Postfix\.member|Goal\.isLimited)$/.test(slot),
+          !/^(?:Argument\.name|Attribute\.name|SendWord\.name|Postfix\.member)$/.test(slot),
       )
       .map((word) => ({
         label: word.token,

@@ -20,10 +20,7 @@ const leftOut: Readonly<Record<string, readonly string[]>> = {
   'it hides findings, which the tests compare': ['ExpectFinding'],
   'it reads a file, and then acts like `channel` lines': ['Latencies'],
   'they only say how to read a file, as the tests of maps do': ['NodeGroup(columns)', 'NodeGroup(zones)', 'NodeGroup(ducts)'],
-  'they are parsed only to get an error with a quick fix': [
-    ...['RegionPart', 'RegionUse.parts', "RegionUse '-'"],
-    ...['Goal.operator=>', 'Goal.operator=<', 'Goal.isLimited', 'Goal.faults'],
-  ],
+  'they are parsed only to get an error with a quick fix': ['RegionPart', 'RegionUse.parts', "RegionUse '-'"],
   'they only compute or type a constant, of which the analysis sees the value': [
     ...['Lambda', 'LambdaParameter', 'Quantifier', 'Binding', 'BoundVariable'],
     ...['Unary', 'Carried', 'Member', 'NoneLiteral', 'BraceLiteral', 'BraceEntry', 'Conditional'],

@@ -42,7 +42,9 @@ function drawGoal(dice: Dice, design: Design, nodes: readonly string[]): Goal {
     worst_diameter: ` <= ${limit}`,
     worst_latency: ` <= ${limit}ms`,
   };
-  const text = `requires ${figure}${comparison[figure]}${on ? ` on ${on.name}` : ''}${under ? ` under ${under}` : ''}`;
+  // Naming all fault models means the same as naming none.
+  const models = under ?? (design.spelling % 3 === 0 ? namesOf(design.models).join(', ') : '');
+  const text = `requires ${figure}${comparison[figure]}${on ? ` on ${on.name}` : ''}${models ? ` under ${models}` : ''}`;
   return { figure, limit, members: on ? nodesOf(on) : nodes, under, text };
 }
 
