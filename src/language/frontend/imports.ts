@@ -67,7 +67,7 @@ export function readImports(parsed: ParsedFile, targets: readonly ImportTarget[]
       if (exported && exported.kind !== 'system') names.set(local, exported);
       else {
         failed.add(local);
-        if (target.outcome === 'file') findings.push(nameProblem(name.name, span, target.path, exported, target.file));
+        if (target.outcome === 'file') findings.push(nameProblem(name.name, span, target, exported, suggestions));
         if (target.outcome === 'products') findings.push(unknownProduct(name.name, span, target.names, suggestions));
       }
     }
@@ -154,7 +154,13 @@ function nearestByName(wanted: string, files: readonly string[]): string | undef
 
 const fileName = (path: string): string => path.slice(path.lastIndexOf('/') + 1).replace(/\.dsys$/, '');
 
-function nameProblem(name: string, span: Span, path: string, exported: Exported | undefined, file: CheckedFile): Finding {
+function nameProblem(
+  name: string,
+  span: Span,
+  { path, file }: Extract<ImportTarget, { outcome: 'file' }>,
+  exported: Exported | undefined,
+  suggestions: Suggestions,
+): Finding {
   if (exported) {
     const help = 'Import the protocols and constants that it uses.';
     return { code: 'DS1208', severity: 'error', span, message: `\`${name}\` is a system, and systems can't be imported`, help };
@@ -165,6 +171,15 @@ function nameProblem(name: string, span: Span, path: string, exported: Exported 
     const help = `\`${path}\` only imports it. Import it from "${direct}".`;
     return { code: 'DS1202', severity: 'error', span, message: `\`${path}\` doesn't declare \`${name}\``, help };
   }
+  const home = path.startsWith('dsys/') ? suggestions.exporting(name) : undefined;
+  if (home)
+    return {
+      code: 'DS1202',
+      severity: 'error',
+      span,
+      message: `\`${path}\` doesn't declare \`${name}\``,
+      help: `Import it from "${home}".`,
+    };
   const candidates = [...file.exports].filter(([, value]) => value.kind !== 'system').map(([candidate]) => candidate);
   const near = nearest(name, candidates);
   const declares = candidates.length > 0 ? `It declares ${listed(candidates, 6)}.` : 'It declares nothing that you can import.';

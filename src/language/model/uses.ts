@@ -158,7 +158,7 @@ function reportMissing(
   const far = `Or to call the \`${use.protocol}\` on other nodes, declare a role for them in \`${code.protocol}\`, such as \`role far { }\`, and write \`call ${use.name}.… to choose(far)\`.`;
   context.report('DS2018', 'error', code.nameSpan, message, {
     why: why(use),
-    help: `${whole ? `Add \`${whole.run}\`.` : `Add ${listed(context, without)} to the nodes of a \`run ${use.protocol}\`.`}${isFar ? ` ${far}` : ''}`,
+    help: `${whole ? `Add \`${whole.run}\`${whole.edits.length > 1 ? `, and import \`${use.protocol}\`` : ''}.` : `Add ${listed(context, without)} to the nodes of a \`run ${use.protocol}\`.`}${isFar ? ` ${far}` : ''}`,
     labels: [
       ...(isFar ? elsewhere.map(({ nameSpan }) => ({ span: nameSpan, message: 'runs on other nodes' })) : []),
       ...label(use.local, 'needed here'),

@@ -57,7 +57,6 @@ test.each([
   'faults F { rolling «→1 of »api }',
   '«→run Etcd on api\n  »run Postgres on api',
   '«→run Etcd on one\n  »run Postgres on postgres: api, etcd: one',
-  'service A { needs «any(→atleast(1, »api) }',
   'external X  service A { needs «any(X, one)→atleast(1, [X, one])» }',
   'service A { needs «2 of api→atleast(2, api)», one }',
   'service A { needs «any of api→atleast(1, api)» }',
@@ -83,7 +82,7 @@ test.each([
   'service A { needs one  survives AZ with (rto: 1h«)  requires rpo <= 1s→, rpo: 1s)» }',
   'service A { needs one  survives AZ «→with »(rto: 1h) }',
   'node db «in→across» eu',
-  'node x[2] in d\n  «→domain all_api = api\n  domain all_x = x\n  »faults F { crash 1 «of [api, x]→domain of [all_api, all_x]» }  run Etcd on api + x',
+  'node x[2] in d\n  «→domain all_api = api\n  domain all_x = x\n  »faults F { «crash 1 of [api, x]→outage 1 of [all_api, all_x]» }  run Etcd on api + x',
 ])('%j', (marked) => {
   const [written = '', meant = ''] = ['$1', '$2'].map((side) => system(marked.replace(/«(.*?)→(.*?)»/gs, side)));
   const mistakes = mistakesIn(written);

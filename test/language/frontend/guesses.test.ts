@@ -91,6 +91,7 @@ const accepted = {
     'requires stays_connected(server) under F',
   ],
   service: [
+    'needs any(server)',
     'requires p99(latency(Api)) <= 1s',
     'requires downtime <= 5s under F',
     'requires lost_data <= 1s',
@@ -100,6 +101,8 @@ const accepted = {
 };
 
 const refused = [
+  ['faults', 'crash app with (for: 5s)', '`crash 1 of app`'],
+  ['scenario', 'at 1s call Write() from app to server[0]', '`Submit(command: Data)`'],
   ['faults', 'crash 1 of leader', 'crash 1 of server'],
   ['faults', 'outage eu', 'outage 1 of eu'],
   ['faults', 'cut 1 of server with (for: 5s)', 'Remove `for`'],

@@ -1,6 +1,7 @@
 import type { Span } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
 import { failoverArguments, graceArguments, needWords, servingArguments, servingKey } from '../../model/builtins/services.ts';
+import type { Expression } from '../../model/code.ts';
 import type { Needs } from '../../model/service.ts';
 import type { NeedCode } from '../../model/system-code.ts';
 import type * as ast from '../generated/ast.ts';
@@ -107,12 +108,7 @@ export class NeedReader {
   private need(node: ast.Expression, owner: Owner): NeedCode {
     const { scope, context } = this.system;
     if (isNeedCall(node)) return this.call(node, owner);
-    if (isAnyCall(node)) {
-      const items = node.arguments?.items.map(textOf) ?? [];
-      const meant = `atleast(1, ${items.length === 1 ? items[0] : `[${items.join(', ')}]`})`;
-      context.error('DS1270', spanOf(node), 'a need counts with `atleast`, not with `any`', didYouMean(meant, spanOf(node)));
-      return unresolved;
-    }
+    if (isAnyCall(node)) return this.anyOf(node);
     const parts = this.partsOf(node);
     if (node.$type === 'NameUse' && !node.arguments && this.isBeyondNodes(node)) return this.named(node, owner);
     if (parts === null || !this.isBeyondNodes(node)) return { kind: 'nodes', value: elaborateExpression(node, QUORUM, scope, context) };
@@ -123,6 +119,22 @@ export class NeedReader {
       of: parts.of.map((part) => this.need(part, owner)),
       ...(node.$type === 'NameUse' && { span: spanOf(node) }),
     };
+  }
+
+  /** `any(web)` is `atleast(1, web)`. */
+  private anyOf(node: ast.NameUse): NeedCode {
+    const span = spanOf(node);
+    const items = node.arguments?.items ?? [];
+    const [first, second] = items;
+    if (first?.value && !second && first.name === undefined && first.value.$type !== 'ListLiteral' && !this.isBeyondNodes(first.value)) {
+      const one: Expression = { kind: 'literal', value: 1, type: INT, span };
+      const nodes = elaborateNodes(first.value, this.system);
+      return { kind: 'nodes', value: { kind: 'intrinsic', name: 'atleast', arguments: [one, nodes], type: QUORUM, span } };
+    }
+    const written = items.map(textOf).join(', ');
+    const meant = `atleast(1, ${second ? `[${written}]` : written})`;
+    this.system.context.error('DS1270', span, 'in a need, `any` takes one set of nodes', didYouMean(meant, span));
+    return unresolved;
   }
 
   /** `serving(…)`, `grace(…)` or `failover(…)`. */

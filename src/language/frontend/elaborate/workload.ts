@@ -136,7 +136,8 @@ export function resolveOffered(
   }
   if (system.incomplete || system.file.failed.has(name)) return null;
   const near = system.nearestOffered(kind, name, runs);
-  const all = [...new Set(runs.flatMap((deployed) => [...deployed.protocol.environment[kind].keys()]))];
+  const symbols = runs.flatMap((deployed) => [...deployed.protocol.environment[kind].values()]);
+  const all = [...new Set(symbols.map((symbol) => (code === 'DS1240' ? formatSignature(symbol) : symbol.name)))];
   const protocols = [...new Set(runs.map((deployed) => deployed.protocol.code.name))];
   const known =
     runs.length === 0
@@ -192,11 +193,15 @@ function elaborateTarget(node: ExpressionNode, system: SystemContext): Pick<Call
   return { target: target.type.kind === 'Node' || target.type.kind === 'Error' ? target : elaborateNodes(node, system) };
 }
 
+function formatSignature({ name, fields }: SignatureSymbol): string {
+  return `${name}(${fields.map((field) => `${field.name}: ${typeToString(field.type)}`).join(', ')})`;
+}
+
 function elaborateGenerators(node: OperationCall, operation: SignatureSymbol, system: SystemContext): CallCode['arguments'] | null {
   const { context } = system;
   const { fields } = operation;
   const found = new Map<string, CallCode['arguments'][number]>();
-  const signature = `${operation.name}(${fields.map((field) => `${field.name}: ${typeToString(field.type)}`).join(', ')})`;
+  const signature = formatSignature(operation);
   let wrong = false;
   node.arguments.items.forEach((item, at) => {
     const field = item.name === undefined ? fields[at] : fields.find((candidate) => candidate.name === item.name);

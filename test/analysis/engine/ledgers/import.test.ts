@@ -86,6 +86,6 @@ test('only known kinds of columns become domains, and nothing is copied from the
 
 test('names in other scripts survive', () => {
   const text = imported('stake,运营商\n5,火币（北京）\n4,서울\n3,Майкоп\n2,Réseau ❤️');
-  expect(text).toContain('[火币_北京, 서울, майкоп, reseau]');
+  expect(text.match(/(?<=domain 运营商 )\S+/g)).toEqual(['火币_北京', '서울', 'майкоп', 'reseau']);
   expect(check(text).system.nodes).toHaveLength(4);
 });
