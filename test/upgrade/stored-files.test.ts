@@ -59,12 +59,23 @@ it.each([
   'shop.dsys Outage --coverage --shard 1/2 --campaign b52c062c-shard1.campaign',
   'old-tangle.dsys Calm --campaign b52c062c-tangle.campaign',
   'const-downtime.dsys Calm --campaign 5fc7739b-const-downtime.campaign',
-  'standby.dsys Outage --campaign 995135c7-standby.campaign',
   'requests.dsys Outage --campaign eee2fa1e-requests.campaign',
   'mapped.dsys Calm --campaign eee2fa1e-map.campaign',
   'parallel.dsys Cut --campaign c85255be-parallel.campaign',
 ])('continues %s', async (campaign) => {
   expect(await run(`run ${campaign} --jobs 1`)).toMatchObject({ code: 0, stdout: expect.stringContaining('2 seeds') });
+});
+
+it("shows a campaign of 995135c7 whose seeds weren't held to the goals, but adds none", async () => {
+  expect(await run('merge 995135c7-standby.campaign')).toMatchObject({ code: 0, stdout: expect.stringContaining('2 seeds') });
+  const continued = await run('run standby.dsys Outage --campaign 995135c7-standby.campaign --jobs 1');
+  expect(continued).toMatchObject({ code: 3, stderr: expect.stringContaining('its runs were not held to the goals of the system') });
+});
+
+it('marks a campaign of 5fc7739b without failed calls when it goes on, so that later ones leave it open', async () => {
+  cpSync(join(import.meta.dirname, '../released/stored/5fc7739b-const-downtime.campaign'), join(folder, 'served.campaign'));
+  await run('run const-downtime.dsys Calm --campaign served.campaign --jobs 1');
+  expect(readCampaignFile(join(folder, 'served.campaign')).header.correctedCalls).toBe(true);
 });
 
 it('finds all trials of a load search in a campaign of c85255be', async () => {
@@ -167,7 +178,8 @@ it('measures the same in the scenario of a replay report of 995135c7', async () 
   const [{ scenario, measured }] = JSON.parse(read('995135c7-replays.json')).replays;
   writeFileSync(join(folder, 'replayed.dsys'), read('slow-standby.dsys').replace(/\}\s*$/, `${scenario.text}\n}`));
   const { stdout } = await run(`run replayed.dsys ${scenario.name} --no-shrink --jobs 1 --format json`);
-  expect(JSON.parse(stdout).scenarios).toMatchObject([{ verdicts: [{ result: 'breaks', measured: [{ value: measured }] }] }]);
+  const ofGoal = { result: 'breaks', text: 'lost_data(Checkout) <= 0s' };
+  expect(JSON.parse(stdout).scenarios).toMatchObject([{ verdicts: [{ result: 'breaks', measured: [{ value: measured }] }, ofGoal] }]);
 });
 
 it('gives the replay report of 995135c7 again, apart from its sentences', async () => {

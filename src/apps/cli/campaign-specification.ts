@@ -4,6 +4,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { listed } from '../../base/units.ts';
 import type { CampaignHeader, StoredSource } from '../../execution/campaign/campaign-file.ts';
 import { releaseText } from '../../execution/campaign/campaign-file.ts';
+import type { CampaignRecord } from '../../execution/campaign/campaign-record.ts';
 import { isLibraryUri, libraryPath, libraryUri } from '../../language/frontend/library.ts';
 import type { ProtocolCode } from '../../language/model/code.ts';
 import { fingerprintOf } from '../../language/model/fingerprint.ts';
@@ -67,7 +68,11 @@ export function pathFrom(campaign: string, uri: string): string {
  * Loads a campaign's specification from the current files if they still have the code that its seeds ran, and otherwise
  * from the stored copy. `named` is the value of `--spec`, the specification's current path.
  */
-export function specificationOf(campaign: string, header: CampaignHeader, named?: string): CampaignSpecification {
+export function specificationOf(
+  campaign: string,
+  { header, record }: { readonly header: CampaignHeader; readonly record?: CampaignRecord },
+  named?: string,
+): CampaignSpecification {
   const stored = loaded(campaign, header, named);
   // Earlier seeds have no results for the goals that `check` calculates.
   const found = header.correctedCalls ? stored : { ...stored, code: { ...stored.code, skipsGoals: true as const } };
@@ -79,7 +84,7 @@ export function specificationOf(campaign: string, header: CampaignHeader, named?
     (header.correctedReading ? null : findCorrectionOfReading(found.code, header.scenario)) ??
     (header.correctedChaos ? null : findCorrectionOfChaos(found.code, header.scenario)) ??
     (header.correctedLoad ? null : findCorrectionOfLoad(found.code, header.scenario)) ??
-    (header.correctedCalls ? null : findCorrectionOfCalls(stored.code, header.scenario));
+    (header.correctedCalls ? null : findCorrectionOfCalls(stored.code, header.scenario, record));
   const outdated = (reason: string): CampaignSpecification => ({
     ...found,
     isCurrent: found.isCurrent && false,
@@ -124,10 +129,7 @@ export function isSameCode(a: { path: string; header: CampaignHeader }, b: { pat
   ] as const;
   if (corrections.some((mark) => a.header[mark] !== b.header[mark])) return false;
   if (!a.header.sources || !b.header.sources) return a.header.content === b.header.content;
-  return (
-    isSameText(a.header.sources, b.header.sources) ||
-    hasSameMeaning(specificationOf(a.path, a.header).code, specificationOf(b.path, b.header).code)
-  );
+  return isSameText(a.header.sources, b.header.sources) || hasSameMeaning(specificationOf(a.path, a).code, specificationOf(b.path, b).code);
 }
 
 const isSameText = (a: readonly StoredSource[], b: readonly StoredSource[]): boolean =>

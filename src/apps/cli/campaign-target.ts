@@ -91,7 +91,7 @@ export class CampaignTarget {
     }
     this.record = found?.record ?? new CampaignRecord();
     this.tool = found?.header.tool ?? header.tool;
-    this.closed = found ? closedBecause(path, found.header, options.code) : null;
+    this.closed = found ? closedBecause(path, found, options.code) : null;
     this.header = { ...header, tool: this.tool, digestsRequests: (found?.header ?? header).digestsRequests };
     this.omitsRequests = header.digestsRequests === true && !this.header.digestsRequests;
     if (this.closed !== null) {
@@ -101,7 +101,8 @@ export class CampaignTarget {
     // Lost seeds are retried, because more memory may be available now.
     for (const part of this.record.parts.values()) part.lost = [];
     // Open the file now, so that an unwritable path is reported before anything runs.
-    if (found?.end != null) this.writer = guarded(path, () => CampaignWriter.resume(path, found.end as number));
+    if (found?.end != null && found.header.correctedCalls === header.correctedCalls)
+      this.writer = guarded(path, () => CampaignWriter.resume(path, found.end as number));
     else this.rewrite();
     this.isSorted = found?.isSorted ?? false;
   }
@@ -157,8 +158,8 @@ export class CampaignTarget {
   }
 }
 
-function closedBecause(path: string, found: CampaignHeader, code: SystemCode): string | null {
-  if (!found.sources) return `\`${path}\` was started by an earlier dsys, which did not record the code that its seeds ran`;
+function closedBecause(path: string, found: CampaignContent, code: SystemCode): string | null {
+  if (!found.header.sources) return `\`${path}\` was started by an earlier dsys, which did not record the code that its seeds ran`;
   const { code: ran, misread } = specificationOf(path, found);
   if (misread) return misread;
   return hasSameMeaning(ran, code) ? null : `the code has changed since the seeds in \`${path}\` ran`;

@@ -1,5 +1,7 @@
 import { serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { ifDecided } from '../../base/work.ts';
+import type { CampaignRecord } from '../../execution/campaign/campaign-record.ts';
+import { servesAllCalls } from '../../execution/campaign/served-calls.ts';
 import { measuresRounds } from '../../execution/simulator/clients/causal-paths.ts';
 import { sendsSignatures } from '../../execution/simulator/faults/alteration.ts';
 import { listQueuedNodes } from '../../execution/simulator/network/queued-nodes.ts';
@@ -82,8 +84,11 @@ export function findCorrectionOfLoad(code: SystemCode, scenarioName: string): st
   return "its protocols didn't share the `capacity`, `workers` and `queue` of nodes as services do";
 }
 
-/** A clause that says which goals or failed calls 0.7 left out of the runs of a scenario. Null if it counted them as runs do today. */
-export function findCorrectionOfCalls(code: SystemCode, scenarioName: string): string | null {
+/**
+ * A clause that says which goals or failed calls 0.7 left out of the runs of a scenario. Null if it counted them as runs do today.
+ * @param stored the seeds that it ran. If they served every call, nothing was left out of their figures.
+ */
+export function findCorrectionOfCalls(code: SystemCode, scenarioName: string, stored?: CampaignRecord): string | null {
   const { system, scenario } = expandScenario(code, scenarioName);
   if (!system || !scenario) return null;
   if (listScenarioGoals(code, system, scenario).length > 0) return 'its runs were not held to the goals of the system';
@@ -99,7 +104,7 @@ export function findCorrectionOfCalls(code: SystemCode, scenarioName: string): s
       hasCallers(metric) &&
       findPayment({ system, scenario }, metric) !== 'all',
   );
-  return changed ? `its \`${changed.kind}\` left out failed calls` : null;
+  return changed && !(stored && servesAllCalls(stored)) ? `its \`${changed.kind}\` left out failed calls` : null;
 }
 
 /** A clause that says how `chaos` drew other faults up to 0.7. Null if it draws the same ones today. */

@@ -31,9 +31,6 @@ const enoughRequests = 200_000;
 /** If no fault starts a failover, a shorter run shows a utilization or a latency that is so many times its goal. */
 const clearMiss = { utilization: 1.1, latency: 2, requests: 20_000, duration: 300 * second };
 
-/** The share of the requests that may be slower than each percentile. */
-const tails: Partial<Record<LoadMeasure['metric'], number>> = { p50: 0.5, p90: 0.1, p99: 0.01, p999: 0.001 };
-
 const sliced: readonly string[] = ['workloads: none', 'deployments: affected'];
 
 /** Scenarios for a replay, the best first. Empty if none can measure it. Throws OutOfWork. */
@@ -203,11 +200,13 @@ class ReplayWriter {
       };
     }
     const timeFor = (requests: number): number => Math.ceil(requests / requestRateOf(serviceGraphOf(system))) * second;
-    const settled = Math.min(this.outlastTakeover(metric, timeout, component), timeFor(mostRequests));
+    const takeover = metric === 'success' || metric === 'utilization' ? 0 : this.findTakeoverEnd(timeout, component);
+    const wait = Math.min(Math.ceil((replay.wait ?? Infinity) / 1e6) * 1e6, 86_400 * second);
+    const settled = takeover < Math.min(wait, timeFor(mostRequests)) ? takeover : 0;
     const factor = metric === 'utilization' ? clearMiss.utilization : clearMiss.latency;
     const isClear = (predicted ?? 0) > factor * (goal ?? Infinity) && replay.faults.every(({ kind }) => kind === 'slow');
     const longest = isClear ? Math.max(clearMiss.duration, timeFor(clearMiss.requests)) : Infinity;
-    const duration = Math.max(5 * second, Math.min(longest, timeFor(enoughRequests)), settled);
+    const duration = settled + Math.max(5 * second, Math.min(longest, timeFor(enoughRequests)));
     const percent = (share: number): string => `${Number((100 * share).toFixed(4))}%`;
     const comparisons = { success: `>= ${percent(goal ?? (1 + (predicted ?? 0)) / 2)}`, utilization: `<= ${percent(goal ?? 1)}` };
     const expectation =
@@ -218,7 +217,8 @@ class ReplayWriter {
       ...common,
       faults: replay.faults.map(held),
       start: 0,
-      duration: Math.min(duration, Math.ceil((replay.wait ?? Infinity) / 1e6) * 1e6, 86_400 * second),
+      duration: Math.min(duration, wait),
+      options: [...common.options, ...(settled > 0 ? [`measure_from: ${durationLiteral(settled)}`] : [])],
       expectations: [expectation],
     };
   }
@@ -235,19 +235,18 @@ class ReplayWriter {
     return trigger?.kind === 'crash' && trigger.nodes.some((name) => stored.includes(name));
   }
 
-  /** The requests that wait for a takeover are answered late. The run goes on until they are too few to decide a percentile. */
-  private outlastTakeover(metric: LoadMeasure['metric'], timeout: number, component: number): number {
+  /** The requests that wait for a takeover fail or come late, which says nothing about the latency after it. */
+  private findTakeoverEnd(timeout: number, component: number): number {
     const { system, replay } = this;
     const takeovers = this.listTakeovers(component);
-    const tail = tails[metric];
-    if (takeovers.length === 0 || tail === undefined) return 0;
+    if (takeovers.length === 0) return 0;
     const hit = nodesHitBy(
       system,
       replay.faults.filter(({ kind }) => kind === 'crash' || kind === 'outage'),
     );
     const nodes = system.nodes.flatMap(({ index, name }) => (hit.includes(name) ? index : []));
     if (new Outage(serviceGraphOf(system), { nodes, domains: [] }).isUp(component)) return 0;
-    return Math.max(...takeovers) + Math.ceil((4 * timeout) / tail);
+    return Math.max(...takeovers) + 4 * timeout;
   }
 
   /** The run lasts until the wait in the queue is several times the clients' patience. */

@@ -174,6 +174,7 @@ describe('a campaign of version 2', () => {
   });
 
   it('is reported with the code that it ran when that has changed, and gets no new seeds', async () => {
+    await renew();
     cutShort();
     edit('cache.dsys', otherCode);
     const { code, stdout, stderr } = await run(...again);

@@ -25,7 +25,7 @@ import type { Terminal } from '../terminal.ts';
 export async function merge(terminal: Terminal, paths: readonly string[], options: MergeOptions, asksAboutToday = false): Promise<void> {
   const { header, record } = mergedOf(paths);
   const campaign = paths[0] as string;
-  const specification = specificationOf(campaign, header, options.spec);
+  const specification = specificationOf(campaign, { header, record }, options.spec);
   const { checker, uri, path, code, constants, isCurrent, misread } = specification;
   if (options.out !== undefined && checkReplacement(options.out, { path: campaign, header, record }, isCurrent === true)) {
     terminal.complain(`dsys: \`${options.out}\` held the results of earlier code; they are replaced by results of the current code\n`);
