@@ -56,6 +56,24 @@ compareRun('a run that misses its goal', writeValidators(30, allThree, outage), 
 compareRun('100 validators of Tendermint', writeValidators(100, tendermint, steady), 0, 0.6);
 compareRun('100 validators of Jolteon', writeValidators(100, 'Jolteon', steady), 0, 0.7);
 
+const shop = join(folder, 'shop.dsys');
+writeFileSync(
+  shop,
+  `system Shop {
+  node api[6] (capacity: 1000/s, cpu: exponential(2ms))
+  node db[2] (capacity: 5000/s, cpu: exponential(1ms))
+  service Checkout { needs serving(api), serving(db) }
+  workload shoppers { call Checkout with (rate: 2000/s, timeout: 1s) }
+  scenario Busy (duration: 500s, seeds: 1) {
+    at 100s crash(api[0], for: 1min)
+    expect success(Checkout) >= 99%
+    expect p99(latency(Checkout)) <= 1s
+    expect downtime(Checkout) <= 10s
+  }
+}`,
+);
+compareRun('a run with a million requests', shop, 0, 1);
+
 execFileSync(process.execPath, [join(root, 'dist/cli/dsys.cjs'), 'init', 'etcd'], { cwd: folder });
 compare('dsys test of the etcd template', ['test', join(folder, 'etcd.dsys'), '--jobs', '1'], 0, 0.75);
 

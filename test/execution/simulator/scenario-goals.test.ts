@@ -36,7 +36,9 @@ test.each([
   ['survives One with (rto: 1s, rpo: 2s)', { 'downtime(Orders) <= 1s': false, 'lost_data(Orders) <= 2s': true }],
   ['survives Other with (rto: 1s)', {}],
   ['requires availability >= 99.9999%  requires utilization <= 0.001%', {}],
-  ['requires success >= 99.9%', { 'success(Orders) >= 99.9%': true }],
+  ['requires success >= 99.9%  requires downtime <= 9s', { 'success(Orders) >= 99.9%': true, 'downtime(Orders) <= 9s': true }],
+  // A pass would hide the calls of the outage, and `check` allows the failover.
+  ['requires success >= 99.9%', {}],
 ])('a scenario is held to `%s`', (goal, verdicts) => {
   expect(judge(shop(goal, crash()))).toEqual(verdicts);
 });

@@ -25,18 +25,26 @@ export function measureLoadGoal(
     // An outage that never ends is left out only if another line judges it.
     .filter(({ to }) => to < Infinity || namesDowntime(kernel, metric));
   const isSpared = createSparing(kernel, applied, record);
-  const isJudged: RowFilter = (row) =>
-    record.isMeasured(row) &&
-    (record.isGood(row) || record.startOf(row) >= warm) &&
-    !isSpared(row) &&
-    !outages.some((outage) => isDuring(record, row, outage));
-  const counts = record.count(isJudged);
-  const found =
-    metric.kind === 'latency' ? measureLatency({ ...calls, isJudged }, metric) : { value: counts.good / sumEnded(counts), doubt: null };
-  if (sumEnded(counts) === 0 || found.value === null) return { value: null, doubt: 'no call is left to judge' };
-  const [harm, allowed] = metric.kind === 'latency' ? [found.value, limit] : [1 - found.value, 1 - limit];
+  const isCounted: RowFilter = (row) => record.isMeasured(row) && (record.isGood(row) || record.startOf(row) >= warm) && !isSpared(row);
+  const isJudged: RowFilter = (row) => isCounted(row) && !outages.some((outage) => isDuring(record, row, outage));
+  const found = measureAmong(calls, metric, isJudged);
+  if (found.value === null) return { value: null, doubt: 'no call is left to judge' };
+  const toHarm = (value: number): number => (metric.kind === 'latency' ? value : 1 - value);
+  const [harm, allowed] = [toHarm(found.value), toHarm(limit)];
+  if (harm <= allowed && outages.length > 0 && !namesDowntime(kernel, metric)) {
+    const withOutages = measureAmong(calls, metric, isCounted).value;
+    if (withOutages !== null && toHarm(withOutages) > allowed) return { value: null, doubt: 'no line judges the outage' };
+  }
   const isLate: RowFilter = (row) => metric.kind === 'latency' && record.endOf(row) - record.startOf(row) > evidence.factor * limit;
   const witnesses = sumEnded(record.count((row) => isJudged(row) && (record.isFailed(row) || isLate(row))));
   const mayBeChance = harm > allowed && (harm <= evidence.factor * allowed || witnesses < evidence.calls);
   return mayBeChance ? { value: null, doubt: 'the run is too short to tell' } : found;
+}
+
+function measureAmong(calls: ServedCalls, metric: RequestMetric, isJudged: RowFilter): Estimate {
+  const counts = calls.record.count(isJudged);
+  if (sumEnded(counts) === 0) return { value: null, doubt: null };
+  return metric.kind === 'latency'
+    ? measureLatency({ ...calls, isJudged }, metric)
+    : { value: counts.good / sumEnded(counts), doubt: null };
 }
