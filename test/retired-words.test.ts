@@ -34,7 +34,10 @@ function findRetired(files: readonly string[], shownOf: (text: string, file: str
 
 describe('no retired word is in', () => {
   test('the manual, the examples and the templates', () => {
-    const files = listFiles(['docs', 'examples', 'templates', 'walkthrough', 'src/apps/cli/templates'], /\.(md|dsys|bug)$/);
+    const files = listFiles(
+      ['docs', 'examples', 'templates', 'walkthrough', 'src/apps/cli/templates', 'library/maelstrom'],
+      /\.(md|dsys|bug)$/,
+    );
     const shownOf = (text: string, file: string) => {
       if (file.endsWith('built-ins.md')) return text.replace(/^#+ Old spellings$.*?(?=^#|$(?!\n))/ms, '').split('\n');
       // The kinds of a trace's events are stored data.
