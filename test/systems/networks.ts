@@ -43,7 +43,7 @@ function drawGoal(dice: Dice, design: Design, nodes: readonly string[]): Goal {
     worst_latency: ` <= ${limit}ms`,
   };
   // Naming all fault models means the same as naming none.
-  const models = under ?? (design.spelling % 3 === 0 ? namesOf(design.models).join(', ') : '');
+  const models = under ?? (design.spelling % 3 === 0 ? [...namesOf(design.models), 'Hubs', 'Aimed', 'Luck'].join(', ') : '');
   const text = `requires ${figure}${comparison[figure]}${on ? ` on ${on.name}` : ''}${models ? ` under ${models}` : ''}`;
   return { figure, limit, members: on ? nodesOf(on) : nodes, under, text };
 }
