@@ -9,6 +9,7 @@ import type { SystemCode } from '../../src/language/model/system-code.ts';
 import type { ComparisonView } from '../../src/output/editor-api/comparison-view.ts';
 import type { CompareParams } from '../../src/output/editor-api/messages.ts';
 import { listComparisons } from '../../src/output/report/compared-runs.ts';
+import { judgeMissing } from '../../src/output/report/report.ts';
 import { describeBounds } from '../../src/output/words/load-search.ts';
 import { defaultLimits, type RunProgress, type RunReport, type RunRequest } from '../../src/pipeline/api.ts';
 import { systemOverview } from '../../src/pipeline/overview.ts';
@@ -66,7 +67,8 @@ export class Comparisons {
       const report = reports[at]!;
       if (report.results.length === 0) throw refuse(`${name}: ${report.findings[0]?.message ?? 'the run gave no result'}`);
       session.rememberRun(file, name, scenario, summarize(report));
-      return report.results.map((result) => ({ result, alternative, repeat: '' }));
+      const missing = judgeMissing(report.findings, report.stopped);
+      return report.results.map((result) => ({ result, alternative, missing, repeat: '' }));
     });
     return listComparisons(results, overviews)[0]!;
   }

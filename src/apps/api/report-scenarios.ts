@@ -1,5 +1,6 @@
 import type { Schedule } from '../../language/model/builtins/schedules.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
+import { judgeMissing } from '../../output/report/report.ts';
 import type { Results } from './results.ts';
 import { type RunFlags, repeatCommand, type Searched, shrunkCommands, type TimedReport } from './simulate.ts';
 
@@ -25,6 +26,7 @@ export function reportScenarios(
     output.scenario({
       result,
       alternative,
+      missing: judgeMissing(report.findings, report.stopped),
       repeat,
       acceptedGaps,
       shrunk: shrunkCommands(shrunkIn, result, flags),

@@ -147,10 +147,10 @@ export function withoutSystem({ uri, findings }: Pick<CheckReport, 'uri' | 'find
 function runsOf({ scenarios = [], played }: ReportedSystem): NamedRun[] {
   // The spans of a summary have absolute paths.
   const unlinked = (summary: RunSummary): RunSummary => ({ ...summary, links: [], explanation: undefined });
-  return [...groupBy(scenarios, ({ result }) => `${result.scenario} ${result.schedule}`).values()].flatMap((same): NamedRun[] => {
+  return [...groupBy(scenarios, ({ result }) => result.scenario).values()].flatMap((same): NamedRun[] => {
     const sweep = sweepSummary(same.map(({ result }) => result));
-    if (sweep) return [{ title: same[0]?.result.scenario ?? '', summary: unlinked(sweep) }];
-    return same.map((scenario) => {
+    const single = sweep ? same.filter(({ result }) => result.schedule) : same;
+    const runs = single.map((scenario): NamedRun => {
       const { result, repeat } = scenario;
       const kind = resultOfScenario(result);
       const sentence = { holds: 'It passes.', breaks: 'It fails.', 'not-checked': 'It is not fully checked.' }[kind];
@@ -162,5 +162,6 @@ function runsOf({ scenarios = [], played }: ReportedSystem): NamedRun[] {
         played: played?.get(scenario),
       };
     });
+    return sweep ? [{ title: same[0]!.result.scenario, summary: unlinked(sweep) }, ...runs] : runs;
   });
 }

@@ -22,6 +22,8 @@ export interface ComparedProtocol {
   readonly title: string;
   readonly system: string;
   readonly result: 'holds' | 'breaks' | 'not-checked';
+  /** The share of its calls that fail, in the worst run. */
+  readonly failedShare: number;
   /** By the `measure`. With `isLeast`, the true value may be higher. */
   readonly figure: { readonly value: number; readonly text: string; readonly isLeast: boolean } | null;
   /** The run that decides. */

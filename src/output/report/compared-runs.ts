@@ -4,11 +4,12 @@ import { cellStatuses, cellText, type SystemOverview } from '../../analysis/view
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { listed } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
+import { shareOfFailed } from '../../execution/simulator/summary/failed-calls.ts';
 import { notCheckedIn, resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { ComparedFailure, ComparedProtocol, ComparisonView } from '../editor-api/comparison-view.ts';
 import { chooseRun } from './load-chart.ts';
 import type { ScenarioReport } from './report.ts';
-import { chartLoads, describeLoad, formatFigure, isLeastLoad, listRunTables, listTableRows, type RunTable } from './run-table.ts';
+import { chartLoads, describeLoad, formatFigure, isLeastLoad, listRunTables, listTableRows, type RunColumn } from './run-table.ts';
 import { describeLeftOut, listCaveats } from './statements.ts';
 
 /** One for each scenario that ran with several alternatives. */
@@ -16,7 +17,7 @@ export function listComparisons(reports: readonly ScenarioReport[], overviews: r
   const tables = listRunTables(reports).filter(({ columns }) => columns.length > 1);
   return tables.map((table): ComparisonView => {
     const firsts = table.columns.map(({ results }) => results[0]!);
-    const own = reports.filter(({ result }) => table.columns.some(({ results }) => results.includes(result)));
+    const own = reports.filter(({ result }) => firsts.some((first) => isSameScenario(first, result)));
     const checked = firsts.map(({ uri, system }) => overviews.find((each) => each.span.uri === uri && each.system === system)!);
     const bounded = firsts.flatMap(({ variant, verdicts }) => (variant === null ? verdicts : [])).find(isBounded);
     return {
@@ -24,7 +25,7 @@ export function listComparisons(reports: readonly ScenarioReport[], overviews: r
       scenario: firsts[0]!.scenario,
       protocols: table.columns.map((column) => describeProtocol(column, bounded)),
       failures: listFailures(checked),
-      measure: firsts.some(({ search }) => search) ? 'load' : describeMeasure(bounded),
+      measure: table.columns.some(({ search }) => search) ? 'load' : describeMeasure(bounded),
       chart: chartLoads(table),
       table: listTableRows(table),
       assumed: joinNotes(own, (report) => [
@@ -36,6 +37,10 @@ export function listComparisons(reports: readonly ScenarioReport[], overviews: r
   });
 }
 
+function isSameScenario(a: ScenarioResult, b: ScenarioResult): boolean {
+  return a.uri === b.uri && a.system === b.system && a.scenario === b.scenario;
+}
+
 function isBounded({ limit, measured }: Verdict): boolean {
   return measured?.length === 1 && (limit?.operator ?? '==') !== '==';
 }
@@ -45,16 +50,16 @@ function describeMeasure(bounded: Verdict | undefined): ComparisonView['measure'
   return { metric: bounded.measured![0]!.text, best: bounded.limit!.operator.startsWith('<') ? 'lowest' : 'highest' };
 }
 
-function describeProtocol({ title, results }: RunTable['columns'][number], bounded: Verdict | undefined): ComparedProtocol {
-  const find = (kind: ComparedProtocol['result']): ScenarioResult | undefined => results.find((each) => resultOfScenario(each) === kind);
-  const worst = find('breaks') ?? find('not-checked') ?? results[0]!;
-  return { title, system: worst.system, result: resultOfScenario(worst), figure: findFigure(results[0]!, bounded), run: chooseRun(worst) };
+function describeProtocol(column: RunColumn, bounded: Verdict | undefined): ComparedProtocol {
+  const { title, result, results } = column;
+  const worst = results.find((each) => resultOfScenario(each) === result) ?? results[0]!;
+  const failedShare = Math.max(...results.map(({ failedCalls }) => shareOfFailed(failedCalls)));
+  return { title, system: worst.system, result, failedShare, figure: findFigure(column, bounded), run: chooseRun(worst) };
 }
 
-function findFigure(result: ScenarioResult, bounded: Verdict | undefined): ComparedProtocol['figure'] {
-  const { search, verdicts } = result;
-  if (search?.holdsUpTo) return { value: search.holdsUpTo, text: describeLoad(result), isLeast: isLeastLoad(result) };
-  const quantity = verdicts.find(({ text }) => text === bounded?.text)?.measured?.[0];
+function findFigure({ search, results }: RunColumn, bounded: Verdict | undefined): ComparedProtocol['figure'] {
+  if (search?.holdsUpTo) return { value: search.holdsUpTo, text: describeLoad(search, results), isLeast: isLeastLoad(search, results) };
+  const quantity = results[0]!.verdicts.find(({ text }) => text === bounded?.text)?.measured?.[0];
   if (!quantity || !Number.isFinite(quantity.value)) return null;
   return { value: quantity.value!, text: formatFigure(quantity, bounded?.limit?.value)!, isLeast: false };
 }

@@ -178,6 +178,7 @@ export interface LoadSearch {
     readonly rate: number;
     readonly result: Result;
     readonly measured: Verdict['measured'];
+    readonly failedCalls?: Scenario['failedCalls'];
     /** Whether the figures cover only the time until an expectation could no longer hold. */
     readonly isPartial: boolean;
   }[];
@@ -196,6 +197,8 @@ export interface Scenario extends Location {
   readonly stopped: Stopped;
   readonly verdicts: readonly Verdict[];
   readonly runs: readonly (Run & { readonly fails: boolean })[];
+  /** The calls to all operations and services in the run in which the largest share fails. Missing without calls. */
+  readonly failedCalls?: Numbers<'seed' | 'calls' | 'failed'> | undefined;
   readonly search?: LoadSearch;
   readonly shown: ShownRun | null;
   /** The command that repeats the shown run. */
@@ -229,6 +232,8 @@ export interface Verdict extends Location {
     readonly text: string;
     readonly value: number | null;
     readonly unit: 'duration' | 'rate' | 'size' | 'ratio' | 'number';
+    /** Set if the value is null because the answer or event never came. */
+    readonly isNever?: true;
   }[];
 }
 

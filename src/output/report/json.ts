@@ -144,6 +144,7 @@ function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scen
     })),
     ...(result.search && { search: searchOf(result.search, result) }),
     runs: result.runs,
+    failedCalls: result.failedCalls,
     explored: result.explored ?? null,
     coverage: result.coverage
       ? {
@@ -176,6 +177,7 @@ function searchOf({ trials, ...found }: LoadSearchReport, { utilization }: Scena
       rate,
       result: resultOfScenario(result),
       measured: result.verdicts.flatMap(({ measured = [] }) => measured),
+      failedCalls: result.failedCalls,
       isPartial: result.isPartial === true,
     })),
   };

@@ -41,6 +41,8 @@ export interface FileReport {
 export interface ScenarioReport {
   readonly result: ScenarioResult;
   readonly alternative?: Alternative | undefined;
+  /** Set if other values of its `vary` may have no result, because of an error or a stop. */
+  readonly missing?: Exclude<Result['kind'], 'holds'> | undefined;
   /** The command that repeats the shown run. */
   readonly repeat: string;
   /** The `accept unchecked` lines of its system. */
@@ -125,6 +127,11 @@ export function countWarnedScenarios({ scenarios }: Report): number {
 export function scenarioName(result: ScenarioResult): string {
   const { system, scenario, variant, schedule } = result;
   return `${system}.${scenario}${variant === null ? '' : ` [${variant}]`}${schedule ? ` (schedule ${schedule})` : ''}`;
+}
+
+export function judgeMissing(findings: readonly Finding[], stopped: Report['stopped']): ScenarioReport['missing'] {
+  if (findings.some(({ severity }) => severity === 'error')) return 'breaks';
+  return stopped === 'no' ? undefined : 'not-checked';
 }
 
 /** Whether it is a column of a `RunTable`. */

@@ -72,7 +72,8 @@ function chartsOf({ rows, metrics }: VarySeries): Chart[] {
   const charts: Chart[] = [];
   if (shares.some(({ value }) => value !== null)) charts.push({ title: 'runs that fail', points: shares, format: formatRatio });
   metrics.forEach(({ text, unit }, at) => {
-    const points = rows.map(({ values }): Point => ({ value: values[at] ?? null, low: values[at] ?? 0, high: values[at] ?? 0 }));
+    const figures = rows.map(({ values }) => (Number.isFinite(values[at]) ? values[at]! : null));
+    const points = figures.map((value): Point => ({ value, low: value ?? 0, high: value ?? 0 }));
     charts.push({ title: text, points, format: (value) => formatQuantity(value, unit) });
   });
   return charts;

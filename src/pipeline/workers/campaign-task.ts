@@ -1,7 +1,9 @@
 import type { Finding } from '../../base/finding.ts';
 import { type CampaignRecord, PartRecord, type Shard } from '../../execution/campaign/campaign-record.ts';
+import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import { memoryFinding } from '../../execution/simulator/verdicts/lost-seeds.ts';
 import type { RunProgress, RunReport, RunRequest } from '../api.ts';
+import { judgeTrial } from '../load-search.ts';
 import type { Plan, PlannedPart } from '../plan.ts';
 import type { WorkerCapacity } from './campaign-part.ts';
 import { CampaignPart } from './campaign-part.ts';
@@ -127,12 +129,18 @@ export class Campaign implements PoolTask<RunReport> {
     if (!this.parts) return this.isCancelled && !this.isPlanning ? { results: [], findings: [], stopped: 'cancelled' } : null;
     if (!this.parts.every((part) => part.isFinished)) return null;
     const results = [
-      ...this.parts.flatMap((part) => (part.result && !this.searchOf(part) ? part.result : [])),
+      ...this.parts.flatMap((part) => (part.result && !this.searchOf(part) ? this.judgeLoad(part.plan, part.result) : [])),
       ...this.searches.flatMap((search) => search.conclude() ?? []),
     ];
     const findings = [...this.findings, ...this.parts.flatMap(({ refusal }) => refusal ?? [])];
     const isLimited = this.isLimited || results.some(({ stopped }) => stopped === 'limit');
     return { results, findings, stopped: this.isCancelled ? 'cancelled' : isLimited ? 'limit' : 'no' };
+  }
+
+  private judgeLoad({ listedLoad, scenario }: PlannedPart, result: ScenarioResult): ScenarioResult {
+    if (!listedLoad) return result;
+    const code = this.request.code.scenarios.find(({ name }) => name === scenario)!;
+    return { ...result, listedLoad: { ...listedLoad, outcome: judgeTrial(result, code) } };
   }
 
   private begin({ parts, searches, findings }: Plan): void {

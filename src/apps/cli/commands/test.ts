@@ -71,7 +71,7 @@ async function testAll(terminal: Terminal, checker: Checker, options: TestOption
       const { uri, code } = jobs[printed] as Job;
       const { report, searched } = results[printed] as NonNullable<(typeof results)[number]>;
       reportScenarios(output, checker.sources.pathOf(uri), code, report, searched, options);
-      const varied = varySeries(report.results);
+      const varied = varySeries([...report.results, ...(searched.found?.report.results ?? [])]);
       if (varied && !code.alternative) output.vary(varied);
       output.late(uri, report.findings);
       output.stop(report.stopped);

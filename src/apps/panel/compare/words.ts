@@ -1,7 +1,7 @@
 // The headline and the facts of a ranking.
 
 import type { Tone } from '../../../base/tone.ts';
-import { listed } from '../../../base/units.ts';
+import { formatWholeShare, listed } from '../../../base/units.ts';
 import type { ComparedFailure, ComparisonView } from '../../../output/editor-api/comparison-view.ts';
 import { capitalised } from '../../../output/words/grammar.ts';
 import type { Ranked, Ranking } from './ranking.ts';
@@ -21,8 +21,13 @@ export function writeHeadline(view: ComparisonView, ranking: Ranking, failure: C
   return [tone, `Of those ${isKnown ? 'that' : 'known to'} survive ${fault}, ${tellWinners(view, ranking)}`];
 }
 
-function tellWinners({ measure, scenario }: ComparisonView, { survivors, passing, winners, isOpen }: Ranking): string {
+function tellWinners({ measure, scenario }: ComparisonView, { survivors, passing, lossy, winners, isOpen }: Ranking): string {
   if (winners.length === 0) return `no protocol ${isOpen ? 'is known to pass' : 'passes'} \`${scenario}\``;
+  if (lossy.length > 0)
+    return `${tell(winners, 'passes', 'pass')} \`${scenario}\`, with fewer failed calls than ${listed(
+      lossy.map(({ title }) => title),
+      3,
+    )}`;
   if (measure === 'load') return `${tell(winners, 'carries', 'carry')} the most load${isOpen ? ' that could be confirmed' : ''}`;
   if (!measure || passing.length < survivors.length) return `${tell(passing, 'passes', 'pass')} \`${scenario}\``;
   return `${tell(winners, 'has', 'have')} the ${measure.best} \`${measure.metric}\``;
@@ -39,7 +44,8 @@ export function chooseTold({ all: [first, ...rest] }: Ranking): Ranked[] {
 }
 
 export function writeStanding(view: ComparisonView, protocol: Ranked): string {
-  const standing = `\`${protocol.title}\` ${tellResult(view, protocol)}`;
+  const lost = protocol.failedShare > 0 ? ` (${formatWholeShare(protocol.failedShare)} of its calls fail)` : '';
+  const standing = `\`${protocol.title}\` ${tellResult(view, protocol)}${lost}`;
   const harm = harms[protocol.status];
   if (!harm) return `${standing}.`;
   return `${standing}, ${protocol.result === 'holds' ? 'but' : 'and'} ${harm} under that failure.`;
@@ -47,6 +53,7 @@ export function writeStanding(view: ComparisonView, protocol: Ranked): string {
 
 function tellResult({ measure }: ComparisonView, { result, figure }: Ranked): string {
   if (measure === 'load' && result === 'holds' && figure) return `meets the goals up to \`${figure.text}\``;
+  if (measure === 'load' && result === 'breaks' && figure) return `fails the scenario above \`${figure.text}\``;
   const verb = { holds: 'passes', breaks: 'fails the scenario', 'not-checked': "isn't fully checked" }[result];
   return measure && measure !== 'load' && figure ? `${verb}, with ${measure.metric} at \`${figure.text}\`` : verb;
 }

@@ -1,6 +1,7 @@
 // A sweep as a table: one row for each value, and a bar for each measurement with its limit drawn in.
 
 import type { Sweep, SweepRow } from '../../../execution/simulator/summary/summary.ts';
+import { failedCallsLabel } from '../../../output/words/failed-calls.ts';
 import { button, h, svg } from '../shared/dom.ts';
 import { resultMark } from './figure.ts';
 
@@ -31,10 +32,12 @@ export function sweepTable(sweep: Sweep, open: ((row: SweepRow) => void) | undef
       'tr',
       { class: open && 'run-opens', 'aria-current': isCurrent && 'true', onclick: open && (() => open(row)) },
       h('th', { scope: 'row' }, resultMark(row.result), ' ', value),
+      ...(row.failedCalls ? [h('td', {}, row.failedCalls)] : []),
       ...row.cells.map(cellOf),
     );
   };
-  const head = h('tr', {}, ...[name, ...columns.map(({ text }) => text)].map((text) => h('th', { scope: 'col' }, text)));
+  const labels = [name, ...(rows[0]?.failedCalls ? [failedCallsLabel] : []), ...columns.map(({ text }) => text)];
+  const head = h('tr', {}, ...labels.map((text) => h('th', { scope: 'col' }, text)));
   return h(
     'div',
     { class: 'run-figure', tabindex: 0, role: 'group', 'aria-label': `Results by ${name}` },

@@ -3,10 +3,11 @@ import { formatQuantity, roundTo, type Unit } from '../../../base/units.ts';
 import { metrics } from '../../../language/model/builtins/metrics.ts';
 import { systemEnvironment } from '../../../language/model/environment.ts';
 import { EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';
-import type { Metric } from '../../../language/model/metric.ts';
+import { isNetworkMetric, type Metric } from '../../../language/model/metric.ts';
 import type { Expectation } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { metricsOf } from '../verdicts/expectations.ts';
+import { spreadsOverRuns } from '../verdicts/metrics.ts';
 
 const mirrored = { '<': '>', '<=': '>=', '>': '<', '>=': '<=', '==': '==' } as const;
 
@@ -30,6 +31,12 @@ export function limitOf(system: System, { expect }: Expectation): { readonly met
     if (error instanceof EvaluationError) return null;
     throw error;
   }
+}
+
+/** Whether a value is the wait for something that never came. */
+export function isNever(metric: Metric, value: number | null): boolean {
+  if (value === null) return spreadsOverRuns(metric);
+  return value === Infinity && metric.kind !== 'lost_data' && !isNetworkMetric(metric);
 }
 
 /** A measurement in two significant digits, or in more if rounding would move it onto or across its limit. */

@@ -141,6 +141,8 @@ export interface SweepRow {
   /** `size = 7` */
   readonly variant: string;
   readonly result: Result['kind'];
+  /** Set in every row if a call fails in any. */
+  readonly failedCalls?: string;
   /** The seed to show for this value. */
   readonly seed: number | null;
   readonly cells: readonly { readonly result: Result['kind']; readonly text: string; readonly value: number | null }[];

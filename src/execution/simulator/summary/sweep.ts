@@ -1,15 +1,18 @@
 import type { Explanation, Outcome, Subject } from '../../../base/explanation/explanation.ts';
 import { noTrigger } from '../../../base/explanation/trigger.ts';
 import { counted } from '../../../base/units.ts';
+import { describeFailedCalls } from '../../../output/words/failed-calls.ts';
 import { toSentence } from '../../../output/words/grammar.ts';
 import { writeHeadline } from '../../../output/words/headline.ts';
 import type { LoadSearchReport, ScenarioResult, Verdict } from '../result.ts';
 import { resultOfScenario, resultOfVerdict } from '../verdicts/not-checked.ts';
+import { joinSchedules } from './joined-results.ts';
 import { roundedText } from './limit.ts';
 import type { RunSummary, Sweep, SweepRow } from './summary.ts';
 
 /** The summary of the results of one scenario for several values of its `vary` constant. Null for any other results. */
-export function sweepSummary(results: readonly ScenarioResult[]): RunSummary | null {
+export function sweepSummary(all: readonly ScenarioResult[]): RunSummary | null {
+  const results = joinSchedules(all);
   const [first] = results;
   if (first?.search) return summarizeSearch(first, first.search);
   if (!first || results.length < 2 || results.some(({ variant, scenario }) => variant === null || scenario !== first.scenario)) return null;
@@ -18,11 +21,13 @@ export function sweepSummary(results: readonly ScenarioResult[]): RunSummary | n
     result.verdicts.filter((verdict) => verdict.kind === 'expectation' || resultOfVerdict(verdict, result) !== 'holds'),
   );
   const verdicts = [...new Map(shown.map((verdict) => [verdict.text, verdict])).values()];
+  const hasFailedCalls = results.some(({ failedCalls }) => failedCalls?.failed);
   const rows = results.map(
     (result): SweepRow => ({
       value: (result.variant ?? '').slice(`${name} = `.length),
       variant: result.variant ?? '',
       result: resultOfScenario(result),
+      ...(hasFailedCalls && { failedCalls: describeFailedCalls(result.failedCalls) }),
       seed: result.shown?.seed ?? null,
       cells: verdicts.map(({ text }) => cellOf(result, text)),
     }),
@@ -87,8 +92,8 @@ function cellOf(result: ScenarioResult, text: string): SweepRow['cells'][number]
   const kind = resultOfVerdict(verdict, result);
   const [quantity] = verdict.measured ?? [];
   const value = quantity?.value ?? null;
-  if (quantity && value !== null) {
-    const figure = roundedText(value, quantity.unit, verdict.limit?.value ?? value);
+  if (quantity && (value !== null || quantity.isNever)) {
+    const figure = value === null ? 'never' : roundedText(value, quantity.unit, verdict.limit?.value ?? value);
     // The rest of the run could still have spoiled a figure that holds so far.
     return result.isPartial
       ? { result: kind === 'holds' ? 'not-checked' : kind, text: `${figure} (partial)`, value }

@@ -2,6 +2,7 @@ import { NumberList } from '../../../base/number-list.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { ScenarioResult } from '../result.ts';
 import type { SeedOutcome } from '../scenario-setup.ts';
+import { chooseWorse, countFailedCalls } from '../summary/failed-calls.ts';
 import { growsWorse } from './expectations.ts';
 import { type JudgedSeed, metricsOverRuns, numbersBefore } from './judged-seed.ts';
 
@@ -18,6 +19,7 @@ export interface Tallied {
   readonly spreads: readonly (readonly Float64Array[])[];
   readonly seeds: ScenarioResult['seeds'];
   readonly runs: ScenarioResult['runs'];
+  readonly failedCalls: ScenarioResult['failedCalls'];
 }
 
 interface SeedClass {
@@ -29,6 +31,8 @@ interface SeedClass {
 
 /** The number of failing runs to list if the list is limited. */
 const failingListed = 100;
+/** Beyond this many seeds, only the calls of the representatives are counted, because decoding an outcome is slow. */
+const maxDecoded: number = 1_000;
 
 /**
  * Folds the outcomes of all seeds, in order, into counts per equivalence class and a few representatives. Memory
@@ -42,6 +46,7 @@ export function tally(scenario: Scenario, judged: Iterable<JudgedSeed>, last: nu
   const kinds = new Map<string, SeedClass>();
   const runs: ScenarioResult['runs'][number][] = [];
   const seeds = { count: 0, first: 0, last: 0, failing: 0 };
+  let failedCalls: Tallied['failedCalls'];
   for (const each of judged) {
     const { seed, kind, numbers } = each;
     if (seed > last) break;
@@ -49,6 +54,7 @@ export function tally(scenario: Scenario, judged: Iterable<JudgedSeed>, last: nu
     seeds.count += 1;
     seeds.last = seed;
     if (kind.fails) seeds.failing += 1;
+    if (seeds.count <= maxDecoded) failedCalls = chooseWorse(failedCalls, countFailedCalls(each.outcome().result));
     if (runs.length < runsListed || (kind.fails && seeds.failing <= failingListed)) {
       runs.push({ seed, digest: each.digest, delivered: numbers[2] as number, end: numbers[0] as number, fails: kind.fails });
     }
@@ -75,8 +81,10 @@ export function tally(scenario: Scenario, judged: Iterable<JudgedSeed>, last: nu
     }
     if (kind.limit) break;
   }
+  const outcomes = [...kinds.values()].flatMap(representativesOf).sort((a, b) => a.result.seed - b.result.seed);
   return {
-    outcomes: [...kinds.values()].flatMap(representativesOf).sort((a, b) => a.result.seed - b.result.seed),
+    outcomes,
+    failedCalls: outcomes.map(({ result }) => countFailedCalls(result)).reduce(chooseWorse, failedCalls),
     spreads: scenario.expectations.map((_, at) => spreads.flatMap(({ values }, of) => (overRuns[of]?.expectation === at ? [values] : []))),
     seeds,
     runs,

@@ -14,7 +14,7 @@ import type { SeedOutcome } from '../scenario-setup.ts';
 import { serviceVerdicts } from '../services/service-verdicts.ts';
 import { leftOutDeployments } from '../services/simulated-deployments.ts';
 import { waivesLiveness } from '../services/waived-liveness.ts';
-import { limitOf } from '../summary/limit.ts';
+import { isNever, limitOf } from '../summary/limit.ts';
 import { describe, growsWorse, judgeValues, type Measured, metricsOf, spansRuns } from './expectations.ts';
 import { isExpected } from './expected-violations.ts';
 import { frequency } from './frequency.ts';
@@ -257,6 +257,7 @@ function quantities(measured: readonly Measured[]): Quantity[] {
     text: metricText(metric),
     value: value !== null && Number.isFinite(value) ? value : null,
     unit: metrics[metric.kind].unit,
+    ...(isNever(metric, value) && { isNever: true }),
   }));
 }
 
