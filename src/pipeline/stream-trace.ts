@@ -1,6 +1,6 @@
 import { Cancelled } from '../execution/simulator/limits.ts';
 import { runOnce } from '../execution/simulator/run-once.ts';
-import type { ScenarioSetup } from '../execution/simulator/scenario-setup.ts';
+import { type ScenarioSetup, setUpSeed } from '../execution/simulator/scenario-setup.ts';
 import type { TraceSink } from '../execution/simulator/trace/trace.ts';
 
 /**
@@ -8,7 +8,7 @@ import type { TraceSink } from '../execution/simulator/trace/trace.ts';
  * doesn't affect, or null if the run was canceled.
  */
 export function streamTrace(setup: ScenarioSetup, seed: number, sink: TraceSink, shouldStop: () => boolean): string | null {
-  const { system, programs, scenario, limits } = setup;
+  const { system, programs, scenario, limits } = setUpSeed(setup, seed);
   try {
     return runOnce(system, programs, scenario, seed, { trace: sink, limits, shouldStop }).digest;
   } catch (failure) {

@@ -50,7 +50,7 @@ import {
   violated,
   yearlyMetrics,
 } from '../../src/language/model/builtins/metrics.ts';
-import { deploymentNames, memberNames, type NameEntry } from '../../src/language/model/builtins/names.ts';
+import { defaultNames, deploymentNames, memberNames, type NameEntry } from '../../src/language/model/builtins/names.ts';
 import { pauseAttributes } from '../../src/language/model/builtins/pauses.ts';
 import { probabilityQuestions } from '../../src/language/model/builtins/probability-questions.ts';
 import { flowQuestions, networkQuestions, quorumQuestions, timeQuestions } from '../../src/language/model/builtins/questions.ts';
@@ -87,7 +87,7 @@ export const sections: readonly Section[] = [
   {
     title: 'Names in protocols',
     about: 'Protocols can use these names without declaring them. The table says where, if not everywhere.',
-    words: placed(memberNames),
+    words: placed({ ...memberNames, ...defaultNames }),
   },
   { title: 'Functions of numbers', words: numberFunctions },
   { title: 'Functions of other values', words: valueFunctions },
@@ -293,6 +293,7 @@ function placed(names: Readonly<Record<string, NameEntry>>): Readonly<Record<str
     handlers: ' In handlers and functions.',
     properties: ' In properties.',
     requires: '',
+    defaults: ' In the defaults of parameters and settings.',
   };
   return Object.fromEntries(
     Object.entries(names).map(([name, entry]) => [name, { ...entry, summary: entry.summary + places[entry.where] }]),

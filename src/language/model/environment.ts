@@ -96,6 +96,7 @@ export function protocolEnvironment(
       if (found !== undefined) return found;
       if (name === 'n') return scope.members.length;
       if (name === 'members') return { kind: 'set', items: scope.members };
+      if (name === 'seed_index') return outer.seedIndex?.() ?? 0;
       if (name === 'delay') return scope.delay ?? undefined;
       return undefined;
     },

@@ -4,6 +4,7 @@ import { runOnce } from '../../execution/simulator/run-once.ts';
 import { expand } from '../../language/model/expand/expand.ts';
 import { externalRuns } from '../../language/model/external-runs.ts';
 import { fingerprintOf } from '../../language/model/fingerprint.ts';
+import { addSeedIndex } from '../../language/model/seed-index.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { WrittenValue } from '../../language/model/written-values.ts';
@@ -74,7 +75,7 @@ function sampleRun({ traffic = [] }: System, choice: RunChoice): { readonly dura
 
 function play(choice: RunChoice, duration: number, events: number): RunResult | null {
   const { code, constants, scenario: name, seed, shouldStop = (): boolean => false } = choice;
-  const { system, programs } = new PreparedSystem({ code }, constants);
+  const { system, programs } = new PreparedSystem({ code }, addSeedIndex(constants, seed));
   const scenario = system?.scenarios.find((each) => each.name === name);
   if (!system || !scenario || 'severity' in programs) return null;
   if (system.traffic?.some(({ rate }) => (rate * duration) / 1e9 > 2 * events)) return null;

@@ -14,7 +14,7 @@ import { RunningCode } from '../../language/model/running-code.ts';
 import type { RunRequest } from '../api.ts';
 import { withContradictedSpreads } from '../contradicted-spreads.ts';
 import { runExplorations } from '../explore.ts';
-import { listPossibleParts, type Plan, type PlannedPart, planOf, setUp } from '../plan.ts';
+import { listPossibleParts, type Plan, type PlannedPart, planOf, setUp, UnpreparedSeed } from '../plan.ts';
 import { type PreparedSystem, PreparedSystems } from '../prepared-system.ts';
 import type { Plan as ChangePlan } from '../simulate-change.ts';
 import { streamTrace } from '../stream-trace.ts';
@@ -284,7 +284,7 @@ serveThread<WorkerStart, WorkerOrder, WorkerMessage>((port, { shared }) => {
     try {
       worker.follow(order);
     } catch (error) {
-      port.post(bugMessage(error));
+      port.post(error instanceof UnpreparedSeed ? { kind: 'refused', findings: error.findings } : bugMessage(error));
     }
   };
 });

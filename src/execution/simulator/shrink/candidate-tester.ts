@@ -78,14 +78,15 @@ export class CandidateTester {
   /**
    * Finds a run of the candidate with the same failure. Removing a part shifts all later random numbers, so nearby
    * seeds are tried after the candidate's own, until they have cost `work` runs of the original. A smaller candidate
-   * thus gets more seeds. Returns null if none fails, or if `share` of the budget is spent.
+   * thus gets more seeds. Returns null if none fails, or if `share` of the budget is spent. A system that is prepared
+   * for its seed keeps that seed.
    */
   failing(candidate: Scenario, work = 0, share = 1): ScenarioRun | null {
     if (!this.isAllowed(candidate)) return null;
     const own = candidate.seed ?? 1;
     const digests = new Set<string>();
     let cost = 0;
-    for (let step = -1; step < 0 || work > 0; step += 1) {
+    for (let step = -1; step < 0 || (work > 0 && !this.setup.prepareSeed); step += 1) {
       const seed = step < 0 ? own : neighbour(this.failure.seed ?? own, step);
       if (step >= 0 && seed === own) continue;
       const scenario = { ...candidate, seed };

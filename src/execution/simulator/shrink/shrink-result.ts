@@ -1,7 +1,7 @@
 import type { Finding } from '../../../base/finding.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { ScenarioResult } from '../result.ts';
-import type { ScenarioSetup } from '../scenario-setup.ts';
+import { type ScenarioSetup, setUpSeed } from '../scenario-setup.ts';
 import { firstErrors } from '../verdicts/findings.ts';
 import type { Tallied } from '../verdicts/tally.ts';
 import { verdictsOf } from '../verdicts/verdicts.ts';
@@ -38,7 +38,7 @@ export function shrinkResult(
     const share = failures.length - turn;
     const budget = { runs: Math.max(1, Math.floor((runs - spent) / share)), events: maxEvents / failures.length };
     const made = shrink(
-      setup,
+      setUpSeed(setup, failure.seed ?? 1),
       failure,
       budget,
       hooks,

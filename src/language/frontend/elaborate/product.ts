@@ -26,7 +26,7 @@ import type { Scope } from './scope.ts';
 import { elaborateServes } from './serves.ts';
 import { productSharding } from './sharding.ts';
 import { type ProductParts, specialize } from './specialize.ts';
-import { valueSymbol, withDelay } from './symbols.ts';
+import { valueSymbol, withDelay, withSeedIndex } from './symbols.ts';
 
 /** The parts of a product that a `run` line refers to. Everything else in a system refers to its protocol. */
 export interface ElaboratedProduct {
@@ -208,7 +208,7 @@ class ProductElaborator {
     const isRange = node.allowed?.$type === 'Binary' && node.allowed.operator === '..';
     const allowed =
       node.allowed && elaborateExpression(node.allowed, isRange ? rangeOf(type) : listOf(type), this.pure('constant'), context);
-    const value = node.value ? elaborateExpression(node.value, type, withDelay(this.pure('constant')), context) : null;
+    const value = node.value ? elaborateExpression(node.value, type, withSeedIndex(withDelay(this.pure('constant'))), context) : null;
     const declaration = context.declare('parameter', node, textOf(node).replace(/\s+/g, ' '), type);
     context.hover(declaration.nameSpan, type);
     const takesNumbers =

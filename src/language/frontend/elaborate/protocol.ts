@@ -61,7 +61,7 @@ import { elaborateSpreads } from './spreads.ts';
 import { StateInfo } from './state.ts';
 import { reportOpenType } from './statements.ts';
 import { elaborateStores } from './stores.ts';
-import { baseScope, valueSymbol } from './symbols.ts';
+import { baseScope, valueSymbol, withSeedIndex } from './symbols.ts';
 import { type ResolveUse, useCode, useSymbol } from './used.ts';
 
 /*
@@ -292,7 +292,7 @@ class ProtocolElaborator {
   private parameter(node: Parameter): ParameterCode {
     const { context } = this;
     const type = node.type ? resolveType(node.type, this.scope, context) : ERROR;
-    const value = node.value ? elaborateExpression(node.value, type, this.pure('constant'), context) : null;
+    const value = node.value ? elaborateExpression(node.value, type, withSeedIndex(this.pure('constant')), context) : null;
     const given = node.value ? ` = ${context.textOf(spanOf(node.value))}` : '';
     const declaration = context.declare('parameter', node, `${node.name}: ${typeToString(type)}${given}`, type);
     context.hover(declaration.nameSpan, type);

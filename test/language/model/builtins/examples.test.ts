@@ -7,7 +7,7 @@ import { distributionFunctions, functions, isRunFunction } from '../../../../src
 import { generators } from '../../../../src/language/model/builtins/generators.ts';
 import { methods, recordMethods } from '../../../../src/language/model/builtins/methods.ts';
 import { metrics, reachable, statistics, violated } from '../../../../src/language/model/builtins/metrics.ts';
-import { byzantineMembers, deploymentNames, givenNames, memberNames } from '../../../../src/language/model/builtins/names.ts';
+import { byzantineMembers, defaultNames, deploymentNames, givenNames, memberNames } from '../../../../src/language/model/builtins/names.ts';
 import { questions } from '../../../../src/language/model/builtins/questions.ts';
 import { signaturePattern } from '../../../../src/language/model/builtins/signature.ts';
 import type { WordEntry } from '../../../../src/language/model/builtins/word.ts';
@@ -98,6 +98,9 @@ describe('names', () => {
   });
   it.each(entries(deploymentNames))('%s', (_, { example }) => {
     expect(codesOf(`protocol P { ${example} }`)).toEqual([]);
+  });
+  it.each(entries(defaultNames))('%s', (_, { example }) => {
+    expect(codesOf(example)).toEqual([]);
   });
   it('byzantine in an adversary', () => {
     const adversary = `adversary A for P { on start { ${byzantineMembers.example} } }`;
