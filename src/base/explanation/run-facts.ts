@@ -128,6 +128,8 @@ type RunCause =
   | { readonly kind: 'wrong-side'; readonly client: string; readonly name: string }
   | { readonly kind: 'faulty-target'; readonly names: readonly string[]; readonly count: number; readonly failed: number }
   | { readonly kind: 'failover-setting'; readonly name: string; readonly value: number }
+  /** The members that never emit an event. */
+  | { readonly kind: 'unreached'; readonly names: readonly string[] }
   /** The node that completes the share of a spread, and how long the fastest path to it is. */
   | { readonly kind: 'last-reached'; readonly name: string; readonly origin: string; readonly distance: number | null }
   /** For each value, on average over the members that send anything. */

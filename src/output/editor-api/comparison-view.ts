@@ -59,8 +59,17 @@ export interface LoadCurve {
   readonly holdsUpTo: number | null;
   readonly isOpen: boolean;
   readonly limitedBy: readonly string[] | null;
-  /** By ascending rate, without the runs that measured nothing. A partial value is that of a run which the search ended early. */
-  readonly points: readonly { readonly rate: number; readonly value: number; readonly run: RunChoice; readonly isPartial?: boolean }[];
+  /** By ascending rate, without the runs that measured nothing. */
+  readonly points: readonly LoadPoint[];
+}
+
+export interface LoadPoint {
+  readonly rate: number;
+  /** Null for never. */
+  readonly value: number | null;
+  readonly run: RunChoice;
+  /** Whether the search ended the run early. */
+  readonly isPartial?: boolean;
 }
 
 /** What it takes to repeat one run of a scenario. */

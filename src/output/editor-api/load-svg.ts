@@ -23,6 +23,8 @@ interface Axis {
 
 const margin = { top: 26, right: 8, bottom: 24 } as const;
 const markWidth: number = 22;
+/** The room above the highest value for the level `never`. */
+const neverGap: number = 24;
 
 /** A curve for each alternative: solid while the scenario holds, with a ring at the largest such load. */
 export function drawLoadChart(chart: LoadChart, look: ChartLook): Shape {
@@ -32,6 +34,8 @@ export function drawLoadChart(chart: LoadChart, look: ChartLook): Shape {
 class ChartDrawing {
   private readonly loads: Axis;
   private readonly values: Axis;
+  /** The ticks of the values, and null for never. */
+  private readonly levels: readonly (number | null)[];
   private readonly area: Area;
   private readonly goalLine: readonly Point[];
   private readonly labels: CurveLabels;
@@ -43,8 +47,13 @@ class ChartDrawing {
     const { curves, goal } = chart;
     const points = curves.flatMap((curve) => curve.points);
     const rates = points.map(({ rate }) => rate);
-    this.values = buildValueAxis([...points.map(({ value }) => value), ...(goal === null ? [] : [goal])], look.height / 40);
-    const left = Math.ceil(8 + Math.max(...this.values.ticks.map((value) => textWidth(this.formatValue(value)))));
+    const values = points.map(({ value }) => value);
+    this.values = buildValueAxis(
+      [...values, goal].filter((value) => value !== null),
+      look.height / 40,
+    );
+    this.levels = [...this.values.ticks, ...(values.includes(null) ? [null] : [])];
+    const left = Math.ceil(8 + Math.max(...this.levels.map((value) => textWidth(this.formatValue(value)))));
     this.area = { left, right: look.width - margin.right, top: margin.top, bottom: look.height - margin.bottom };
     this.loads = buildLogAxis(rates, (look.width - left) / (1.5 * textWidth(formatLoad(Math.max(...rates)))));
     this.goalLine = goal === null ? [] : this.listEnds(goal);
@@ -68,7 +77,7 @@ class ChartDrawing {
 
   private drawAxes(): Shape[] {
     const { chart, look, area } = this;
-    const levels = this.values.ticks.flatMap((value) => [
+    const levels = this.levels.flatMap((value) => [
       drawLine(this.listEnds(value), { stroke: look.colors.grid }),
       shape('text', { x: area.left - 6, y: this.findY(value) + 4, 'text-anchor': 'end' }, this.formatValue(value)),
     ]);
@@ -129,7 +138,7 @@ class ChartDrawing {
     return box ? [drawText(box, 0, text)] : [];
   }
 
-  private listEnds(value: number): Point[] {
+  private listEnds(value: number | null): Point[] {
     return [this.area.left, this.area.right].map((x) => ({ x, y: this.findY(value) }));
   }
 
@@ -142,13 +151,16 @@ class ChartDrawing {
     return Math.round(left + (right - left) * this.loads.place(rate));
   }
 
-  private findY(value: number): number {
+  private findY(value: number | null): number {
     const { top, bottom } = this.area;
-    return Math.round(bottom - (bottom - top) * this.values.place(value));
+    if (value === null) return top;
+    const height = bottom - top - (this.levels.includes(null) ? neverGap : 0);
+    return Math.round(bottom - height * this.values.place(value));
   }
 
-  private formatValue(value: number): string {
+  private formatValue(value: number | null): string {
     const { unit } = this.chart;
+    if (value === null) return 'never';
     if (value === 0) return '0';
     return unit === 'rate' ? formatLoad(value) : formatQuantity(value, unit);
   }
@@ -170,7 +182,7 @@ function buildLogAxis(values: readonly number[], mostTicks: number): Axis {
 
 function buildValueAxis(values: readonly number[], mostTicks: number): Axis {
   const least = Math.min(...values);
-  const most = Math.max(...values) || 1;
+  const most = Math.max(0, ...values) || 1;
   if (least > 0 && most > 5 * least) return buildLogAxis(values, mostTicks);
   const power = 10 ** Math.floor(Math.log10(most));
   const step = [0.2, 0.5, 1, 2].map((factor) => factor * power).find((each) => most <= 5 * each)!;

@@ -47,6 +47,7 @@ export const runFacts: FactTable<RunFact> = {
     label: (fact) => `${countFailed(fact)} to ${listNames(fact.names)}`,
   },
   'failover-setting': { sentence: ({ name, value }) => `its failover time depends on ${quote(name)}, which is ${formatTime(value, 6)}` },
+  unreached: { sentence: ({ names }) => `it never reaches ${listNames(names)}` },
   'last-reached': {
     sentence: ({ name, origin, distance }) =>
       `the last of them is ${quote(name)}${distance === null ? '' : `, whose fastest path from ${quote(origin)} takes ${formatTime(distance)}`}`,

@@ -1,8 +1,10 @@
 // Finds the faults behind a harm. A cause is named only if it follows from which nodes were up, or from where the calls went.
+// A fault is named only if such a cause, or the times of the calls, tie the harm to it.
 
 import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { FaultKind } from '../../../base/explanation/trigger.ts';
 import { groupBy } from '../../../base/group-by.ts';
+import type { Metric } from '../../../language/model/metric.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { sumCalls } from '../verdicts/metrics.ts';
 import type { Blame, ObservedRun } from './account.ts';
@@ -19,6 +21,8 @@ const hindrances: readonly FaultKind[] = ['slow', 'drift', 'messages'];
 
 /** A fault explains failed calls if it has hit at least this share of them. */
 const tellingShare = 0.25;
+/** Calls must also fare badly this many times as often with the fault as without it. */
+const tellingFactor: number = 2;
 
 /** The faults with which a period began. Calls that were in flight when a fault began start slightly before it. */
 export function listFaultsAtStart(faults: readonly InjectedFault[], { from, to }: Period): InjectedFault[] {
@@ -27,11 +31,26 @@ export function listFaultsAtStart(faults: readonly InjectedFault[], { from, to }
 }
 
 /** The faults during which many of these calls were in flight, or else those before the first call. */
-export function listFaultsDuring(faults: readonly InjectedFault[], calls: Calls): InjectedFault[] {
-  const countHit = ({ from, to }: Period): number =>
-    calls.filter(({ invokedAt, answeredAt }) => invokedAt < to && Math.max(invokedAt, answeredAt) >= from).length;
-  const telling = faults.filter((fault) => countHit(fault) >= tellingShare * calls.length);
+function listFaultsDuring(faults: readonly InjectedFault[], calls: Calls): InjectedFault[] {
+  const telling = faults.filter((fault) => calls.filter((call) => overlaps(call, fault)).length >= tellingShare * calls.length);
   return telling.length > 0 ? telling : listFaultsAtStart(faults, periodOf(calls));
+}
+
+function overlaps({ invokedAt, answeredAt }: Calls[number], { from, to }: Period): boolean {
+  return invokedAt < to && Math.max(invokedAt, answeredAt) >= from;
+}
+
+/** The faults without which calls fared better than the harmed ones. The record says nothing about a fault that all calls have met. */
+function listFaultsThatMatter({ faults, calls }: ObservedOperation, harmed: Calls): InjectedFault[] {
+  const waitOf = ({ invokedAt, answeredAt }: Calls[number]): number => (answeredAt < 0 ? Infinity : answeredAt - invokedAt);
+  const leastWait = harmed.reduce((least, call) => Math.min(least, waitOf(call)), Infinity);
+  const shareOfHarmed = (some: Calls): number => sumCalls(some.filter((call) => waitOf(call) >= leastWait)) / sumCalls(some);
+  const isWorseDuring = (period: Period): boolean => {
+    const parts = groupBy(calls, (call) => overlaps(call, period));
+    return parts.size === 2 && shareOfHarmed(parts.get(true)!) > tellingFactor * shareOfHarmed(parts.get(false)!);
+  };
+  // A harm can outlast its fault.
+  return listFaultsDuring(faults, harmed).filter((fault) => isWorseDuring(fault) || isWorseDuring({ from: fault.from, to: Infinity }));
 }
 
 /** Keeps those of the faults that have taken away what the root cause lacks. */
@@ -76,7 +95,8 @@ export function blameWait(run: ObservedRun, { deployment, longestWait, stranding
 }
 
 /** Why these calls failed or were slow. */
-export function blameCalls(run: ObservedRun, { deployment, stranding, faults }: ObservedOperation, calls: Calls): Blame {
+export function blameCalls(run: ObservedRun, operation: ObservedOperation, calls: Calls): Blame {
+  const { deployment, stranding, faults } = operation;
   const hasMost = ({ from, to }: Period): boolean =>
     2 * calls.filter(({ invokedAt }) => from <= invokedAt && invokedAt < to).length > calls.length;
   const outage = listOutagesOf(run, deployment).find(hasMost);
@@ -86,7 +106,7 @@ export function blameCalls(run: ObservedRun, { deployment, stranding, faults }: 
     blameTargets(
       run,
       calls.filter(({ answeredAt }) => answeredAt < 0),
-    ) ?? { faults: listFaultsDuring(faults, calls), causes: [] }
+    ) ?? { faults: listFaultsThatMatter(operation, calls), causes: [] }
   );
 }
 
@@ -100,6 +120,15 @@ function blameTargets(run: ObservedRun, failed: Calls): Blame | null {
     [...new Set(calls.map(({ target }) => target))].sort((a, b) => a - b),
   );
   return { faults, causes: [{ kind: 'faulty-target', names, nodes: names, count: sumCalls(calls), failed: sumCalls(failed) }] };
+}
+
+/** The faults that have hit all these members, or else all faults if a run without them meets the expectations about the metric. */
+export function listFaultsBehindSpread(run: ObservedRun, metric: Metric, unreached: readonly number[]): readonly InjectedFault[] {
+  const hit = new Set(run.faults.flatMap(({ nodes }) => nodes));
+  const missed = new Set(unreached);
+  if (missed.size > 0 && unreached.every((node) => hit.has(node)))
+    return run.faults.filter(({ nodes }) => nodes.some((node) => missed.has(node)));
+  return run.faults.length > 0 && run.isMetWithoutFaults?.(metric) ? run.faults : [];
 }
 
 /** The fault that affects a node at some time of a call. */

@@ -14,7 +14,7 @@ export function faultsBehind(
   faults: readonly InjectedFault[],
   callers: Iterable<number> = [],
 ): readonly InjectedFault[] {
-  if (graph === null || faults.length < 2) return faults;
+  if (graph === null || faults.length === 0) return faults;
   const parts = [...reliedOnBy(graph, [component])];
   // A domain can take down an external service or a backup, which has no nodes.
   const isPlaced =

@@ -4,8 +4,9 @@ import type { Explanation, Outcome, Subject } from '../../../base/explanation/ex
 import type { Limit } from '../../../base/explanation/run-facts.ts';
 import { isNetworkMetric, type Metric } from '../../../language/model/metric.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';
+import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { type Blame, explainHarm, explainHarmless, type ObservedRun } from './account.ts';
-import { blameAt, blameOutage, listOutagesOf } from './blame.ts';
+import { blameAt, blameOutage, listFaultsBehindSpread, listOutagesOf } from './blame.ts';
 
 /** The only metric of an expectation, with its value. */
 export interface Figure {
@@ -32,8 +33,10 @@ export function explainReach(run: ObservedRun, metric: Metric): Explanation | nu
   const outcome: Outcome = { kind: 'reaches', count: spread.reached, total: spread.members, by: spread.reachedAt };
   if (spread.reached === spread.members) return explainHarmless(run, subject, outcome);
   const causes = spread.explainUnreached();
-  const blame = causes.length > 0 ? blameAt(run, causes, run.faults, spread.reachedAt) : { faults: run.faults, causes };
-  return explainHarm(run, subject, outcome, blame);
+  if (causes.length > 0) return explainHarm(run, subject, outcome, blameAt(run, causes, run.faults, spread.reachedAt));
+  const names = nodeNames(run.system, spread.unreached);
+  const faults = listFaultsBehindSpread(run, metric, spread.unreached);
+  return explainHarm(run, subject, outcome, { faults, causes }, [{ kind: 'unreached', names, nodes: names }]);
 }
 
 function interpret({ system }: ObservedRun, { metric, value, limit }: Figure): [Subject, Outcome] {
@@ -71,7 +74,7 @@ function interpret({ system }: ObservedRun, { metric, value, limit }: Figure): [
 function blameFigure(run: ObservedRun, { metric, value, limit }: Figure): Blame {
   const causes = run.explainMetric(metric);
   if (isNetworkMetric(metric)) return blameAt(run, causes, run.faults, causes[0]?.at ?? 0);
-  if (metric.kind === 'time_to_reach') return { faults: value === Infinity ? run.faults : [], causes };
+  if (metric.kind === 'time_to_reach') return { faults: value === Infinity ? listFaultsBehindSpread(run, metric, []) : [], causes };
   const lacksWork = (metric.kind === 'count' || metric.kind === 'throughput') && value <= limit.value && limit.operator !== '<';
   if (!lacksWork || !('deployment' in metric)) return { faults: [], causes };
   const [outage] = listOutagesOf(run, metric.deployment);

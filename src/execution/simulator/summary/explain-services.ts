@@ -55,7 +55,7 @@ export function explainSlowRequests(
   limit: number,
 ): Explanation {
   const { faults, wait } = requests;
-  const blame = blameJam(requests) ?? { faults, causes: wait && 2 * wait.time >= time ? [wait] : [] };
+  const blame = blameJam(requests) ?? (wait && 2 * wait.time >= time ? { faults, causes: [wait] } : { faults: [], causes: [] });
   return explainHarm(run, nameSubject(run, requests.service), { kind: 'latency', statistic, time, limit }, blame, countFailures(requests));
 }
 
@@ -70,7 +70,7 @@ function blameRequests(run: ObservedRun, requests: ObservedRequests): Blame {
   const { service, jam, faults, failures: { from, to } = { from: 0, to: 0 } } = requests;
   const outage = run.outages.find((each) => each.name === service && each.from <= to && each.to >= from);
   if (outage && (!jam || outage.to - outage.from >= jam.to - jam.from)) return blameOutage(run, outage);
-  return blameJam(requests) ?? { faults: faults.filter((fault) => fault.from <= to && fault.to >= from), causes: [] };
+  return blameJam(requests) ?? { faults: listFaultsAtStart(faults, { from, to }), causes: [] };
 }
 
 /** A jam can begin after its fault has ended, when the retries arrive. */

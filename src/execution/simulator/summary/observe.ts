@@ -31,6 +31,8 @@ export interface Observations {
   readonly lostStores: readonly (string | undefined)[];
   /** How far each event has got. */
   readonly spreads: readonly ObservedSpread[];
+  /** Whether the run misses an expectation about a metric that it meets without its faults. Asking may cost a second run. */
+  readonly isMetWithoutFaults?: (metric: Metric) => boolean;
   readonly faults: readonly InjectedFault[];
   /** The longest first. Empty if the members change, because the declared quorums no longer apply then. */
   readonly outages: readonly InferredOutage[];
@@ -114,6 +116,7 @@ export interface ObservedSpread {
   /** How many of them have emitted it, and when the last of those first did. */
   readonly reached: number;
   readonly reachedAt: number;
+  readonly unreached: readonly number[];
   explainUnreached(): readonly Fact[];
 }
 
@@ -210,9 +213,18 @@ function observeSpreads({ kernel }: Calls): ObservedSpread[] {
   return kernel.hosts.flatMap(({ index: deployment, tallies, program, members }) =>
     tallies.map(({ nodes, reachedAt }, at) => {
       const isReached = (node: number): boolean => nodes[node] === 1;
-      const reached = members.filter(isReached).length;
+      const unreached = members.filter((node) => !isReached(node));
+      const reached = members.length - unreached.length;
       const explainUnreached = (): Fact[] => kernel.outageLog?.explainUnreached(members, isReached, reachedAt) ?? [];
-      return { deployment, event: program.events[at]?.name ?? '', members: members.length, reached, reachedAt, explainUnreached };
+      return {
+        deployment,
+        event: program.events[at]?.name ?? '',
+        members: members.length,
+        reached,
+        reachedAt,
+        unreached,
+        explainUnreached,
+      };
     }),
   );
 }

@@ -56,22 +56,24 @@ export function sweepSummary(all: readonly ScenarioResult[]): RunSummary | null 
   const [explanation = passed, ...others] = open.length > 0 ? [...failed, explainAll('not-checked', open)] : failed;
   const warned = explanation === passed ? results.find(({ summary }) => summary?.isWarning) : undefined;
   const besides = others.map(writeHeadline).map(toSentence).join(' ');
-  const seeds = new Set(results.map((result) => result.seeds.count));
   return {
     result: broken.length > 0 ? 'breaks' : open.length > 0 ? 'not-checked' : 'holds',
     ...(warned ? { isWarning: true } : { explanation }),
     sentence: warned ? `With ${warned.variant}: ${warned.summary?.sentence}` : toSentence(writeHeadline(explanation)),
     detail: besides,
     besides,
-    scope:
-      seeds.size > 1
-        ? ''
-        : first.seeds.count === 1
-          ? 'One seed for each value.'
-          : `The worst of ${counted(first.seeds.count, 'seed')} for each value.`,
+    scope: describeScope(results),
     links: [],
     picture: sweep,
   };
+}
+
+function describeScope(results: readonly ScenarioResult[]): string {
+  const schedule = results.find((result) => result.schedule)?.schedule;
+  if (schedule) return `The failures are from runs with schedule ${schedule}.`;
+  const [seeds = 0, other] = new Set(results.map((result) => result.seeds.count));
+  if (other !== undefined) return '';
+  return seeds === 1 ? 'One seed for each value.' : `The worst of ${counted(seeds, 'seed')} for each value.`;
 }
 
 /** Rates that are too high are no failure of a search. */
