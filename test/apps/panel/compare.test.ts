@@ -20,6 +20,7 @@ test('a green headline names only protocols that pass and survive, and that noth
     status: fc.constantFrom(...cellStatuses),
     value: fc.integer({ min: 1, max: 3 }),
     isLeast: fc.boolean(),
+    failedShare: fc.constantFrom(0, 0, 0.04, 0.05, 0.3),
   });
   const law = fc.property(fc.array(protocol, { minLength: 2, maxLength: 4 }), (drawn) => {
     const protocols = drawn.map((each, at) => ({ ...each, title: `P${at}`, text: '', figure: { ...each, text: `${each.value}` } }));
@@ -28,9 +29,15 @@ test('a green headline names only protocols that pass and survive, and that noth
     const [tone, text] = writeHeadline(view, rank(view, failure), failure);
     const possible = protocols.filter(({ result, status }) => result !== 'breaks' && status !== 'stops' && status !== 'unsafe');
     expect(tone === 'stops').toBe(possible.length === 0);
-    for (const named of protocols.filter(({ title }) => text.includes(title))) {
+    const passing = protocols.filter(({ result, status }) => result === 'holds' && cellStatuses.indexOf(status) < 3);
+    const isLossy = ({ failedShare }: (typeof protocols)[number]) => passing.some((rival) => failedShare >= rival.failedShare + 0.05);
+    const praise = text.split('fewer failed calls')[0]!;
+    for (const named of protocols.filter(({ title }) => praise.includes(title))) {
+      expect(isLossy(named)).toBe(false);
       expect([named.result, cellStatuses.indexOf(named.status) < 3]).toEqual(['holds', true]);
-      const better = possible.filter((each) => !text.includes(each.title) && (each.isLeast || each.value > named.value));
+      const better = possible.filter(
+        (each) => !praise.includes(each.title) && !isLossy(each) && (each.isLeast || each.value > named.value),
+      );
       if (tone === 'ok') expect(better).toEqual([]);
     }
   });
@@ -97,7 +104,7 @@ describe.skipIf(!hasBrowser)('in the panel', () => {
   test('without a search, it shows the table of `dsys run`', async () => {
     const view = await compare('Calm');
     await show(view);
-    expect(await read('[aria-label=Results] tbody :is(th, td)')).toEqual(view.table[1]);
+    expect(await read('[aria-label=Results] tbody :is(th, td)')).toEqual(view.table.slice(1).flat());
     await panel.page.getByRole('button', { name: 'Calm' }).click();
     expect(await read('h1')).toEqual(['✓ Ship has the lowest p50(latency(Put))']);
     await panel.page.getByRole('button', { name: 'Check', exact: true }).first().click();

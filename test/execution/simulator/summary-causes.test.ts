@@ -49,3 +49,40 @@ test('a chain that has halted is not said to make progress', () => {
     expect(healthy.verdicts.map(({ notChecked }) => notChecked)).toEqual([undefined, undefined, undefined]);
   }
 });
+
+function blamedIn(text: string) {
+  const { explanation } = resultOf('halted', () => text).summary!;
+  return explanation!.trigger.faults.flatMap(({ names }) => names);
+}
+
+test.each([
+  ['that fail anyway', 'asked mod 3 != 0', []],
+  ['that fail since the crash', 'refusing.size == 0', ['p[1]']],
+])('the record of calls decides whether a crash is named: calls %s', (_, condition, names) => {
+  const text = `protocol Echo { operation Ask()  var asked = 0  on op: Ask { asked += 1  if ${condition} { reply } } }
+  system S {
+    node user  node p[2]  run Echo on p
+    workload asks on user { call Ask() to p[0] with (rate: 20/s, timeout: 100ms) }
+    scenario T (duration: 6s, seeds: 1) { at 2s crash(p[1])  expect success(Ask) >= 90% }
+  }`;
+  expect(blamedIn(text)).toEqual(names);
+});
+
+test.each([
+  ['reach(Heard) >= 70%', 'p[1]', 9, ['p[1]']],
+  ['reach(Heard) >= 70%', 'p[4]', 2, []],
+  ['reach(Heard) >= 100%', 'p[4]', 9, ['p[4]']],
+  ['max(time_to_reach(Heard, 100%)) <= 5s', 'p[1]', 9, ['p[1]']],
+  ['max(time_to_reach(Heard, 100%)) <= 5s', 'p[4]', 2, []],
+])('a spread blames a fault only if it does better without: %s, %s crashes, %i hops', (goal, crashed, hops, names) => {
+  const text = `protocol Chain {
+    message News(hops: Int)
+    event Heard
+    timer begin
+    on start { if self == members.first { set begin after 1s } }
+    on timeout begin { send News(0) to self }
+    on m: News { emit Heard  if m.hops < min(${hops}, n - 1) { send News(m.hops + 1) to members.sorted_by(p => p)[m.hops + 1] } }
+  }
+  system S { node p[5]  run Chain on p  scenario T (duration: 8s, seeds: 1) { at 500ms crash(${crashed})  expect ${goal} } }`;
+  expect(blamedIn(text)).toEqual(names);
+});
