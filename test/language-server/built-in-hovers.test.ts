@@ -34,7 +34,11 @@ const words = (title: string) => sections.find((section) => section.title === ti
 
 /** By the title of a section, the texts into one of which each of its examples fits. */
 const places: readonly (readonly [RegExp, ...string[]])[] = [
-  [/^Names in|^Functions of|^Random|^Quorum|^Methods|^Requirements/, ...['on start { let x = § }', 'on start { § }', '§'].map(protocol)],
+  [
+    /^Names in|^Functions of|^Random|^Quorum|^Methods|^Requirements/,
+    ...['on start { let x = § }', 'on start { § }', '§'].map(protocol),
+    '§',
+  ],
   [/^Values of calls/, system('workload w on client { call Put(§) }')],
   [/^Targets of calls/, system('workload w on client { § }')],
   [/^Expectations|^Fault actions|^Byzantine/, system('scenario X { § }'), system('explore X { § }'), system('service A { § }')],

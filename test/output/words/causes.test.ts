@@ -58,7 +58,7 @@ test('a spread that a crash has cut short names the nodes behind it', () => {
     scenario X (duration: 3s) { at 1s crash(v[${crashed}])  at 2s call Flood() from v[0] to v[0]  expect reach(Heard) >= 90% }
   }`;
   expect(explainRun(write(9, 2)).facts).toMatchObject([{ kind: 'split', names: ['v[5]', 'v[6]'] }]);
-  expect(explainRun(write(1, 6)).facts).toMatchObject([{ kind: 'expected' }]);
+  expect(explainRun(write(1, 6))).toMatchObject({ trigger: { faults: [] }, facts: [{ kind: 'unreached' }] });
 });
 
 test('an outage that outlasts the crash of a cache says that it stays empty', () => {

@@ -31,6 +31,7 @@ export function runFactSamples(count: number): Fact[] {
     'wrong-side': [{ client: 'app', name: 'db' }],
     'faulty-target': [some, some + 3].map((failed) => ({ names, count: some, failed })),
     'failover-setting': [{ name: 'ttl', value: 30e9 }],
+    unreached: [{ names: ['a[0]', 'a[1]'] }],
     'last-reached': [90e6, null].map((distance) => ({ name: 'far', origin: 'near', distance })),
     'uplink-time': [{ time: 474e6 }],
     injected: [
