@@ -5,6 +5,7 @@ import { sweepSummary } from '../../src/execution/simulator/summary/sweep.ts';
 import { notCheckedIn } from '../../src/execution/simulator/verdicts/not-checked.ts';
 import type { CheckedFile } from '../../src/language/frontend/check-file.ts';
 import { externalRuns } from '../../src/language/model/external-runs.ts';
+import { searchSchedules } from '../../src/language/model/search-schedules.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import type { ComparisonView } from '../../src/output/editor-api/comparison-view.ts';
 import type { CompareParams } from '../../src/output/editor-api/messages.ts';
@@ -13,6 +14,7 @@ import { judgeMissing } from '../../src/output/report/report.ts';
 import { describeBounds } from '../../src/output/words/load-search.ts';
 import { defaultLimits, type RunProgress, type RunReport, type RunRequest } from '../../src/pipeline/api.ts';
 import { systemOverview } from '../../src/pipeline/overview.ts';
+import { foundBreak, isMeasurement, isSearchable, searchRunsDefault } from '../../src/pipeline/search.ts';
 import { defaultWorkers, SimulationPool } from '../../src/pipeline/workers/pool.ts';
 import { refuse } from '../host/refuse.ts';
 import { cancelled } from '../services/answer.ts';
@@ -82,12 +84,30 @@ async function runAll(requests: readonly RunRequest[], say: Say, token: Cancella
   const run = async (request: RunRequest): Promise<RunReport> => {
     const tell = (text: string): void => say(`${request.code.alternative!.title}: ${text}`, finished / requests.length);
     const onProgress = ({ bounds, done, total }: RunProgress): void => tell(bounds ? describeBounds(bounds) : `seed ${done} of ${total}`);
-    const report = await pool.run(request, { onProgress, signal: abort.signal });
+    const play = (asked: RunRequest): Promise<RunReport> => pool.run(asked, { onProgress, signal: abort.signal });
+    const report = await addOtherSchedules(request, await play(request), play);
     finished++;
     tell('done');
     return report;
   };
   return Promise.all(requests.map(run)).finally(() => pool.close());
+}
+
+/** As in `dsys run`, a protocol passes only if no adversarial order of messages breaks it. */
+async function addOtherSchedules(
+  request: RunRequest,
+  own: RunReport,
+  play: (request: RunRequest) => Promise<RunReport>,
+): Promise<RunReport> {
+  const { code, scenarios, runs } = request;
+  const scenario = code.scenarios.find(({ name }) => name === scenarios[0])!;
+  const hasPassed = own.stopped === 'no' && own.results.every(({ passed }) => passed);
+  if (!hasPassed || runs !== null || isMeasurement(code, scenario.name) || !isSearchable(code, scenario)) return own;
+  for (const schedule of searchSchedules) {
+    const { results } = await play({ ...request, runs: searchRunsDefault, schedule, safetyOnly: true, listsLeftOut: false });
+    if (results.some(foundBreak)) return { ...own, results: [...own.results, ...results.filter(({ passed }) => !passed)] };
+  }
+  return own;
 }
 
 function summarize({ results, findings }: RunReport): LastRun {

@@ -111,6 +111,21 @@ describe.skipIf(!hasBrowser)('in the panel', () => {
     expect(await lastOrigin()).toMatchObject({ system: 'Pair/Check', scenario: 'Calm', compares: false });
   });
 
+  test('a protocol that another schedule breaks fails, as in `dsys run`', async () => {
+    const racy = `protocol Order(isStrict: Bool) {
+      message Step(k: Int)  timer second  var last = 0  var wrong = false
+      on start { if self == members.first { broadcast Step(1)  set second after 5ms } }
+      on timeout second { broadcast Step(2) }
+      on m: Step { if m.k < last and isStrict { wrong = true }  last = m.k }
+      invariant InOrder { forall m in members: not m.wrong }
+    }
+    system Pair { node p[5]  run Order(true) or Order(false) on p  scenario Race (duration: 1s, seeds: 1) {} }`;
+    await panel.client.change(uri, racy);
+    const { table, protocols } = await compare('Race');
+    expect(table[1]).toEqual(['result', '✗ fails with schedule random', '✓ passes']);
+    expect(protocols.map(({ result }) => result)).toEqual(['breaks', 'holds']);
+  });
+
   test('an HTML report has the same page, and leads to the runs of a protocol', async () => {
     const folder = folderWith({ 'pair.dsys': twoServers });
     const command = [join(import.meta.dirname, '../../../dist/cli/dsys.cjs'), 'test', folder, '--format', 'html'];

@@ -53,8 +53,8 @@ function buildName(title: string, index: number, open: OpenRun): HTMLElement {
 function buildFigure({ measure }: ComparisonView, { result, figure }: ComparedProtocol): HTMLElement {
   if (measure === 'load' && result === 'holds' && figure) return h('td', {}, h('b', {}, figure.text));
   const text = { holds: 'passes', breaks: 'fails', 'not-checked': 'not checked' }[result];
-  const limit = measure === 'load' && result === 'breaks' && figure ? ` above ${figure.text}` : '';
-  return h('td', { class: result === 'breaks' && 'is-harmed' }, mark(toneOfVerdict[result]), ` ${text}${limit}`);
+  const limit = measure === 'load' && result === 'breaks' && figure ? `${figure.text}, then ` : '';
+  return h('td', { class: result === 'breaks' && 'is-harmed' }, mark(toneOfVerdict[result]), ` ${limit}${text}`);
 }
 
 function buildCell({ status, text }: ComparedFailure['cells'][number]): HTMLElement {

@@ -53,7 +53,7 @@ export function writeStanding(view: ComparisonView, protocol: Ranked): string {
 
 function tellResult({ measure }: ComparisonView, { result, figure }: Ranked): string {
   if (measure === 'load' && result === 'holds' && figure) return `meets the goals up to \`${figure.text}\``;
-  if (measure === 'load' && result === 'breaks' && figure) return `fails the scenario above \`${figure.text}\``;
+  if (measure === 'load' && result === 'breaks' && figure) return `meets the goals up to \`${figure.text}\`, and fails at a higher load`;
   const verb = { holds: 'passes', breaks: 'fails the scenario', 'not-checked': "isn't fully checked" }[result];
   return measure && measure !== 'load' && figure ? `${verb}, with ${measure.metric} at \`${figure.text}\`` : verb;
 }
