@@ -18,7 +18,7 @@ afterAll(() => {
 const flaws = ['none', 'lossy', 'mute', 'racy', 'broken'] as const;
 const drafts = fc.record({
   rivals: fc.uniqueArray(fc.constantFrom(...flaws), { minLength: 1, maxLength: 3 }),
-  vary: fc.constantFrom('', 'vary size in [3, 5]', 'vary load in [20/s, 400/s]', 'vary load in 20/s..400/s'),
+  vary: fc.constantFrom('', 'vary size in [3, 5]', 'vary load in [400/s, 20/s]', 'vary load in 20/s..400/s'),
   goal: fc.constantFrom('p99(latency(Ask)) <= 100ms', 'p50(latency(Ask)) <= 100ms', 'success(Ask) >= 50%'),
 });
 type Draft = typeof drafts extends fc.Arbitrary<infer Drawn> ? Drawn : never;
