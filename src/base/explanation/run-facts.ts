@@ -23,6 +23,17 @@ export interface CountedCalls {
   readonly total: number;
 }
 
+/** The calls that the nodes of one zone have made to an operation or a service, since `measure_from`. */
+export interface ZoneCalls {
+  /** The operation or service. */
+  readonly name: string;
+  readonly zone: string;
+  readonly calls: number;
+  readonly failed: number;
+  /** The latency of the good calls. Null if there is none. */
+  readonly median: number | null;
+}
+
 /** The subject is the client whose result no order of the calls explains. An earlier `client` is null if it is the same one. */
 export type HistoryOutcome =
   | {
@@ -117,6 +128,8 @@ type RunCause =
   | { readonly kind: 'wrong-side'; readonly client: string; readonly name: string }
   | { readonly kind: 'faulty-target'; readonly names: readonly string[]; readonly count: number; readonly failed: number }
   | { readonly kind: 'failover-setting'; readonly name: string; readonly value: number }
+  /** The members that never emit an event. */
+  | { readonly kind: 'unreached'; readonly names: readonly string[] }
   /** The node that completes the share of a spread, and how long the fastest path to it is. */
   | { readonly kind: 'last-reached'; readonly name: string; readonly origin: string; readonly distance: number | null }
   /** For each value, on average over the members that send anything. */

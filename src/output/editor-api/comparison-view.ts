@@ -22,6 +22,8 @@ export interface ComparedProtocol {
   readonly title: string;
   readonly system: string;
   readonly result: 'holds' | 'breaks' | 'not-checked';
+  /** The share of its calls that fail, in the worst run. */
+  readonly failedShare: number;
   /** By the `measure`. With `isLeast`, the true value may be higher. */
   readonly figure: { readonly value: number; readonly text: string; readonly isLeast: boolean } | null;
   /** The run that decides. */
@@ -57,8 +59,17 @@ export interface LoadCurve {
   readonly holdsUpTo: number | null;
   readonly isOpen: boolean;
   readonly limitedBy: readonly string[] | null;
-  /** By ascending rate, without the runs that measured nothing. A partial value is that of a run which the search ended early. */
-  readonly points: readonly { readonly rate: number; readonly value: number; readonly run: RunChoice; readonly isPartial?: boolean }[];
+  /** By ascending rate, without the runs that measured nothing. */
+  readonly points: readonly LoadPoint[];
+}
+
+export interface LoadPoint {
+  readonly rate: number;
+  /** Null for never. */
+  readonly value: number | null;
+  readonly run: RunChoice;
+  /** Whether the search ended the run early. */
+  readonly isPartial?: boolean;
 }
 
 /** What it takes to repeat one run of a scenario. */

@@ -144,6 +144,7 @@ function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scen
     })),
     ...(result.search && { search: searchOf(result.search, result) }),
     runs: result.runs,
+    failedCalls: result.failedCalls,
     explored: result.explored ?? null,
     coverage: result.coverage
       ? {
@@ -153,6 +154,7 @@ function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scen
       : null,
     cause: result.cause ? writeCause(result.cause.explanation) : null,
     sentence: result.summary ? writeGist(result.summary) : null,
+    ...(result.summary?.zones && { zones: result.summary.zones }),
     shown: shown && {
       seed: shown.seed,
       digest: shown.digest,
@@ -175,6 +177,7 @@ function searchOf({ trials, ...found }: LoadSearchReport, { utilization }: Scena
       rate,
       result: resultOfScenario(result),
       measured: result.verdicts.flatMap(({ measured = [] }) => measured),
+      failedCalls: result.failedCalls,
       isPartial: result.isPartial === true,
     })),
   };

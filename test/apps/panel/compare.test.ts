@@ -20,6 +20,7 @@ test('a green headline names only protocols that pass and survive, and that noth
     status: fc.constantFrom(...cellStatuses),
     value: fc.integer({ min: 1, max: 3 }),
     isLeast: fc.boolean(),
+    failedShare: fc.constantFrom(0, 0, 0.04, 0.05, 0.3),
   });
   const law = fc.property(fc.array(protocol, { minLength: 2, maxLength: 4 }), (drawn) => {
     const protocols = drawn.map((each, at) => ({ ...each, title: `P${at}`, text: '', figure: { ...each, text: `${each.value}` } }));
@@ -28,9 +29,15 @@ test('a green headline names only protocols that pass and survive, and that noth
     const [tone, text] = writeHeadline(view, rank(view, failure), failure);
     const possible = protocols.filter(({ result, status }) => result !== 'breaks' && status !== 'stops' && status !== 'unsafe');
     expect(tone === 'stops').toBe(possible.length === 0);
-    for (const named of protocols.filter(({ title }) => text.includes(title))) {
+    const passing = protocols.filter(({ result, status }) => result === 'holds' && cellStatuses.indexOf(status) < 3);
+    const isLossy = ({ failedShare }: (typeof protocols)[number]) => passing.some((rival) => failedShare >= rival.failedShare + 0.05);
+    const praise = text.split('fewer failed calls')[0]!;
+    for (const named of protocols.filter(({ title }) => praise.includes(title))) {
+      expect(isLossy(named)).toBe(false);
       expect([named.result, cellStatuses.indexOf(named.status) < 3]).toEqual(['holds', true]);
-      const better = possible.filter((each) => !text.includes(each.title) && (each.isLeast || each.value > named.value));
+      const better = possible.filter(
+        (each) => !praise.includes(each.title) && !isLossy(each) && (each.isLeast || each.value > named.value),
+      );
       if (tone === 'ok') expect(better).toEqual([]);
     }
   });
@@ -97,11 +104,26 @@ describe.skipIf(!hasBrowser)('in the panel', () => {
   test('without a search, it shows the table of `dsys run`', async () => {
     const view = await compare('Calm');
     await show(view);
-    expect(await read('[aria-label=Results] tbody :is(th, td)')).toEqual(view.table[1]);
+    expect(await read('[aria-label=Results] tbody :is(th, td)')).toEqual(view.table.slice(1).flat());
     await panel.page.getByRole('button', { name: 'Calm' }).click();
     expect(await read('h1')).toEqual(['✓ Ship has the lowest p50(latency(Put))']);
     await panel.page.getByRole('button', { name: 'Check', exact: true }).first().click();
     expect(await lastOrigin()).toMatchObject({ system: 'Pair/Check', scenario: 'Calm', compares: false });
+  });
+
+  test('a protocol that another schedule breaks fails, as in `dsys run`', async () => {
+    const racy = `protocol Order(isStrict: Bool) {
+      message Step(k: Int)  timer second  var last = 0  var wrong = false
+      on start { if self == members.first { broadcast Step(1)  set second after 5ms } }
+      on timeout second { broadcast Step(2) }
+      on m: Step { if m.k < last and isStrict { wrong = true }  last = m.k }
+      invariant InOrder { forall m in members: not m.wrong }
+    }
+    system Pair { node p[5]  run Order(true) or Order(false) on p  scenario Race (duration: 1s, seeds: 1) {} }`;
+    await panel.client.change(uri, racy);
+    const { table, protocols } = await compare('Race');
+    expect(table[1]).toEqual(['result', '✗ fails with schedule random', '✓ passes']);
+    expect(protocols.map(({ result }) => result)).toEqual(['breaks', 'holds']);
   });
 
   test('an HTML report has the same page, and leads to the runs of a protocol', async () => {
