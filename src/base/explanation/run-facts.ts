@@ -23,6 +23,17 @@ export interface CountedCalls {
   readonly total: number;
 }
 
+/** The calls that the nodes of one zone have made to an operation or a service, since `measure_from`. */
+export interface ZoneCalls {
+  /** The operation or service. */
+  readonly name: string;
+  readonly zone: string;
+  readonly calls: number;
+  readonly failed: number;
+  /** The latency of the good calls. Null if there is none. */
+  readonly median: number | null;
+}
+
 /** The subject is the client whose result no order of the calls explains. An earlier `client` is null if it is the same one. */
 export type HistoryOutcome =
   | {

@@ -206,6 +206,14 @@ export interface Scenario extends Location {
   readonly cause: string | null;
   /** What happened in the shown run, or null if there is no such run. */
   readonly sentence: string | null;
+  /** The zones whose callers fare differently in the run that `sentence` describes, the worst first. */
+  readonly zones?: readonly {
+    readonly name: string;
+    readonly zone: string;
+    readonly calls: number;
+    readonly failed: number;
+    readonly median: number | null;
+  }[];
 }
 
 export interface Verdict extends Location {

@@ -153,6 +153,7 @@ function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scen
       : null,
     cause: result.cause ? writeCause(result.cause.explanation) : null,
     sentence: result.summary ? writeGist(result.summary) : null,
+    ...(result.summary?.zones && { zones: result.summary.zones }),
     shown: shown && {
       seed: shown.seed,
       digest: shown.digest,

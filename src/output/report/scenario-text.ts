@@ -18,7 +18,7 @@ import { type ScenarioReport, scenarioName } from './report.ts';
 import { resultMark } from './result-mark.ts';
 import type { SourceLocator } from './sources.ts';
 import type { Style } from './style.ts';
-import { historyLines, summaryLines } from './summary-text.ts';
+import { historyLines, summaryLines, zoneLines } from './summary-text.ts';
 import { type EventText, eventsBefore } from './trace-text.ts';
 
 /** Events of the trace to show before a violation. */
@@ -54,6 +54,7 @@ export function renderScenario(report: ScenarioReport, places: SourceLocator, st
   ];
   if (result.shown && !verbose) lines.push(...lastSteps(result.shown, result, style));
   if (result.seeds.count > 0 || kind === 'breaks') lines.push(...verdictLines(result, style, verbose));
+  lines.push(...zoneLines(result, style));
   if (searched) lines.push(style.dim(`  ${searchedText(searched, verbose)}`));
   if (result.coverage) lines.push(...coverageLines(result.coverage, places, style));
   if (result.stopped === 'limit') lines.push(`  ${style.yellow('stopped by a limit')}`);

@@ -1,9 +1,11 @@
 import stringWidth from 'fast-string-width';
 import { printableLine } from '../../base/printable.ts';
 import { formatTime } from '../../base/units.ts';
+import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import { barText, historyLayout } from '../../execution/simulator/summary/history-layout.ts';
 import type { HistoryPicture, RunSummary } from '../../execution/simulator/summary/summary.ts';
 import { writeTimeline } from '../words/run-summary.ts';
+import { listZoneCells } from '../words/zone-calls.ts';
 import type { Style } from './style.ts';
 
 /** A wider picture would wrap in most terminals. */
@@ -22,6 +24,16 @@ export function summaryLines({ explanation, sentence, detail, besides = '', scop
     scope && style.dim(printableLine(scope)),
   ];
   return lines.filter(Boolean).map((line) => `  ${line}`);
+}
+
+/** A table of the zones whose callers fare differently. */
+export function zoneLines({ summary, shown }: ScenarioResult, style: Style): string[] {
+  if (!summary?.zones) return [];
+  const rows = summary.zones.map((zone) => listZoneCells(zone).map(printableLine));
+  const widths = [0, 1].map((column) => Math.max(0, ...rows.map((cells) => stringWidth(cells[column] ?? ''))));
+  const pad = (cell: string, column: number): string => cell + ' '.repeat(Math.max(0, (widths[column] ?? 0) - stringWidth(cell)));
+  const heading = style.dim(`  by the caller's zone, in seed ${summary.seed ?? shown?.seed}:`);
+  return [heading, ...rows.map((cells) => `    ${cells.map(pad).join('  ')}`)];
 }
 
 /** Conflicting calls as bars of text, in the order of events. There are no lines if the bars would be too wide. */

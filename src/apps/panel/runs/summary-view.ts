@@ -2,6 +2,7 @@
 
 import type { Span } from '../../../base/source.ts';
 import type { RunSummary, SweepRow } from '../../../execution/simulator/summary/summary.ts';
+import { listZoneCells } from '../../../output/words/zone-calls.ts';
 import { button, h, withCode } from '../shared/dom.ts';
 import { resultMark } from './figure.ts';
 import { historyFigure } from './history-figure.ts';
@@ -35,10 +36,18 @@ export function summaryView(summary: RunSummary, options: SummaryOptions = {}): 
       ...withCode(sentence),
     ),
     ...(detail || muted ? [h('p', {}, ...linked(summary, options), ' ', h('span', { class: 'run-muted' }, ...withCode(muted)))] : []),
+    ...(summary.zones ? [zoneTable(summary.zones)] : []),
     ...(picture?.kind === 'timeline' ? [timelineFigure(picture)] : []),
     ...(picture?.kind === 'history' ? [historyFigure(picture)] : []),
     ...(picture?.kind === 'sweep' ? [sweepTable(picture, options.open, options.current)] : []),
   );
+}
+
+function zoneTable(zones: NonNullable<RunSummary['zones']>): HTMLElement {
+  const rows = zones
+    .map(listZoneCells)
+    .map(([callers, ...cells]) => h('tr', {}, h('th', { scope: 'row' }, callers), ...cells.map((cell) => h('td', {}, cell))));
+  return h('table', { class: 'run-zones', 'aria-label': "Calls by the caller's zone" }, h('tbody', {}, ...rows));
 }
 
 function linked({ detail, links }: RunSummary, { reveal }: SummaryOptions): (Node | string)[] {

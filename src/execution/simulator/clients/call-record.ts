@@ -1,5 +1,6 @@
 /* One row for each call to an operation or a service. Every figure about calls is read from these rows. Times are in ns. */
 
+import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Period } from '../summary/summary.ts';
 
 /** An `open` call can still be answered in time when the run ends. `refused` includes the answers that `fails:` names. */
@@ -33,7 +34,6 @@ const heldFlag: number = 4;
 
 /** The rows are columns, because requests can be millions. */
 export class CallRecord {
-  readonly sources: CallSource[] = [];
   length: number = 0;
   private source: Int32Array;
   private start: Float64Array;
@@ -48,6 +48,7 @@ export class CallRecord {
   constructor(
     readonly run: Period,
     capacity: number,
+    readonly sources: CallSource[] = [],
   ) {
     this.source = new Int32Array(capacity);
     this.start = new Float64Array(capacity);
@@ -121,6 +122,19 @@ export class CallRecord {
   /** Whether a call was still open at `measure_from`, or came later. */
   readonly isMeasured: RowFilter = (row) => this.endOf(row) >= this.run.from;
 
+  readonly isServed: RowFilter = (row) => this.isMeasured(row) && this.isGood(row);
+
+  /** A record for each key, with the same sources. Those without a key are left out. */
+  splitBy<Key>(findKey: (source: CallSource) => Key | undefined): Map<Key, CallRecord> {
+    const parts = new Map<Key, CallRecord>();
+    const bySource = this.sources.map((source) => {
+      const key = findKey(source);
+      return key === undefined ? undefined : getOrInsert(parts, key, () => new CallRecord(this.run, 0, this.sources));
+    });
+    for (let row = 0; row < this.length; row++) bySource[this.source[row] as number]?.copy(this, row);
+    return parts;
+  }
+
   /** The calls of each outcome, where a bundle counts as all of its calls. */
   count(filter: RowFilter = this.isMeasured): CallCounts {
     const counts: Record<CallOutcome, number> = { open: 0, good: 0, refused: 0, unanswered: 0 };
@@ -154,6 +168,13 @@ export class CallRecord {
       to = Math.max(to, this.startOf(row));
     }
     return from <= to ? { from, to } : undefined;
+  }
+
+  private copy(from: CallRecord, row: number): void {
+    const own = this.add(from.source[row] as number, from.startOf(row), 'open');
+    this.state[own] = from.state[row] as number;
+    this.end[own] = from.endOf(row);
+    if (from.targets.length > 0) this.describe(from.targetOf(row), from.sizeOf(row));
   }
 
   private grow(): void {

@@ -2,11 +2,13 @@
 
 import type { Fact, FactOf } from '../../../base/explanation/explanation.ts';
 import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
+import type { ZoneCalls } from '../../../base/explanation/run-facts.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { excessOf } from '../../../language/model/fault-budget.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
+import type { CallRecord } from '../clients/call-record.ts';
 import type { Call, Calls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import { explainFullUplink } from '../monitors/full-uplink.ts';
@@ -20,6 +22,7 @@ import type { Conflict } from './history.ts';
 import type { InferredOutage, OutageLog } from './inferred-outages.ts';
 import { isOutage } from './noticed-outage.ts';
 import type { ExplainedPeriod, Period } from './summary.ts';
+import { measureZones } from './zone-calls.ts';
 
 export interface Observations {
   readonly operations: readonly ObservedOperation[];
@@ -36,6 +39,7 @@ export interface Observations {
   readonly events: readonly { readonly time: number; readonly deployment: number; readonly node: string; readonly name: string }[];
   /** For each expectation, the calls that violate its consistency criterion. */
   readonly conflicts: readonly (Conflict | undefined)[];
+  listZones?(): readonly ZoneCalls[];
   /** What decides the value of a metric of a network or a spread. */
   explainMetric(metric: Metric): readonly Fact[];
   /** The member whose uplink is full at the end of the run, if any. */
@@ -51,6 +55,7 @@ export interface ObservedOperation {
   readonly name: string;
   /** Whether the protocol declares that it stores a value. */
   readonly isWrite: boolean;
+  readonly record: CallRecord;
   /** The calls that count for the metrics, in the order of invocation. `target` is the node of the last attempt. */
   readonly calls: readonly {
     readonly invokedAt: number;
@@ -130,12 +135,20 @@ export function observe(
   };
   const sent = kernel.services?.sent;
   const log = changesMembers(calls, applied) ? null : kernel.outageLog;
+  const operations = [...byOperation.values()]
+    .map((made) => observedOperation(calls, sample, made, applied, faultsOf(made), log))
+    .sort((a, b) => a.deployment - b.deployment);
   return {
     outages: log?.outages(faults) ?? [],
     exceedsModels: system.faultModels.length > 0 && system.faultModels.every(exceeds),
-    operations: [...byOperation.values()]
-      .map((made) => observedOperation(calls, sample, made, applied, faultsOf(made), log))
-      .sort((a, b) => a.deployment - b.deployment),
+    operations,
+    listZones: () => [
+      ...operations.flatMap(({ name, record }) => measureZones(system, name, record)),
+      ...[...(sent?.requests.log.records ?? [])].flatMap(([service, record]) => {
+        const name = system.services[service]?.name;
+        return name === undefined ? [] : measureZones(system, name, record);
+      }),
+    ],
     services: [...(sample.estimates ?? [])].flatMap(([key, { outages, outage, doubt }]) => {
       const name = key.slice(estimateKey({ kind: 'downtime', service: 0, name: '' }).length);
       const service = listMeasurable(system).indexOf(name);
@@ -253,6 +266,7 @@ function observedOperation(
     operation,
     name: kernel.hosts.length > 1 ? `${host.deployment.called}.${operation}` : operation,
     isWrite: host.program.stores.some((store) => store.operation === index),
+    record,
     calls: counting.map((call) => ({
       invokedAt: call.invokedAt,
       answeredAt: call.answeredAt,

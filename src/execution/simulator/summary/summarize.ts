@@ -26,6 +26,7 @@ import type { RunSummary } from './summary.ts';
 import { timelineOf, type Watched } from './timeline.ts';
 import { type Account, accountForPass } from './unjudged-harm.ts';
 import type { worstSeed } from './worst-seed.ts';
+import { summarizeZones } from './zone-calls.ts';
 
 interface Told extends Partial<Omit<RunSummary, 'result' | 'detail'>> {
   readonly sentence: string;
@@ -101,6 +102,7 @@ export function summarize(
     detail: [...details, ...open].filter(Boolean).join(' '),
     scope: [told.scope ?? '', count > 1 ? seeds : ''].filter(Boolean).join(' '),
     links: told.links ?? [],
+    ...summarizeZones(observations?.listZones?.()),
     picture: told.picture ?? timelineOf({ ...run, services }, watched, shown.end),
   };
 }

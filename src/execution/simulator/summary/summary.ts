@@ -2,7 +2,7 @@
 // all render. Times are simulated nanoseconds.
 
 import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
-import type { Limit } from '../../../base/explanation/run-facts.ts';
+import type { Limit, ZoneCalls } from '../../../base/explanation/run-facts.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Result } from '../../../base/statement.ts';
 
@@ -37,6 +37,10 @@ export interface RunSummary {
   readonly namesSeed?: boolean;
   /** Phrases of `detail` that refer to the specification. */
   readonly links: readonly { readonly text: string; readonly span: Span }[];
+  /** The zones whose callers fare differently, the worst first. Absent if there are none. */
+  readonly zones?: readonly ZoneCalls[];
+  /** Each zone with enough calls to compare, whether or not they differ. Absent if there are none. */
+  readonly allZones?: readonly ZoneCalls[];
   readonly picture: Timeline | HistoryPicture | Sweep | null;
 }
 
