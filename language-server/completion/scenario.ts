@@ -174,6 +174,7 @@ function subjectsOf({ declaration, of }: ExpectationWord, names: NamesAt): Decla
     ...(kinds.includes('service') ? subjects('Service', names) : []),
     ...(kinds.includes('operation') ? subjects('Operation', names) : []),
     ...(declaration.name === 'downtime' || declaration.name === 'lost_data' ? names.deployments() : []),
+    ...(kinds.includes('workload') ? names.ofSystem('workload') : []),
   ];
 }
 

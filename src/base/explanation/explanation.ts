@@ -42,6 +42,8 @@ export interface Subject {
   readonly name: string;
   /** Its nodes, if the name alone is ambiguous. */
   readonly on?: readonly string[];
+  /** Set if only some callers or emitters were measured: `eu`, or the name of a workload. */
+  readonly callers?: string;
   /** Set if the model has been filled with the facts of one of several environments. */
   readonly environment?: string;
 }

@@ -87,6 +87,7 @@ export type RunOutcome =
   /** The subject is an operation or, with `isOfWrites`, its deployment. */
   | ({ readonly kind: 'stalls'; readonly isOfWrites: boolean } & MeasuredTime)
   | ({ readonly kind: 'calls-fail'; readonly count: number } & CountedCalls)
+  /** `count` calls are still open, and aren't among the `total`. */
   | ({ readonly kind: 'calls-overdue'; readonly count: number } & CountedCalls)
   | ({ readonly kind: 'calls-answered'; readonly slowest: number } & CountedCalls)
   | ({ readonly kind: 'latency'; readonly statistic: string } & MeasuredTime)
@@ -146,14 +147,22 @@ type RunCourse =
   /** Without an event, the fault has ended. */
   | { readonly kind: 'resumes'; readonly event: { readonly name: string; readonly node: string } | null }
   | { readonly kind: 'lost-writes'; readonly count: number }
+  /** They count as good calls. */
+  | {
+      readonly kind: 'empty-answers';
+      readonly name: string;
+      readonly reply: 'false' | 'none';
+      readonly count: number;
+      readonly total: number;
+    }
   | { readonly kind: 'usual-latency'; readonly median: number }
   | { readonly kind: 'activity'; readonly calls: number; readonly answered: number; readonly messages: number; readonly duration: number };
 
 /** What the scenario makes of it. */
 type RunJudgement =
   | { readonly kind: 'expected'; readonly value: number; readonly limit: Limit; readonly isMet: boolean }
-  /** Failed calls make a latency infinite. */
-  | { readonly kind: 'never-answered'; readonly name: string; readonly limit: Limit }
+  /** Failed calls make a latency infinite. `name` and `on` are as its line writes them. */
+  | { readonly kind: 'never-answered'; readonly name: string; readonly on?: string | undefined; readonly limit: Limit }
   | { readonly kind: 'missed-deadline'; readonly property: string; readonly due: number; readonly isExpected: boolean }
   | { readonly kind: 'failing-seeds'; readonly count: number; readonly total: number; readonly seed: number }
   | { readonly kind: 'worst-run'; readonly seed: number; readonly value: number; readonly limit: Limit }

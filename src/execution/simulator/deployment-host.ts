@@ -23,8 +23,8 @@ export interface EventTally {
   firstAt: number;
   /** When it last occurred at a new node, in ns, or -1. */
   reachedAt: number;
-  /** 1 for each node that emitted it. */
-  readonly nodes: Uint8Array;
+  /** How often each node emitted it. */
+  readonly nodes: Uint32Array;
   /** Its first occurrences, up to `maxKeptEvents`. */
   readonly first: { readonly time: number; readonly node: number }[];
 }
@@ -93,7 +93,7 @@ export class DeploymentHost implements Host {
     this.settings = new Int32Array(timers);
     this.randoms = new Array<Random | undefined>(nodes);
     this.instances = kernel.system.nodes.map(() => undefined);
-    this.tallies = program.events.map(() => ({ count: 0, firstAt: -1, reachedAt: -1, nodes: new Uint8Array(nodes), first: [] }));
+    this.tallies = program.events.map(() => ({ count: 0, firstAt: -1, reachedAt: -1, nodes: new Uint32Array(nodes), first: [] }));
     this.monitor = new PropertyMonitor(kernel, this);
   }
 
@@ -160,7 +160,7 @@ export class DeploymentHost implements Host {
     if (tally.firstAt < 0) tally.firstAt = kernel.now;
     if (tally.count <= maxKeptEvents) tally.first.push({ time: kernel.now, node });
     if (tally.nodes[node] === 0) tally.reachedAt = kernel.now;
-    tally.nodes[node] = 1;
+    tally.nodes[node] = (tally.nodes[node] as number) + 1;
   }
 
   replyCall(node: number, call: CallHandle, value: unknown): void {

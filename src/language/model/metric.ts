@@ -1,8 +1,14 @@
 import type { CallDuration, EventMetric, FailoverMetric, OperationMetric, RunDuration, RunMetric, Statistic } from './builtins/metrics.ts';
 import { networkMetrics, spreadMetrics } from './builtins/metrics.ts';
+import type { Callers } from './callers.ts';
+
+interface Choosing {
+  /** Absent if the metric counts everybody. */
+  readonly callers?: Callers;
+}
 
 /** Identifies the deployment whose events and operations a metric measures. */
-interface MeasuredRun {
+interface MeasuredRun extends Choosing {
   /** Index of the deployment in the system. */
   readonly deployment: number;
   /** The qualifier that is written before the dot, if there is one. */
@@ -16,7 +22,7 @@ export type ServiceMetric = (OfService & { readonly kind: 'downtime' | 'lost_dat
 export type RequestMetric = OfService &
   ({ readonly kind: 'success' | 'throughput' | 'utilization' } | { readonly kind: 'latency'; readonly statistic: Statistic });
 
-interface OfService {
+interface OfService extends Choosing {
   readonly service: number;
   readonly name: string;
 }

@@ -29,6 +29,8 @@ export interface WorkloadCall {
   /** ns; null for none. */
   readonly timeout: number | null;
   readonly retries: number;
+  /** The reply that the caller takes for an error, besides the one that the operation names. */
+  readonly fails?: 'false' | 'none';
   /** The earliest time of the first call, ns. */
   readonly start: number;
   /** The maximum number of calls per client; null for no limit. */

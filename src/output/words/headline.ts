@@ -20,10 +20,11 @@ const outcomeWords: OutcomeTable<Outcome> = {
 /** What happens, without saying when. */
 export function phraseOutcome({ subject, outcome }: Pick<Explanation, 'subject' | 'outcome'>): string {
   const name = subject.on ? `${quote(subject.name)} on ${listNames(subject.on)}` : quote(subject.name);
-  return (outcomeWords[outcome.kind] as (subject: string, outcome: Outcome) => string)(
+  const phrase = (outcomeWords[outcome.kind] as (subject: string, outcome: Outcome) => string)(
     subject.environment ? `${name} in ${quote(subject.environment)}` : name,
     outcome,
   );
+  return subject.callers ? `for ${quote(subject.callers)}, ${phrase}` : phrase;
 }
 
 /** What happens, and when. Faults that don't fit are counted, or left to the name of their model. */

@@ -84,6 +84,10 @@ export const runFacts: FactTable<RunFact> = {
     sentence: ({ event }) => `it answers again after ${event ? `${quote(event.name)} at ${quote(event.node)}` : 'the fault ends'}`,
   },
   'lost-writes': { sentence: ({ count }) => `it loses ${count === 0 ? 'no acknowledged write' : counted(count, 'acknowledged write')}` },
+  'empty-answers': {
+    sentence: ({ name, reply, count, total }) =>
+      `${formatCount(count)} of ${counted(total, 'answer')} to ${quote(name)} ${agree(count, 'is', 'are')} ${quote(reply)}; \`fails: ${reply}\` counts that as a failure`,
+  },
   'usual-latency': { sentence: ({ median }) => `half of the answers take at most ${formatTime(median)}` },
   activity: {
     sentence({ calls, answered, messages, duration }) {

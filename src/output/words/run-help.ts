@@ -4,7 +4,9 @@ import { listNames, quote } from './grammar.ts';
 /** What to change about the root cause of a failed expectation. */
 export function writeRunHelp(explanation: Explanation): string {
   const never = [...explanation.facts, ...(explanation.asides ?? [])].find((fact) => fact.kind === 'never-answered');
-  const allowance = never ? ` If some calls may fail, say how many: \`expect success(${never.name}) >= …\`.` : '';
+  const allowance = never
+    ? ` If some calls may fail, say how many: \`expect success(${never.name}) >= …${never.on ? ` on ${never.on}` : ''}\`.`
+    : '';
   return `${writeRemedy(explanation)}${allowance}`;
 }
 

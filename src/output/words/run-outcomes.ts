@@ -34,7 +34,8 @@ export const runOutcomes: OutcomeTable<RunOutcome> = {
   'stays-up': (subject, { isCertain }) => `${subject} ${isCertain ? 'stays up' : 'has no measured outage'}`,
   stalls: (subject, outcome) => `${subject} ${outcome.isOfWrites ? 'takes no writes' : 'gets no answer'} for ${phraseTime(outcome)}`,
   'calls-fail': (subject, calls) => `${countCalls(subject, calls, calls.count)} ${agree(calls.count, 'fails', 'fail')}`,
-  'calls-overdue': (subject, calls) => `${countCalls(subject, calls, calls.count)} ${agree(calls.count, 'stays', 'stay')} unanswered`,
+  'calls-overdue': (subject, calls) =>
+    `${formatCount(calls.total)} ${nameCalls(subject, calls)} ${agree(calls.total, 'succeeds', 'succeed')}, but ${formatCount(calls.count)} more ${agree(calls.count, 'is', 'are')} still open`,
   'calls-answered': (subject, calls) =>
     `${countCalls(subject, calls, calls.total)} ${agree(calls.total, 'succeeds in', 'succeed within')} ${formatTime(calls.slowest)}`,
   latency: (subject, outcome) =>
@@ -66,9 +67,14 @@ export const runOutcomes: OutcomeTable<RunOutcome> = {
   unbroken: (_, { isOnlyAfterFaults }) => `no property breaks${isOnlyAfterFaults ? ' after the last fault' : ''}`,
 };
 
-function countCalls(subject: string, { of, total }: CountedCalls, count: number): string {
+function nameCalls(subject: string, { of, total }: CountedCalls): string {
   const calls = agree(total, 'call', 'calls');
-  const noun = { operation: `${subject} ${calls}`, service: `${agree(total, 'request', 'requests')} to ${subject}`, all: calls }[of];
+  return { operation: `${subject} ${calls}`, service: `${agree(total, 'request', 'requests')} to ${subject}`, all: calls }[of];
+}
+
+function countCalls(subject: string, calls: CountedCalls, count: number): string {
+  const { total } = calls;
+  const noun = nameCalls(subject, calls);
   if (count < total) return `${formatCount(count)} of ${formatCount(total)} ${noun}`;
   return `${agree(total, 'the only', `all ${formatCount(total)}`)} ${noun}`;
 }

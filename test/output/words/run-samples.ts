@@ -46,6 +46,7 @@ export function runFactSamples(count: number): Fact[] {
     'failed-requests': [{ count: some, total: 1000 }],
     resumes: [{ event: null }, { event: { name: 'Elected', node: 'db[1]' } }],
     'lost-writes': [{ count }],
+    'empty-answers': [{ name: 'Get', reply: 'none', count: some, total: 1000 }],
     'usual-latency': [{ median: 300e3 }],
     activity: [0, 200].map((calls) => ({ calls, answered: count, messages: count, duration: 60e9 })),
     expected: [

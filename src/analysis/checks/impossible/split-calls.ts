@@ -44,7 +44,7 @@ export interface SuccessExpectation {
   readonly least: number;
 }
 
-/** Finds expectations of the form `success(Op) >= x`, also inside `and`. Bounds that aren't known before a run are skipped. */
+/** Finds expectations of the form `success(Op) >= x` for all callers, also inside `and`. Bounds that aren't known before a run are skipped. */
 export function promisesOf(system: System, scenario: Scenario): SuccessExpectation[] {
   const found: SuccessExpectation[] = [];
   const visit = (condition: Expression): void => {
@@ -52,7 +52,7 @@ export function promisesOf(system: System, scenario: Scenario): SuccessExpectati
     const mirrored = condition.operator === '<=' || condition.operator === '<';
     if (!mirrored && !['>=', '>', '=='].includes(condition.operator)) return;
     const metric = bare(mirrored ? condition.right : condition.left);
-    if (metric.kind !== 'metric' || metric.metric.kind !== 'success' || 'service' in metric.metric) return;
+    if (metric.kind !== 'metric' || metric.metric.kind !== 'success' || 'service' in metric.metric || metric.metric.callers) return;
     const least = tryEvaluate(mirrored ? condition.left : condition.right, systemEnvironment(system));
     if (typeof least === 'number') found.push({ deployment: metric.metric.deployment, operation: metric.metric.operation, least });
   };

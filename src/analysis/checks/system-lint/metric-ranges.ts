@@ -9,6 +9,7 @@ import {
   type RunDuration,
   type RunMetric,
 } from '../../../language/model/builtins/metrics.ts';
+import { type Callers, isAmong } from '../../../language/model/callers.ts';
 import type { NetworkMetric } from '../../../language/model/metric.ts';
 import { isSpreadMetric, type Metric } from '../../../language/model/metric.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
@@ -57,7 +58,7 @@ const ofOperation: Readonly<
     const isRefused = calls.some(({ call }) =>
       call.targets.some((node) => system.groups[system.nodes[node]?.group ?? -1]?.attributes.refuses),
     );
-    if (first <= duration || first === endless || isRefused) return ifAnswered(anyShare);
+    if (first <= duration || first === endless || isRefused || calls.some(({ call }) => call.fails)) return ifAnswered(anyShare);
     return {
       range: ifAnswered(between(1, 1)),
       words: `always 100%, because the run ends before the first unanswered call fails, at ${formatDuration(first)}`,
@@ -97,7 +98,7 @@ export function rangeOf(metric: Metric, system: System, scenario: Scenario): Met
     const value = silent === endless ? 'infinite' : `always ${formatQuantity(silent, metrics[metric.kind].unit)}`;
     return { range: between(silent, silent), words: `${value}, because nothing emits \`${metric.event}\`` };
   }
-  const calls = callsOf(system, scenario).filter(
+  const calls = callsOf(system, scenario, metric.callers).filter(
     ({ call, clients }) => clients > 0 && call.operation === metric.operation && call.deployment === metric.deployment,
   );
   const range = ofOperation[metric.kind](calls, scenario, system);
@@ -115,18 +116,20 @@ function inWords(range: NumberRange | MetricRange, metric: MetricName): MetricRa
 }
 
 type Calls = readonly {
-  readonly call: Pick<WorkloadCall, 'operation' | 'deployment' | 'targets' | 'timeout' | 'retries' | 'limit'>;
+  readonly call: Pick<WorkloadCall, 'operation' | 'deployment' | 'targets' | 'timeout' | 'retries' | 'limit' | 'fails'>;
   readonly clients: number;
   /** The time of the first call, in nanoseconds. */
   readonly start: number;
 }[];
 
 /** The calls in a run: those of the workloads, if the scenario enables them, and the scenario's own. */
-function callsOf(system: System, scenario: Scenario): Calls {
+function callsOf(system: System, scenario: Scenario, callers: Callers | undefined): Calls {
+  const count = (clients: readonly number[], workload?: string): number =>
+    clients.filter((caller) => isAmong({ caller, workload }, callers)).length;
   const workloads = scenario.workloads === 'all' ? system.workloads : [];
   return [
-    ...workloads.flatMap(({ calls, clients }) => calls.map((call) => ({ call, clients: clients.length, start: call.start }))),
-    ...scenario.calls.map((call) => ({ call: { ...call, limit: 1 }, clients: call.clients.length, start: call.at })),
+    ...workloads.flatMap(({ name, calls, clients }) => calls.map((call) => ({ call, clients: count(clients, name), start: call.start }))),
+    ...scenario.calls.map((call) => ({ call: { ...call, limit: 1 }, clients: count(call.clients), start: call.at })),
   ];
 }
 

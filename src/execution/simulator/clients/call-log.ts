@@ -26,6 +26,7 @@ export function loggedCalls(calls: Calls): ScenarioCall[] {
       inTurn: !nodes.every((node) => node === nodes[0]),
       timeout: asked.timeout,
       retries: asked.retries,
+      ...(asked.fails && { fails: asked.fails }),
     };
   });
 }

@@ -1,6 +1,7 @@
 /* One row for each call to an operation or a service. Every figure about calls is read from these rows. Times are in ns. */
 
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { type Callers, isAmong } from '../../../language/model/callers.ts';
 import type { Period } from '../summary/summary.ts';
 
 /** An `open` call can still be answered in time when the run ends. `refused` includes the answers that `fails:` names. */
@@ -14,6 +15,8 @@ export interface CallSource {
   readonly caller: number;
   /** Among how many nodes a first attempt chooses. Infinite if its calls form no series, and so can't show an outage. */
   readonly choices: number;
+  /** Undefined for a single call of a scenario, and for the requests of other services. */
+  readonly workload?: string | undefined;
   /** For requests, the index of their `call` line among those of services. */
   readonly line?: number;
 }
@@ -124,6 +127,12 @@ export class CallRecord {
 
   readonly isServed: RowFilter = (row) => this.isMeasured(row) && this.isGood(row);
 
+  /** The calls of some callers. */
+  select(callers: Callers | undefined): CallRecord {
+    if (!callers) return this;
+    return this.splitBy((source) => isAmong(source, callers) || undefined).get(true) ?? new CallRecord(this.run, 0, this.sources);
+  }
+
   /** A record for each key, with the same sources. Those without a key are left out. */
   splitBy<Key>(findKey: (source: CallSource) => Key | undefined): Map<Key, CallRecord> {
     const parts = new Map<Key, CallRecord>();
@@ -188,6 +197,13 @@ export class CallRecord {
     this.end = moveTo(new Float64Array(capacity), this.end);
     this.state = moveTo(new Uint8Array(capacity), this.state);
   }
+}
+
+export function mergeLatencies(parts: readonly Latencies[]): Latencies {
+  if (parts.length === 1) return parts[0] as Latencies;
+  const all = parts.flatMap(({ latencies, weights }) => Array.from(latencies, (time, at) => ({ time, weight: weights?.[at] ?? 1 })));
+  all.sort((a, b) => a.time - b.time);
+  return { latencies: Float64Array.from(all, ({ time }) => time), weights: Float64Array.from(all, ({ weight }) => weight) };
 }
 
 /** The calls that have ended, well or badly. */

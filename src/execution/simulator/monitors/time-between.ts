@@ -1,4 +1,5 @@
 import { formatDuration } from '../../../base/units.ts';
+import { isAmong } from '../../../language/model/callers.ts';
 import type { SpreadMetric } from '../../../language/model/metric.ts';
 import { walkStatements } from '../../../language/model/walk.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
@@ -30,7 +31,7 @@ function measure(host: DeploymentHost, starts: EventLog, ends: EventLog, metric:
       times: [start = 0],
     },
   ] of starts.values) {
-    if (start < measureFrom) continue;
+    if (start < measureFrom || !isAmong({ caller: origin ?? -1 }, metric.callers)) continue;
     const reach = ends.values.get(value);
     const reachedAt = new Map(reach?.nodes.map((node, at) => [node, reach.times[at]!]));
     for (const node of correct) {

@@ -5,7 +5,7 @@ import type { MeasuredOutage } from '../../../base/explanation/measured-outage.t
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import type { System } from '../../../language/model/system.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
-import { sortLatencies, sumCalls } from '../verdicts/metrics.ts';
+import { mergeLatencies, sumEnded } from '../clients/call-record.ts';
 import { statistic } from '../verdicts/statistic.ts';
 import { explainHarm, explainHarmless, type ObservedRun } from './account.ts';
 import { blameCalls, blameWait, periodOf } from './blame.ts';
@@ -13,7 +13,7 @@ import type { ObservedOperation } from './observe.ts';
 
 export function explainStall(run: ObservedRun, operation: ObservedOperation, limit: number | null): Explanation {
   const { longestWait: wait, deployment, lostWrites, isWrite } = operation;
-  if (operation.latencies.length === 0) return explainFailures(run, operation);
+  if (countFailures(operation) > 0 && operation.calls.every(({ answeredAt }) => answeredAt < 0)) return explainFailures(run, operation);
   if (operation.callerOutage) return explainCallerOutage(run, operation, operation.callerOutage, limit);
   const time = wait.to - wait.from;
   const outcome: Outcome = { kind: 'stalls', isOfWrites: isWrite, time, limit, isLeast: wait.isUnfinished };
@@ -49,21 +49,22 @@ function findResumption(run: ObservedRun, { longestWait: wait, deployment, fault
 }
 
 export function explainFailures(run: ObservedRun, operation: ObservedOperation): Explanation {
-  const { name, longestWait, hasOutage } = operation;
-  const measured = operation.calls.filter(({ isMeasured }) => isMeasured);
-  // Failures before `measure_from` are told only if there are no others.
-  const calls = measured.some(({ answeredAt }) => answeredAt < 0) ? measured : operation.calls;
-  const failed = calls.filter(({ answeredAt }) => answeredAt < 0);
+  const { name, longestWait, hasOutage, counts } = operation;
+  const failed = operation.calls.filter(({ isMeasured, answeredAt }) => isMeasured && answeredAt < 0);
   if (failed.length === 0) return explainAnswers(run, [operation]);
-  const outcome: Outcome = { kind: 'calls-fail', of: 'operation', count: sumCalls(failed), total: sumCalls(calls) };
+  const outcome: Outcome = { kind: 'calls-fail', of: 'operation', count: countFailures(operation), total: sumEnded(counts) };
   const period = periodOf(failed);
   const course: Fact[] = [{ kind: 'failure-period', ...period }];
-  if (hasOutage && failed.length < calls.length) course.push({ kind: 'no-answers', ...longestWait });
+  if (hasOutage && counts.good > 0) course.push({ kind: 'no-answers', ...longestWait });
   return explainHarm(run, { kind: 'operation', name }, outcome, blameCalls(run, operation, failed), course);
 }
 
+function countFailures({ counts }: ObservedOperation): number {
+  return sumEnded(counts) - counts.good;
+}
+
 export function explainLatency(run: ObservedRun, operation: ObservedOperation, kind: Statistic, time: number, limit: number): Explanation {
-  const { name } = operation;
+  const { name, record, counts } = operation;
   const calls = operation.calls.filter(({ isMeasured, answeredAt }) => isMeasured && answeredAt >= 0);
   const subject: Subject = { kind: 'operation', name };
   const outcome: Outcome = { kind: 'latency', statistic: kind, time, limit };
@@ -73,7 +74,8 @@ export function explainLatency(run: ObservedRun, operation: ObservedOperation, k
   const { from } = periodOf(slow);
   const isAlwaysSlow = slow.length === calls.length && operation.faults.every((fault) => fault.from > (slow[0]?.answeredAt ?? 0));
   const blame = isAlwaysSlow ? { faults: [], causes: [] } : blameCalls(run, operation, slow);
-  return explainHarm(run, subject, outcome, blame, [{ kind: 'slow-calls', count: sumCalls(slow), total: sumCalls(calls), limit, from }]);
+  const count = record.count((row) => record.isMeasured(row) && record.endOf(row) - record.startOf(row) > limit).good;
+  return explainHarm(run, subject, outcome, blame, [{ kind: 'slow-calls', count, total: counts.good, limit, from }]);
 }
 
 export function explainLostWrites(run: ObservedRun, operation: ObservedOperation): Explanation {
@@ -83,12 +85,11 @@ export function explainLostWrites(run: ObservedRun, operation: ObservedOperation
 
 /** For operations of which no call has failed. */
 export function explainAnswers(run: ObservedRun, operations: readonly ObservedOperation[]): Explanation {
-  const answered = operations.flatMap((each) => each.calls.filter(({ answeredAt }) => answeredAt >= 0));
-  const { latencies, weights } = sortLatencies(answered);
+  const { latencies, weights } = mergeLatencies(operations.map(({ served }) => served));
   const only = operations.length === 1 ? operations[0] : undefined;
   const subject: Subject = only ? { kind: 'operation', name: only.name } : { kind: 'scenario', name: run.scenario };
   const count = operations.reduce((sum, { overdue }) => sum + overdue, 0);
-  const calls = { of: only ? 'operation' : 'all', total: sumCalls(answered) + count } as const;
+  const calls = { of: only ? 'operation' : 'all', total: operations.reduce((sum, { counts }) => sum + counts.good, 0) } as const;
   const usual: Fact[] = latencies.length < 10 ? [] : [{ kind: 'usual-latency', median: statistic(latencies, 'p50', weights) ?? 0 }];
   if (count > 0) return explainHarm(run, subject, { kind: 'calls-overdue', ...calls, count }, { faults: run.faults, causes: [] }, usual);
   return explainHarmless(run, subject, { kind: 'calls-answered', ...calls, slowest: latencies.at(-1) ?? 0 }, usual);
@@ -113,4 +114,9 @@ function findDecisiveSetting(system: System, index: number, outage: number): Fac
     .filter(({ value }) => value >= outage / 2 && value <= outage * 1.5)
     .sort((a, b) => b.value - a.value);
   return setting ? [{ kind: 'failover-setting', ...setting, span: setting.span ?? deployment?.nameSpan }] : [];
+}
+
+/** 0 if no call has ended. */
+export function measureFailedShare(operation: ObservedOperation): number {
+  return countFailures(operation) / Math.max(1, sumEnded(operation.counts));
 }

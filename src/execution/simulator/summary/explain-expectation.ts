@@ -1,7 +1,9 @@
 import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
+import { callersOf, callersText } from '../../../language/model/callers.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { Expectation } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
+import { subjectText } from '../../../language/model/text/metric-text.ts';
 import type { RunResult, Verdict } from '../result.ts';
 import { spansRuns } from '../verdicts/expectations.ts';
 import type { ObservedRun } from './account.ts';
@@ -9,7 +11,8 @@ import { explainFailures, explainLatency, explainLostWrites, explainStall } from
 import { explainFigure, explainReach, type Figure } from './explain-figures.ts';
 import { explainDowntime, explainLostData, explainRequests, explainSlowRequests } from './explain-services.ts';
 import { limitOf } from './limit.ts';
-import { isAbout } from './timeline.ts';
+import type { ObservedOperation, ObservedRequests } from './observe.ts';
+import { isAbout, isAboutService } from './timeline.ts';
 
 /** An expectation with its verdict over all seeds and its outcome in one run. */
 export interface MeasuredExpectation {
@@ -35,31 +38,43 @@ export function explainMiss(run: ObservedRun, figure: Figure, { span }: Expectat
   const { metric, value, limit } = figure;
   const isTooHigh = !limit.operator.startsWith('>') && value >= limit.value;
   const specific = isTooHigh ? explainExcess(run, figure) : explainShortage(run, figure);
-  const explanation = specific ?? explainReach(run, metric) ?? explainFigure(run, figure, false);
+  const explanation = nameCallers(specific ?? explainReach(run, metric) ?? explainFigure(run, figure, false), metric);
   if (metric.kind === 'stays_connected') return explanation;
-  const isNever = metric.kind === 'latency' && value === Infinity;
-  const subject = 'service' in metric ? metric.name : nameOperation(metric);
   const facts: Fact[] = [
-    isNever ? { kind: 'never-answered', name: subject, limit, span } : { kind: 'expected', value, limit, isMet: false, span },
+    metric.kind === 'latency' && value === Infinity
+      ? { kind: 'never-answered', name: subjectText(metric), on: metric.callers?.on, limit, span }
+      : { kind: 'expected', value, limit, isMet: false, span },
   ];
   return explanation.facts.length > 0 ? addAsides(explanation, facts) : { ...explanation, facts };
 }
 
-function nameOperation(metric: Metric): string {
-  return 'operation' in metric ? [metric.of, metric.operation].filter(Boolean).join('.') : '';
+/** The text of a metric names its callers already, and so does the outage of a single one. */
+function nameCallers(explanation: Explanation, metric: Metric): Explanation {
+  const { subject, outcome } = explanation;
+  const callers = callersText(callersOf(metric));
+  if (!callers || subject.kind === 'metric' || (outcome.kind === 'down-for' && outcome.caller)) return explanation;
+  return { ...explanation, subject: { ...subject, callers } };
+}
+
+function findOperation({ operations, chosen }: ObservedRun, metric: Metric): ObservedOperation | undefined {
+  return [...operations, ...(chosen?.operations ?? [])].find((each) => isAbout(metric, each));
+}
+
+function findRequests({ requests, chosen }: ObservedRun, metric: Metric): ObservedRequests | undefined {
+  return [...requests, ...(chosen?.requests ?? [])].find(({ service, callers }) => isAboutService(metric, service, callers));
 }
 
 function explainExcess(run: ObservedRun, { metric, value, limit }: Figure): Explanation | null {
-  const operation = run.operations.find((each) => isAbout(metric, each));
+  const operation = findOperation(run, metric);
   if (metric.kind === 'latency' && value === Infinity)
     return operation?.hasOutage ? explainStall(run, operation, null) : explainUnserved(run, metric);
   if (operation && metric.kind === 'downtime') return explainStall(run, operation, limit.value);
   if (operation && metric.kind === 'latency') return explainLatency(run, operation, metric.statistic, value, limit.value);
   if (operation && metric.kind === 'lost_writes') return explainLostWrites(run, operation);
   if (!('service' in metric)) return null;
-  const service = run.services.find(({ name }) => name === metric.name);
+  const service = run.services.find(({ name, callers }) => isAboutService(metric, name, callers));
   if (service && metric.kind === 'downtime') return explainDowntime(run, service, limit.value);
-  const requests = run.requests.find((each) => each.service === metric.name);
+  const requests = findRequests(run, metric);
   if (requests && metric.kind === 'latency') return explainSlowRequests(run, requests, metric.statistic, value, limit.value);
   return metric.kind === 'lost_data' ? explainLostData(run, metric, value, limit.value) : null;
 }
@@ -69,9 +84,9 @@ function explainShortage(run: ObservedRun, { metric }: Figure): Explanation | nu
 }
 
 function explainUnserved(run: ObservedRun, metric: Metric): Explanation | null {
-  const operation = run.operations.find((each) => isAbout(metric, each));
+  const operation = findOperation(run, metric);
   if (operation) return explainFailures(run, operation);
-  const requests = run.requests.find((each) => 'service' in metric && each.service === metric.name);
+  const requests = findRequests(run, metric);
   return requests ? explainRequests(run, requests) : null;
 }
 

@@ -2,15 +2,16 @@
 
 import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
 import { isNetworkMetric } from '../../../language/model/metric.ts';
+import { sumEnded } from '../clients/call-record.ts';
 import type { RunResult } from '../result.ts';
 import { explainHarmless, type ObservedRun } from './account.ts';
-import { explainAnswers, explainFailures, explainLostWrites, explainStall } from './explain-calls.ts';
+import { explainAnswers, explainFailures, explainLostWrites, explainStall, measureFailedShare } from './explain-calls.ts';
 import { addWorstRun, findFigure, type MeasuredExpectation } from './explain-expectation.ts';
 import { explainFigure, explainReach, type Figure } from './explain-figures.ts';
 import { explainDowntime, explainRequests } from './explain-services.ts';
 import type { ObservedOperation, ObservedService } from './observe.ts';
 import type { Period } from './summary.ts';
-import { isAbout, type Watched } from './timeline.ts';
+import { isAbout, isAboutService, type Watched } from './timeline.ts';
 
 export interface PassedRun extends ObservedRun {
   readonly shown: RunResult;
@@ -24,15 +25,22 @@ export interface PassedRun extends ObservedRun {
 type Goal = Figure & MeasuredExpectation;
 
 export function explainPass(run: PassedRun): Explanation {
-  const operations = run.operations.filter(({ calls }) => calls.length > 0);
+  return addAsides(
+    explainWorst(run),
+    run.operations.flatMap(({ emptyAnswers }) => emptyAnswers),
+  );
+}
+
+function explainWorst(run: PassedRun): Explanation {
+  const called = run.operations.filter(({ calls }) => calls.length > 0);
+  const operations = called.filter(({ counts }) => sumEnded(counts) > 0);
   const goals = run.judged.flatMap((judged): Goal[] => {
     const figure = findFigure(run.system, judged);
     return figure ? [{ ...figure, ...judged }] : [];
   });
-  const harm = explainOutageOrLoss(run, operations, goals);
+  const harm = explainOutageOrLoss(run, called, goals);
   if (harm) return harm;
-  const failedShare = ({ calls, latencies }: ObservedOperation): number => 1 - latencies.length / calls.length;
-  const [failing] = operations.filter((each) => failedShare(each) > 0).sort((a, b) => failedShare(b) - failedShare(a));
+  const [failing] = operations.filter((each) => measureFailedShare(each) > 0).sort((a, b) => measureFailedShare(b) - measureFailedShare(a));
   if (failing) return explainFailures(run, failing);
   const [requests] = run.requests.toSorted((a, b) => a.succeeded / a.calls - b.succeeded / b.calls);
   if (!requests?.failures && operations.some(({ overdue }) => overdue > 0)) return explainAnswers(run, operations);
@@ -58,7 +66,7 @@ function explainOutageOrLoss(run: PassedRun, operations: readonly ObservedOperat
 }
 
 function explainMetDowntime(run: PassedRun, service: ObservedService, goals: readonly Goal[]): Explanation {
-  const goal = goals.find(({ metric }) => metric.kind === 'downtime' && 'service' in metric && metric.name === service.name);
+  const goal = goals.find(({ metric }) => metric.kind === 'downtime' && isAboutService(metric, service.name, service.callers));
   const explanation = explainDowntime(run, service, goal?.limit.value ?? null);
   const isMet = goal && service.outage && service.doubt === null;
   const met: Fact[] = isMet ? [{ kind: 'expected', value: goal.value, limit: goal.limit, isMet: true }] : [];

@@ -3,19 +3,22 @@
 import type { Fact, FactOf } from '../../../base/explanation/explanation.ts';
 import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import type { ZoneCalls } from '../../../base/explanation/run-facts.ts';
-import { groupBy } from '../../../base/group-by.ts';
+import { groupBy, uniqueBy } from '../../../base/group-by.ts';
+import { type Callers, callersKey } from '../../../language/model/callers.ts';
 import { excessOf } from '../../../language/model/fault-budget.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
-import type { CallRecord } from '../clients/call-record.ts';
-import type { Call, Calls } from '../clients/calls.ts';
+import type { Type } from '../../../language/model/types.ts';
+import type { CallCounts, CallRecord, Latencies } from '../clients/call-record.ts';
+import { type Call, type Calls, errorReplies, type OperationCalls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import { explainFullUplink } from '../monitors/full-uplink.ts';
 import type { ServiceRequests } from '../result.ts';
+import { listAskedMetrics } from '../verdicts/asked-metrics.ts';
 import { doubtBundles } from '../verdicts/bundles.ts';
 import { findLongestWait, lostWritesOf } from '../verdicts/failover-metrics.ts';
-import { estimateIn, estimateKey, isMeasured, type RunSample, sampleKey, sumCalls, unfinishedOutage } from '../verdicts/metrics.ts';
+import { estimateIn, estimateKey, listChosen, type RunSample, sampleKey, unfinishedOutage } from '../verdicts/metrics.ts';
 import { faultsBehind } from './bystanders.ts';
 import { faultPeriods, type InjectedFault } from './fault-periods.ts';
 import type { Conflict } from './history.ts';
@@ -28,6 +31,8 @@ export interface Observations {
   readonly operations: readonly ObservedOperation[];
   readonly services: readonly ObservedService[];
   readonly requests: readonly ObservedRequests[];
+  /** The operations and services again, for each choice of callers that a line makes. */
+  readonly chosen?: Pick<Observations, 'operations' | 'requests'>;
   readonly lostStores: readonly (string | undefined)[];
   /** How far each event has got. */
   readonly spreads: readonly ObservedSpread[];
@@ -55,7 +60,13 @@ export interface ObservedOperation {
   readonly name: string;
   /** Whether the protocol declares that it stores a value. */
   readonly isWrite: boolean;
+  /** Undefined for all callers. */
+  readonly callers: Callers | undefined;
   readonly record: CallRecord;
+  /** Since `measure_from`, as are `served` and `emptyAnswers`. */
+  readonly counts: CallCounts;
+  readonly served: Latencies;
+  readonly emptyAnswers: readonly FactOf<'empty-answers'>[];
   /** The calls that count for the metrics, in the order of invocation. `target` is the node of the last attempt. */
   readonly calls: readonly {
     readonly invokedAt: number;
@@ -65,8 +76,6 @@ export interface ObservedOperation {
     readonly count: number;
     readonly isMeasured: boolean;
   }[];
-  /** The latencies of the answered calls, ascending. */
-  readonly latencies: Float64Array;
   /** The number of calls that don't count because the run ended first, although they had waited longer than any answered call. */
   readonly overdue: number;
   readonly isStuck: boolean;
@@ -88,6 +97,8 @@ export interface ObservedOperation {
 
 export interface ObservedService {
   readonly name: string;
+  /** Undefined for all callers, who come first. */
+  readonly callers?: Callers | undefined;
   /** The longest first. */
   readonly outages: readonly Period[];
   readonly outage: MeasuredOutage | undefined;
@@ -98,6 +109,8 @@ export interface ObservedService {
 }
 
 export interface ObservedRequests extends ServiceRequests {
+  /** Undefined for all callers. */
+  readonly callers: Callers | undefined;
   /** When the first and the last request without an answer arrived. */
   readonly failures: Period | undefined;
   /** The longest time during which a node on their way was behind. */
@@ -135,13 +148,41 @@ export function observe(
   };
   const sent = kernel.services?.sent;
   const log = changesMembers(calls, applied) ? null : kernel.outageLog;
-  const operations = [...byOperation.values()]
-    .map((made) => observedOperation(calls, sample, made, applied, faultsOf(made), log))
-    .sort((a, b) => a.deployment - b.deployment);
+  const observeCalls = (made: readonly Call[], callers?: Callers): ObservedOperation[] => {
+    const { deployment, operation } = made[0] as Call;
+    const own = calls.listCalls(deployment, operation, callers);
+    return own.made.length > 0 ? [observedOperation(calls, sample, own, callers, applied, faultsOf(own.made), log)] : [];
+  };
+  const observeChosen = (made: readonly Call[]): ObservedOperation[] => {
+    const { host, operation } = (made[0] as Call).caller;
+    const chosen = listChosen(kernel, host, host.program.operations[operation]?.name ?? '', 'operation');
+    return chosen.flatMap((callers) => observeCalls(made, callers));
+  };
+  const observeRequests = (requests: ServiceRequests, callers?: Callers): ObservedRequests => {
+    const service = system.services.findIndex(({ name }) => name === requests.service);
+    return {
+      ...requests,
+      callers,
+      failures: sent?.findFailures(service, callers),
+      jam: sent?.findJam(service),
+      wait: sent?.findLongestWait(service),
+      faults: faultsBehind(system, graph, service, faults, callers?.nodes && new Set(callers.nodes)),
+    };
+  };
+  const operations = [...byOperation.values()].flatMap((made) => observeCalls(made)).sort((a, b) => a.deployment - b.deployment);
+  const ofServices = listAskedMetrics(kernel.scenario).filter((metric) => 'service' in metric);
+  const ofChosen = ofServices.filter(({ callers }) => callers);
   return {
     outages: log?.outages(faults) ?? [],
     exceedsModels: system.faultModels.length > 0 && system.faultModels.every(exceeds),
     operations,
+    chosen: {
+      operations: [...byOperation.values()].flatMap(observeChosen),
+      requests: uniqueBy(ofChosen, ({ name, callers }) => name + callersKey(callers)).flatMap(({ service, callers }) => {
+        const requests = sent?.summarize(service, callers);
+        return requests ? observeRequests(requests, callers) : [];
+      }),
+    },
     listZones: () => [
       ...operations.flatMap(({ name, record }) => measureZones(system, name, record)),
       ...[...(sent?.requests.log.records ?? [])].flatMap(([service, record]) => {
@@ -149,21 +190,12 @@ export function observe(
         return name === undefined ? [] : measureZones(system, name, record);
       }),
     ],
-    services: [...(sample.estimates ?? [])].flatMap(([key, { outages, outage, doubt }]) => {
-      const name = key.slice(estimateKey({ kind: 'downtime', service: 0, name: '' }).length);
-      const service = listMeasurable(system).indexOf(name);
-      return outages ? [{ name, outages, outage, doubt, faults: faultsBehind(system, graph, service, faults) }] : [];
+    services: uniqueBy([...ofServices.filter(({ callers }) => !callers), ...ofChosen], estimateKey).flatMap((metric) => {
+      const { name, service, callers } = metric;
+      const { outages, outage, doubt = null } = estimateIn(metric, sample) ?? {};
+      return outages ? [{ name, callers, outages, outage, doubt, faults: faultsBehind(system, graph, service, faults) }] : [];
     }),
-    requests: (sent?.listServices() ?? []).map((requests) => {
-      const service = system.services.findIndex(({ name }) => name === requests.service);
-      return {
-        ...requests,
-        failures: sent?.findFailures(service),
-        jam: sent?.findJam(service),
-        wait: sent?.findLongestWait(service),
-        faults: faultsBehind(system, graph, service, faults),
-      };
-    }),
+    requests: (sent?.listServices() ?? []).map((requests) => observeRequests(requests)),
     lostStores: listLostStores(system, sample),
     spreads: observeSpreads(calls),
     faults,
@@ -209,7 +241,7 @@ export function listLostStores(system: System, sample: RunSample): (string | und
 function observeSpreads({ kernel }: Calls): ObservedSpread[] {
   return kernel.hosts.flatMap(({ index: deployment, tallies, program, members }) =>
     tallies.map(({ nodes, reachedAt }, at) => {
-      const isReached = (node: number): boolean => nodes[node] === 1;
+      const isReached = (node: number): boolean => nodes[node] !== 0;
       const reached = members.filter(isReached).length;
       const explainUnreached = (): Fact[] => kernel.outageLog?.explainUnreached(members, isReached, reachedAt) ?? [];
       return { deployment, event: program.events[at]?.name ?? '', members: members.length, reached, reachedAt, explainUnreached };
@@ -231,53 +263,54 @@ function changesMembers({ kernel: { system }, records }: Calls, applied: readonl
 function observedOperation(
   calls: Calls,
   sample: RunSample,
-  made: readonly Call[],
+  own: OperationCalls,
+  callers: Callers | undefined,
   applied: readonly FaultAction[],
   faults: readonly InjectedFault[],
   log: OutageLog | null,
 ): ObservedOperation {
   const { kernel } = calls;
+  const { made, awaited, record } = own;
   const { deployment, operation: index } = made[0] as Call;
   const host = kernel.hosts[deployment] as DeploymentHost;
   const operation = host.program.operations[index]?.name ?? '';
-  const { awaited, record } = calls.listCalls(deployment, index);
+  const name = kernel.hosts.length > 1 ? `${host.deployment.called}.${operation}` : operation;
   const hasEnded = (row: number): boolean => record.outcomeOf(row) !== 'open';
   const counting = awaited.filter((_, row) => hasEnded(row));
   const { latencies } = record.sortLatencies(record.isGood);
-  const { longest, endedAt, isUnfinished } = findLongestWait(calls, awaited, applied);
+  const { longest, endedAt, isUnfinished } = findLongestWait(calls, own, applied);
   const slowest = latencies.at(-1) ?? 0;
-  const due = awaited.filter((call, row) => hasEnded(row) || kernel.now - call.invokedAt > slowest);
+  const isDue = (row: number): boolean => hasEnded(row) || kernel.now - record.startOf(row) > slowest;
+  const due = awaited.filter((_, row) => isDue(row));
   const endsInOutage = isUnfinished || endedAt === kernel.now;
   const wait = {
     from: endedAt - longest,
     to: endedAt,
     isUnfinished: endsInOutage && awaited.every(({ answeredAt }) => answeredAt < endedAt),
   };
-  const lost = kernel.error ? null : lostWritesOf(host, index, made).value;
+  const lost = kernel.error || callers ? null : lostWritesOf(host, index, made).value;
   const hasOutage = isOutage(due, wait, faults);
   const victims = counting.filter(
     ({ invokedAt, answeredAt }) => answeredAt < 0 || (hasOutage && invokedAt >= wait.from && invokedAt < wait.to),
   );
   const [worst = []] = [...groupBy(victims, ({ client }) => client).values()].sort((a, b) => b.length - a.length);
   const victim = worst[worst.length >> 1];
-  const measured = estimateIn({ kind: 'downtime', deployment, operation }, sample)?.outage;
+  const measured = estimateIn({ kind: 'downtime', deployment, operation, ...(callers && { callers }) }, sample)?.outage;
   return {
     deployment,
     operation,
-    name: kernel.hosts.length > 1 ? `${host.deployment.called}.${operation}` : operation,
+    name,
     isWrite: host.program.stores.some((store) => store.operation === index),
+    callers,
     record,
-    calls: counting.map((call) => ({
-      invokedAt: call.invokedAt,
-      answeredAt: call.answeredAt,
-      client: call.client,
-      target: call.target,
-      count: call.count,
-      isMeasured: isMeasured(call, kernel),
-    })),
-    latencies,
-    overdue: sumCalls(due) - sumCalls(counting),
-    isStuck: sample.operations.get(sampleKey(deployment, operation))?.isStuck === true,
+    counts: record.count(),
+    served: record.sortLatencies(record.isServed),
+    emptyAnswers: countEmptyAnswers(own, name, host.program.operations[index]?.result),
+    calls: awaited.flatMap(({ invokedAt, answeredAt, client, target, count }, row) =>
+      hasEnded(row) ? { invokedAt, answeredAt, client, target, count, isMeasured: record.isMeasured(row) } : [],
+    ),
+    overdue: record.count(isDue).open,
+    isStuck: sample.operations.get(sampleKey(deployment, operation, callers))?.isStuck === true,
     longestWait: wait,
     callerOutage: measured?.caller === undefined ? undefined : measured,
     endsInOutage,
@@ -286,4 +319,13 @@ function observedOperation(
     lostWrites: lost,
     faults,
   };
+}
+
+/** The answers that count as good, although they may mean that the call has achieved nothing. */
+function countEmptyAnswers({ awaited, record }: OperationCalls, name: string, result: Type | undefined): FactOf<'empty-answers'>[] {
+  const replies = result?.kind === 'Optional' ? (['false', 'none'] as const) : (['false'] as const);
+  return replies.flatMap((reply): FactOf<'empty-answers'> | [] => {
+    const count = record.count((row) => record.isServed(row) && awaited[row]?.result === errorReplies[reply]).good;
+    return count > 0 ? { kind: 'empty-answers', name, reply, count, total: record.count().good } : [];
+  });
 }

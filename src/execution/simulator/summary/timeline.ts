@@ -1,4 +1,5 @@
 import type { Limit } from '../../../base/explanation/run-facts.ts';
+import { type Callers, callersKey, callersText } from '../../../language/model/callers.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { Observations, ObservedOperation } from './observe.ts';
 import type { Strip, Timeline } from './summary.ts';
@@ -14,27 +15,50 @@ const maxStrips = 12;
 const maxFaults = 200;
 const maxEvents = 60;
 
-export function isAbout(metric: Metric, { deployment, operation }: ObservedOperation): boolean {
-  return 'operation' in metric && metric.deployment === deployment && metric.operation === operation;
+export function isAbout(metric: Metric, { deployment, operation, callers }: ObservedOperation): boolean {
+  if (!('operation' in metric) || callersKey(metric.callers) !== callersKey(callers)) return false;
+  return metric.deployment === deployment && metric.operation === operation;
+}
+
+export function isAboutService(metric: Metric, name: string, callers: Callers | undefined): boolean {
+  return 'service' in metric && metric.name === name && callersKey(metric.callers) === callersKey(callers);
+}
+
+function nameStrip(name: string, callers: Callers | undefined): string {
+  return callers ? `${name} for ${callersText(callers)}` : name;
 }
 
 /** `watched` is in order of importance. Null if the run has nothing to draw. */
 export function timelineOf(observed: Observations, watched: readonly Watched[], duration: number): Timeline | null {
   const limitOf = (among: readonly Watched[], kind: Metric['kind']): number | null =>
     among.find(({ metric, limit }) => metric.kind === kind && limit?.operator.startsWith('<'))?.limit?.value ?? null;
-  const services = observed.services.map(({ name, outages }): Strip => {
-    const own = watched.filter(({ metric }) => 'service' in metric && metric.kind === 'downtime' && metric.name === name);
+  const services = observed.services.map(({ name, callers, outages }): Strip => {
+    const own = watched.filter(({ metric }) => metric.kind === 'downtime' && isAboutService(metric, name, callers));
     const limits = { outageLimit: limitOf(own, 'downtime'), latencyLimit: null };
-    return { name, shows: 'service', answered: [], failed: [], slowest: [], outages, ...limits, fails: own.some(({ fails }) => fails) };
+    return {
+      name: nameStrip(name, callers),
+      shows: 'service',
+      answered: [],
+      failed: [],
+      slowest: [],
+      outages,
+      ...limits,
+      fails: own.some(({ fails }) => fails),
+    };
   });
-  const operations = observed.operations.flatMap((operation): Strip[] => {
+  const operations = [...observed.operations, ...(observed.chosen?.operations ?? [])].flatMap((operation): Strip[] => {
     const own = watched.filter(({ metric }) => isAbout(metric, operation));
     const ofLatency = own.filter(({ metric }) => metric.kind === 'latency');
     const ofCalls = own.filter(({ metric }) => metric.kind !== 'latency');
     const outageLimit = limitOf(own, 'downtime');
     const { from, to } = operation.callerOutage ?? operation.longestWait;
     const outages = operation.hasOutage || (outageLimit !== null && to - from > outageLimit) ? [{ from, to }] : [];
-    const strip = { name: operation.name, ...binned(operation, duration), outageLimit: null, latencyLimit: null };
+    const strip = {
+      name: nameStrip(operation.name, operation.callers),
+      ...binned(operation, duration),
+      outageLimit: null,
+      latencyLimit: null,
+    };
     const calls: Strip = { ...strip, shows: 'calls', outages, outageLimit, fails: ofCalls.some(({ fails }) => fails) };
     if (ofLatency.length === 0) return [calls];
     const fails = ofLatency.some((each) => each.fails);

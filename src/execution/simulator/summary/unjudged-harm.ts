@@ -4,6 +4,7 @@ import { addAsides, type Explanation, type Fact } from '../../../base/explanatio
 import type { UnjudgedHarm } from '../../../base/explanation/run-facts.ts';
 import { asksForOneRun } from '../../../language/model/scenario.ts';
 import { goalUnder } from '../../../language/model/service.ts';
+import { sumEnded } from '../clients/call-record.ts';
 import { isOpen } from '../result.ts';
 import { metricsOf } from '../verdicts/expectations.ts';
 import { explainFailures, explainLostWrites, explainStall } from './explain-calls.ts';
@@ -60,7 +61,7 @@ function accountWithoutGoal(run: PassedRun): Account {
   if (!hasCalls(run) && run.exceedsModels) return warn(addAsides(explanation, listExcess(run)), 'no-workload');
   if (!hasCalls(run) && run.faults.length > 0 && run.system.services?.length) return { ...warn(explanation, 'failover'), isWarning: false };
   const isFailing = run.operations.some(
-    ({ calls, latencies, hasOutage, endsInOutage }) => (calls.length > 0 && latencies.length === 0) || (hasOutage && endsInOutage),
+    ({ counts, hasOutage, endsInOutage }) => (sumEnded(counts) > 0 && counts.good === 0) || (hasOutage && endsInOutage),
   );
   return isFailing ? warn(explanation, 'no-expectation') : { explanation };
 }

@@ -1,6 +1,7 @@
 // Finds the worst run of a passing scenario. Seeds only measure what the expectations name, so they are repeated to observe the rest.
 
 import type { RunResult, ScenarioResult } from '../result.ts';
+import { measureFailedShare } from './explain-calls.ts';
 import type { Observations } from './observe.ts';
 
 export interface ObservedSeed {
@@ -23,8 +24,8 @@ function harmOf({ operations, services, outages }: Observations): number[] {
     most(services.map(({ outages: [longest] }) => (longest ? longest.to - longest.from : 0))),
     most(operations.map(({ hasOutage, longestWait: { from, to } }) => (hasOutage ? to - from : 0))),
     most(outages.flatMap(({ isTop, from, to }) => (isTop ? [to - from] : []))),
-    most(operations.map(({ calls, latencies }) => 1 - latencies.length / calls.length || 0)),
-    most(operations.map(({ latencies }) => latencies.at(-1) ?? 0)),
+    most(operations.map(measureFailedShare)),
+    most(operations.map(({ served }) => served.latencies.at(-1) ?? 0)),
   ];
 }
 

@@ -41,7 +41,8 @@ export class RequestLog {
     const record = this.recordOf(source.component);
     const first = record.sources.length;
     const line = this.sources.indexOf(source);
-    for (const caller of source.clients.length > 0 ? source.clients : [-1]) record.addSource({ caller, choices: 1, line });
+    for (const caller of source.clients.length > 0 ? source.clients : [-1])
+      record.addSource({ caller, choices: 1, line, workload: source.workload });
     return first;
   }
 

@@ -7,6 +7,7 @@ import { nodesText, untimedText } from '../../../analysis/wording/service-words.
 import type { Fact, FactOf } from '../../../base/explanation/explanation.ts';
 import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import { once } from '../../../base/once.ts';
+import type { Callers } from '../../../language/model/callers.ts';
 import type { RequestMetric } from '../../../language/model/metric.ts';
 import { sumEnded } from '../clients/call-record.ts';
 import type { Digest } from '../digest.ts';
@@ -46,10 +47,12 @@ export class RequestMetrics {
         ? known(Math.max(...shares))
         : { value: null, doubt: `no request reached a node of \`${name}\` that has a \`capacity\`` };
     }
-    const record = requests.log.recordOf(service);
+    const whole = requests.log.recordOf(service);
+    const record = whole.select(metric.callers);
     const counts = record.count();
-    if (sumEnded(counts) === 0) return { value: null, doubt: `no request to \`${name}\` has ended` };
-    const calls = { ...run, record };
+    if (sumEnded(counts) === 0)
+      return { value: null, doubt: `no request ${metric.callers ? 'of these callers ' : ''}to \`${name}\` has ended` };
+    const calls = { ...run, record: whole };
     const goal = findCalculatedGoal(run.kernel.scenario, metric);
     const limit = goal && limitOf(run.kernel.system, goal)?.limit.value;
     const ofGoal = limit === undefined ? null : measureLoadGoal(calls, metric, limit, (time) => this.findIdleTime(service, time));
@@ -78,20 +81,23 @@ export class RequestMetrics {
   /** The figures of each service that workloads have called. */
   readonly listServices = once((): ServiceRequests[] => {
     const called = new Set(this.requests.log.sources.map(({ component }) => component));
-    return [...called].flatMap((component) => {
-      const record = this.requests.log.recordOf(component);
-      const counts = record.count();
-      if (sumEnded(counts) === 0) return [];
-      const { latencies } = record.sortLatencies((row) => record.isMeasured(row) && record.isGood(row));
-      const service = componentAt(this.graph, component).name;
-      return { service, calls: sumEnded(counts), succeeded: counts.good, latency: summarizeLatencies(latencies) };
-    });
+    return [...called].flatMap((component) => this.summarize(component) ?? []);
   });
 
+  /** Undefined if no request has ended. */
+  summarize(component: number, callers?: Callers): ServiceRequests | undefined {
+    const record = this.requests.log.recordOf(component).select(callers);
+    const counts = record.count();
+    if (sumEnded(counts) === 0) return undefined;
+    const { latencies } = record.sortLatencies(record.isServed);
+    const service = componentAt(this.graph, component).name;
+    return { service, calls: sumEnded(counts), succeeded: counts.good, latency: summarizeLatencies(latencies) };
+  }
+
   /** When the first and the last request without a good answer arrived. */
-  findFailures(service: number): Period | undefined {
-    const record = this.requests.log.recordOf(service);
-    return record.findPeriod(record.isFailed);
+  findFailures(service: number, callers?: Callers): Period | undefined {
+    const record = this.requests.log.recordOf(service).select(callers);
+    return record.findPeriod((row) => record.isMeasured(row) && record.isFailed(row));
   }
 
   /** The work of the nodes covers the load that needs state as a rate, which has no answers. */

@@ -1,5 +1,6 @@
 import { formatQuantity } from '../../../base/units.ts';
 import { metrics, operationMetrics } from '../../../language/model/builtins/metrics.ts';
+import { callersOf } from '../../../language/model/callers.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import { systemEnvironment } from '../../../language/model/environment.ts';
 import { type Environment, EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';
@@ -92,7 +93,7 @@ function gapIn(metric: Metric, run: RunSample): { readonly text: string; readonl
     pending,
     awaitsTimeout,
     isStuck,
-  } = run.operations.get(sampleKey(metric.deployment, metric.operation)) ?? {};
+  } = run.operations.get(sampleKey(metric.deployment, metric.operation, metric.callers)) ?? {};
   if (isStuck) return { text: `${stuckText(metric.operation)}; ${stuckAdvice}`, worst: metric.kind === 'success' ? 0 : aeon };
   if (!pending || metric.kind === 'latency') return undefined;
   const cause = awaitsTimeout
@@ -165,7 +166,8 @@ export function growsWorse(condition: Expression): boolean {
 /** Whether the condition has a rate, an average or a percentile of calls, which means something else in a run with fewer calls. */
 export function isAboutAllCalls(condition: Expression): boolean {
   return metricsOf(condition).some((metric) => {
-    if (isSpreadMetric(metric)) return true;
+    // The single calls that replace a workload don't belong to it.
+    if (isSpreadMetric(metric) || callersOf(metric)?.workload !== undefined) return true;
     if (metric.kind === 'latency') return metric.statistic !== 'max';
     return metric.kind !== 'repeated_results' && Object.hasOwn(operationMetrics, metric.kind);
   });

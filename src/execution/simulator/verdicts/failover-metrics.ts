@@ -1,26 +1,26 @@
 import { missingPause } from '../../../analysis/needs/missing-pause.ts';
 import { ifDecided } from '../../../base/work.ts';
+import { callersText } from '../../../language/model/callers.ts';
 import type { RequestMetric, ServiceMetric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
-import type { Call, Calls } from '../clients/calls.ts';
+import { findWarmTime } from '../clients/caller-outages.ts';
+import type { Call, Calls, OperationCalls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Kernel } from '../kernel.ts';
 import { WriteTracker } from '../monitors/write-tracker.ts';
 import { hasSurroundings } from '../services/call-routes.ts';
 import { ServiceMonitor } from '../services/service-monitor.ts';
 import { anomaliesOf } from './anomalies.ts';
+import { listAskedMetrics } from './asked-metrics.ts';
 import { type Downtime, longestOutage } from './downtime.ts';
-import { metricsOf } from './expectations.ts';
 import { type Estimate, type EstimatedMetric, estimateKey, isFailoverMetric, unfinishedOutage } from './metrics.ts';
 import { addCallerOutage, measureLatency } from './served.ts';
 
 /* `downtime`, `latency`, `lost_writes` and `anomalies` cost more than the other metrics, so a run measures them only if an expectation names them. */
 
 function askedMetrics({ scenario }: Kernel): EstimatedMetric[] {
-  return scenario.expectations.flatMap(({ expect }) =>
-    expect.kind === 'metric' ? metricsOf(expect.condition).filter(isFailoverMetric) : [],
-  );
+  return listAskedMetrics(scenario).filter(isFailoverMetric);
 }
 
 /** Starts to follow the writes that `lost_writes` asks about, or all writes. Call it before the first step of the run. */
@@ -58,7 +58,7 @@ export function measureFailover(kernel: Kernel, calls: Calls, applied: readonly 
     const { services } = kernel;
     if (kernel.error) return { value: null, doubt: 'the run ended with an error' };
     if (services === null) return { value: null, doubt: 'the needs of the services are too large to follow' };
-    if (metric.kind === 'downtime') return services.downtimeOf(metric);
+    if (metric.kind === 'downtime') return measureDowntime(services, metric);
     return metric.kind === 'lost_data' ? services.lostDataOf(metric.service) : services.ofRequests(metric as RequestMetric);
   };
   const qualified = (metric: EstimatedMetric): Estimate => {
@@ -70,14 +70,24 @@ export function measureFailover(kernel: Kernel, calls: Calls, applied: readonly 
   return new Map(askedMetrics(kernel).map((metric) => [estimateKey(metric), qualified(metric)]));
 }
 
+/** Only their requests show how some callers fare, so a run without those leaves their `downtime` open. */
+function measureDowntime(services: ServiceMonitor, metric: ServiceMetric): Estimate {
+  if (!metric.callers) return services.downtimeOf(metric);
+  const { doubt } = services.ofRequests({ ...metric, kind: 'success' });
+  const found = services.downtimeOf(metric);
+  return { ...found, doubt: found.doubt ?? doubt };
+}
+
 function estimate(metric: Exclude<EstimatedMetric, ServiceMetric>, calls: Calls, applied: readonly FaultAction[]): Estimate {
   const { kind, deployment, operation: name } = metric;
   const { kernel } = calls;
   const host = kernel.hosts[deployment] as DeploymentHost;
   const operation = host.program.operations.findIndex((each) => each.name === name);
-  const { made, awaited, record } = calls.listCalls(deployment, operation);
+  const own = calls.listCalls(deployment, operation, metric.callers);
+  const { made, awaited, whole: record } = own;
   if (metric.kind === 'latency') return measureLatency({ kernel, applied, record }, metric);
-  if (made.length === 0) return { value: null, doubt: `\`${name}\` was never called` };
+  if (made.length === 0)
+    return { value: null, doubt: `\`${name}\` was never called${metric.callers ? ` by \`${callersText(metric.callers)}\`` : ''}` };
   if (kind === 'lost_writes') return lostWritesOf(host, operation, made);
   if (kind === 'anomalies') return anomaliesOf(host);
   if (kernel.services?.routes?.unserved.has(deployment))
@@ -86,7 +96,7 @@ function estimate(metric: Exclude<EstimatedMetric, ServiceMetric>, calls: Calls,
       doubt: `the run doesn't simulate the nodes that replace \`${host.deployment.called}\`, so measure a service instead`,
     };
   if (awaited.length === 0) return { value: null, doubt: 'the clients crashed before any call had ended' };
-  const { longest, endedAt, isUnfinished } = findLongestWait(calls, awaited, applied);
+  const { longest, endedAt, isUnfinished } = findLongestWait(calls, own, applied);
   const doubt = isUnfinished ? unfinishedOutage : null;
   const period = { from: endedAt - longest, to: endedAt };
   const declared = kernel.services?.declaredPartOf(host, period);
@@ -95,9 +105,10 @@ function estimate(metric: Exclude<EstimatedMetric, ServiceMetric>, calls: Calls,
   return addCallerOutage({ kernel, applied, record }, metric, ofAll);
 }
 
-/** The longest time in which calls of an operation waited, and nobody got an answer. */
-export function findLongestWait(calls: Calls, awaited: readonly Call[], applied: readonly FaultAction[]): Downtime {
-  return longestOutage(awaited, calls.kernel.now, applied[0]?.at ?? Infinity, calls.grace, (call) => calls.isOnSchedule(call));
+/** The longest time in which calls of an operation waited, and none got an answer. An answer to anybody ends the cold start. */
+export function findLongestWait(calls: Calls, { awaited, whole }: OperationCalls, applied: readonly FaultAction[]): Downtime {
+  const warm = findWarmTime(whole, applied[0]?.at ?? Infinity);
+  return longestOutage(awaited, calls.kernel.now, warm, calls.grace, (call) => calls.isOnSchedule(call));
 }
 
 /** @param made all calls of the operation. */

@@ -2,10 +2,10 @@
 import type { Limit } from '../../../base/explanation/run-facts.ts';
 import { statistics } from '../../../language/model/builtins/metrics.ts';
 import type { Metric } from '../../../language/model/metric.ts';
-import type { Call, Calls } from '../clients/calls.ts';
+import { sumEnded } from '../clients/call-record.ts';
+import type { Calls } from '../clients/calls.ts';
 import type { Kernel } from '../kernel.ts';
 import { limitOf } from '../summary/limit.ts';
-import { isMeasured, sumCalls } from './metrics.ts';
 
 /** Each look reads all calls, so the looks get rarer as the run grows. */
 const minEventsBetweenLooks = 1024;
@@ -46,20 +46,20 @@ function listGoals({ system, scenario, services }: Kernel): Goal[] {
 function isLost({ metric, limit }: Goal, calls: Calls): boolean {
   const { kernel } = calls;
   const operation = kernel.hosts[metric.deployment]!.program.operations.findIndex(({ name }) => name === metric.operation);
-  const isOwn = (call: Call): boolean => call.deployment === metric.deployment && call.operation === operation;
-  const made = calls.records.filter((call) => isOwn(call) && isMeasured(call, kernel));
-  const most = sumCalls(made) + calls.boundFutureCalls(metric.deployment, operation);
+  const record = calls.recordSoFar(metric.deployment, operation).select(metric.callers);
+  const counts = record.count();
+  const most = sumEnded(counts) + counts.open + calls.boundFutureCalls(metric.deployment, operation);
   if (metric.kind === 'latency' && limit.operator.startsWith('<')) {
     const { share } = statistics[metric.statistic];
-    const late = sumCalls(made.filter(({ invokedAt, answeredAt }) => answeredAt >= 0 && answeredAt - invokedAt > limit.value));
+    const late = record.count((row) => record.isMeasured(row) && record.endOf(row) - record.startOf(row) > limit.value).good;
     // One call more allows for the rounding of ranks.
     return share !== null && late > (1 - share) * most + 1;
   }
   if (!limit.operator.startsWith('>')) return false;
-  const best = most - sumCalls(made.filter(({ state }) => state === 'given up'));
+  const best = most - counts.refused - counts.unanswered;
   if (metric.kind === 'success') return best < limit.value * most - 1;
   if (metric.kind !== 'throughput') return false;
   const countNeeded = (until: number): number => (limit.value * (until - kernel.measureFrom)) / 1e9;
   // The partial figure must miss the goal too.
-  return best < countNeeded(kernel.end) && sumCalls(made.filter(({ answeredAt }) => answeredAt >= 0)) < countNeeded(kernel.now);
+  return best < countNeeded(kernel.end) && counts.good < countNeeded(kernel.now);
 }

@@ -1,3 +1,4 @@
+import { callersOf } from '../../../language/model/callers.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { Expectation, Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
@@ -13,19 +14,26 @@ interface Setting {
   readonly scenario: Scenario;
 }
 
+/** What is paid for all callers alike. */
 export function findPayment(setting: Setting, metric: Metric): Payment {
-  const kinds = listNamedKinds(setting, metric);
-  if (kinds.includes('success') || kinds.includes('throughput')) return 'all';
-  return kinds.includes('downtime') ? 'outages' : 'none';
+  const ofAll = listPayingMetrics(setting, metric).filter((other) => !callersOf(other));
+  if (ofAll.some(paysForAll)) return 'all';
+  return ofAll.length > 0 ? 'outages' : 'none';
 }
 
 export function namesDowntime(setting: Setting, metric: Metric): boolean {
-  return listNamedKinds(setting, metric).includes('downtime');
+  return listPayingMetrics(setting, metric).some((other) => other.kind === 'downtime' && !callersOf(other));
 }
 
-function listNamedKinds({ system, scenario }: Setting, metric: Metric): Metric['kind'][] {
+/** The metrics that judge failed calls of the same operation or service. Each pays only for the callers that it counts. */
+export function listPayingMetrics({ system, scenario }: Setting, metric: Metric): Metric[] {
   const lines = [...scenario.expectations, ...(scenario.goalsApart ?? [])].flatMap(listMetrics);
-  return lines.flatMap((other) => (isOfSameCalls(system, metric, other) ? other.kind : []));
+  return lines.filter((other) => payingKinds.includes(other.kind) && isOfSameCalls(system, metric, other));
+}
+
+/** `downtime` pays only for outages. */
+export function paysForAll({ kind }: Metric): boolean {
+  return kind !== 'downtime';
 }
 
 /** The goal that `check` calculates for a metric, if no `expect` line has replaced it. */

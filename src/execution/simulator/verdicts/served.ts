@@ -1,8 +1,9 @@
 /* What failed calls do to `latency` and `downtime`, for operations and services alike. Times are in ns. */
 
-import { groupBy } from '../../../base/group-by.ts';
+import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import { formatCount } from '../../../base/units.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
+import { callersKey, callersOf, isAmong } from '../../../language/model/callers.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import { type CallRecord, type RowFilter, sumEnded } from '../clients/call-record.ts';
@@ -11,7 +12,7 @@ import type { Kernel } from '../kernel.ts';
 import { faultPeriods } from '../summary/fault-periods.ts';
 import type { Period } from '../summary/summary.ts';
 import { type Estimate, unfinishedOutage } from './metrics.ts';
-import { findCalculatedGoal, findPayment } from './payment.ts';
+import { findCalculatedGoal, findPayment, listPayingMetrics, paysForAll } from './payment.ts';
 import { createSparing } from './spared-callers.ts';
 import { statistic } from './statistic.ts';
 
@@ -19,31 +20,50 @@ import { statistic } from './statistic.ts';
 export interface ServedCalls {
   readonly kernel: Kernel;
   readonly applied: readonly FaultAction[];
+  /** Of all callers. */
   readonly record: CallRecord;
   /** The outages that `downtime` sees apart from the record. */
   readonly listOtherOutages?: () => readonly Period[];
-  /** The calls that count. By default, all do. */
+  /** The calls that count, for a metric about all callers. By default, all do. */
   readonly isJudged?: RowFilter;
 }
 
 /** A failed call is infinitely late, unless another line pays for it. An open one can only raise the figure, by its wait so far. */
 export function measureLatency(calls: ServedCalls, metric: Metric & { readonly statistic: Statistic }): Estimate {
-  const { record, kernel } = calls;
-  const payment = findPayment(kernel, metric);
+  const record = calls.record.select(callersOf(metric));
   const isMeasured: RowFilter = (row) => record.isMeasured(row) && (calls.isJudged?.(row) ?? true);
   const isGood: RowFilter = (row) => isMeasured(row) && record.isGood(row);
   const { good, open, ...failures } = record.count(isMeasured);
-  if (payment === 'all' || open + failures.refused + failures.unanswered === 0)
+  if (findPayment(calls.kernel, metric) === 'all' || open + failures.refused + failures.unanswered === 0)
     return { value: takeStatistic(record, metric.statistic, isGood), doubt: null };
-  const warm = findWarmTime(record, findFirstFault(calls));
-  const outages = payment === 'outages' ? listPaidOutages(calls, warm) : [];
-  const isExcused: RowFilter = (row) => record.startOf(row) < warm || outages.some((outage) => isDuring(record, row, outage));
+  const isExcused = createExcuse(calls, metric, record);
   const isJudged: RowFilter = (row) => isMeasured(row) && (record.isGood(row) || !isExcused(row));
   const counts = record.count(isJudged);
   const failed = sumEnded(counts) - good;
   const value = takeWorst(record, metric.statistic, isJudged);
   const cause = `(${formatCount(failed)} of ${formatCount(sumEnded(counts))} calls ${failed === 1 ? 'fails' : 'fail'})`;
   return { value, doubt: null, ...(failed > 0 && { cause }) };
+}
+
+/** The calls of the cold start, and those that other lines pay for. */
+function createExcuse(calls: ServedCalls, metric: Metric, record: CallRecord): RowFilter {
+  const warm = findWarmTime(calls.record, findFirstFault(calls));
+  const isPaid = createPayment(calls, metric, record);
+  const limits = listPayingMetrics(calls.kernel, metric).filter((other) => !paysForAll(other));
+  const allowed = uniqueBy(limits.map(callersOf), callersKey).map((callers) => ({
+    sources: new Set(record.sources.filter((source) => isAmong(source, callers))),
+    outages: listPaidOutages({ ...calls, record: calls.record.select(callers) }, warm),
+  }));
+  const isInOutage: RowFilter = (row) =>
+    allowed.some(({ sources, outages }) => sources.has(record.sourceOf(row)) && outages.some((outage) => isDuring(record, row, outage)));
+  return (row) => record.startOf(row) < warm || isPaid(row) || isInOutage(row);
+}
+
+/** The calls that a line for `success` or `throughput` counts. */
+function createPayment({ kernel }: ServedCalls, metric: Metric, record: CallRecord): RowFilter {
+  const payers = listPayingMetrics(kernel, metric).filter(paysForAll);
+  const paid = new Set(record.sources.filter((source) => payers.some((payer) => isAmong(source, callersOf(payer)))));
+  return (row) => paid.has(record.sourceOf(row));
 }
 
 function takeWorst(record: CallRecord, kind: Statistic, filter: RowFilter): number | null {
@@ -80,14 +100,16 @@ export function listPaidOutages(
   ];
 }
 
-/** The longest outage of one caller. An `expect` line leaves that to `success` or `throughput`, if the scenario has one. */
+/** The longest outage of one caller. An `expect` line about all callers leaves that to `success` or `throughput`, where those count it. */
 function findCallerOutage(calls: ServedCalls, metric: Metric): CallOutage | undefined {
-  const { record, kernel } = calls;
-  const isCalculated = findCalculatedGoal(kernel.scenario, metric) !== undefined;
-  if (!isCalculated && findPayment(kernel, metric) === 'all') return undefined;
-  const since = Math.max(findWarmTime(record, findFirstFault(calls)), kernel.scenario.warm_up ?? 0);
-  const isSpared = isCalculated ? createSparing(calls.kernel, calls.applied, record) : () => false;
-  return listCallerOutages(record, (row) => record.startOf(row) < since || isSpared(row))[0];
+  const { kernel, applied } = calls;
+  const record = calls.record.select(callersOf(metric));
+  const since = Math.max(findWarmTime(calls.record, findFirstFault(calls)), kernel.scenario.warm_up ?? 0);
+  const findLongest = (isSpared: RowFilter): CallOutage | undefined =>
+    listCallerOutages(record, (row) => record.startOf(row) < since || isSpared(row))[0];
+  if (findCalculatedGoal(kernel.scenario, metric)) return findLongest(createSparing(kernel, applied, record));
+  if (callersOf(metric)) return findLongest(() => false);
+  return findPayment(kernel, metric) === 'all' ? undefined : findLongest(createPayment(calls, metric, record));
 }
 
 /** `downtime` is the longer of the outage of all callers and that of one. */

@@ -44,10 +44,11 @@ export function elaborateExpected(line: ExpectedLine, system: SystemContext, ext
 /** Reports an `on` that some metric of the condition would ignore. */
 function canCountOnly(nodes: ExpressionNode, condition: ExpressionNode, { context }: SystemContext): boolean {
   const named = namesIn(condition).filter((name) => metricTable.has(name));
-  const other = named.find((name) => !isOfNodes(name));
+  const takesNodes = (name: string): boolean => isOfNodes(name) || metricTable.get(name)?.on !== undefined;
+  const other = named.find((name) => !takesNodes(name));
   if (named.length > 0 && other === undefined) return true;
   context.error('DS1260', spanOf(nodes), `${other ? `\`${other}\`` : 'this condition'} can't be limited to some nodes`, {
-    help: `Remove \`on ${textOf(nodes)}\`. It works with ${listed([...metricTable.keys()].filter(isOfNodes), 9)}.`,
+    help: `Remove \`on ${textOf(nodes)}\`. It works with ${listed([...metricTable.keys()].filter(takesNodes), 15)}.`,
   });
   return false;
 }

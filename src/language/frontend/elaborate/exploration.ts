@@ -85,6 +85,8 @@ function elaborateCall(node: TimedAction, isFirst: boolean, system: SystemContex
   }
   if (node.call?.follows && isFirst) refuse(node, 'no call comes before this `then call`', 'Remove `then`.', system);
   const call = node.call && elaborateScenarioCall(node.call, null, spanOf(node), system);
+  const fails = call?.attributes.find(({ name }) => name === 'fails');
+  if (fails) system.context.error('DS1090', fails.span, 'an exploration counts no failed calls', { help: 'Remove `fails`.' });
   return call ? { ...call, when: null, ...(node.call?.follows && { follows: true }) } : null;
 }
 

@@ -8,18 +8,21 @@ import {
   runDurations,
   type SubjectKind,
 } from '../../model/builtins/metrics.ts';
-import type { NameUse, ScenarioCall, WorkloadCall } from '../generated/ast.ts';
+import type { Callers } from '../../model/callers.ts';
+import type { NameUse, ScenarioCall, Workload, WorkloadCall } from '../generated/ast.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
 import { spanOf } from '../syntax.ts';
-import { calledAs, type ElaboratedRun, type Qualifier, runMember, type SystemContext } from './system-context.ts';
+import { callsService } from './service-calls.ts';
+import { calledAs, type ElaboratedRun, type Qualifier, type RunMember, runMember, type SystemContext } from './system-context.ts';
 import { oneOffered, resolveOffered } from './workload.ts';
 
 /* What a metric is about: what its argument names, or else the only thing that it can mean. */
 
 /** `service` counts through the services of the system, and then its deployments. */
-type Subject =
+type Subject = { readonly callers?: Callers } & (
   | { readonly service: number; readonly name: string }
-  | { readonly operation: string; readonly deployment: number; readonly of?: string };
+  | { readonly operation: string; readonly deployment: number; readonly of?: string }
+);
 
 interface Candidate {
   /** As an argument would name it. */
@@ -30,7 +33,12 @@ interface Candidate {
 /** Runs measure these for a deployment itself, and its other metrics for its calls. */
 const ofStores: readonly string[] = ['downtime', 'lost_data'];
 
-const subjectNames: Readonly<Record<SubjectKind, string>> = { service: 'a service', operation: 'an operation', deployment: 'a deployment' };
+const subjectNames: Readonly<Record<SubjectKind, string>> = {
+  service: 'a service',
+  operation: 'an operation',
+  deployment: 'a deployment',
+  workload: 'a workload',
+};
 
 const maxFixes: number = 5;
 
@@ -46,8 +54,11 @@ export function findOwnService(node: NameUse, enclosing: string | null, system: 
   return named && own.includes(named.name) && meansService(node, named, system) ? named.name : null;
 }
 
-/** Resolves the subject of a metric about callers. Returns null after reporting an error. */
-export function resolveSubject(node: NameUse, enclosing: string | null, system: SystemContext): Subject | null {
+/**
+ * Resolves the subject of a metric about callers. Returns null after reporting an error.
+ * @param hasNodes whether `on` chooses among the callers. A deployment then stands for its calls.
+ */
+export function resolveSubject(node: NameUse, enclosing: string | null, system: SystemContext, hasNodes: boolean = false): Subject | null {
   if (!node.arguments) return chooseOnly(node, listImplied(node, enclosing, system), system);
   const named = findOnlyName(node);
   const service = named && meansService(node, named, system) && system.services.get(named.name);
@@ -57,11 +68,57 @@ export function resolveSubject(node: NameUse, enclosing: string | null, system: 
   }
   if (named && meansDeployment(node, named, system)) {
     const deployed = system.resolveRun(named);
-    return deployed ? chooseOnly(node, listOfDeployment(node, deployed, system), system) : null;
+    return deployed ? chooseOnly(node, hasNodes ? listCalled([deployed], system) : listOfDeployment(node, deployed, system), system) : null;
   }
+  const workload = allows(node, 'workload') ? findWorkload(node, system) : undefined;
+  if (workload) return resolveWorkload(node, workload, system);
   if (!allows(node, 'operation') || (named && !isOperation(named, system))) return reportWrongSubject(node, named, system);
   const operation = resolveMember(node, 'operations', system);
   return operation && { operation: operation.name, ...operation.run };
+}
+
+/** The workload of `users` or `users.Read`. An operation or a deployment of the same name hides it. */
+function findWorkload(node: NameUse, system: SystemContext): Workload | undefined {
+  const [first, ...others] = node.arguments?.items ?? [];
+  const named = others.length === 0 ? runMember(first?.value) : null;
+  if (!named) return undefined;
+  const { name } = named.of ?? named;
+  const isHidden = named.of ? namesDeployment(name, system) : isOperation(named, system);
+  return isHidden ? undefined : system.node.members.filter((member) => member.$type === 'Workload').find((each) => each.name === name);
+}
+
+/** A workload stands for what it calls, as its own clients see it. */
+function resolveWorkload(node: NameUse, { name: workload, calls }: Workload, system: SystemContext): Subject | null {
+  const named = runMember(node.arguments?.items[0]?.value) as RunMember;
+  const declaration = system.workloads.get(workload);
+  if (declaration) system.context.use((named.of ?? named).span, declaration);
+  const candidates = calls.flatMap((call): Candidate[] => {
+    if (named.of && call.operation !== named.name) return [];
+    if (!callsService(call, system)) return listCalled(system.deployments, system, [call]);
+    return system.services.has(call.operation) ? [describeService(call.operation, system)] : [];
+  });
+  const called = uniqueBy(candidates, ({ text }) => text);
+  const names = [...new Set(calls.map(({ operation }) => operation))];
+  if (named.of && !names.includes(named.name)) {
+    const advice = didYouMean(nearest(named.name, names), named.span, `It calls ${names.length > 0 ? listed(names) : 'nothing'}.`);
+    system.context.error('DS1260', named.span, `workload \`${workload}\` doesn't call \`${named.name}\``, advice);
+    return null;
+  }
+  if (called.length > 1 && (named.of || names.length === 1)) {
+    const help = 'Give each deployment a workload of its own, or choose the callers with `on`.';
+    system.context.error('DS1260', spanOf(node), `\`${workload}\` calls ${listed(called.map(({ text }) => text))}`, { help });
+    return null;
+  }
+  const qualified = called.map(({ subject }) => ({
+    subject,
+    text: `${workload}.${'service' in subject ? subject.name : subject.operation}`,
+  }));
+  const subject = chooseOnly(node, qualified, system);
+  return subject && { ...subject, callers: { workload, subject: named.of ? `${workload}.${named.name}` : workload } };
+}
+
+function namesDeployment(name: string, { runNames, deployments }: SystemContext): boolean {
+  return runNames.has(name) || deployments.some(({ local }) => local === name);
 }
 
 function allows({ name }: NameUse, kind: SubjectKind): boolean {
@@ -87,9 +144,10 @@ function meansService(node: NameUse, named: Qualifier, system: SystemContext): b
 
 /** A service or operation of the same name hides a deployment, except after `deployment:`. */
 function meansDeployment(node: NameUse, named: Qualifier, system: SystemContext): boolean {
-  const exists = system.runNames.has(named.name) || system.deployments.some(({ local }) => local === named.name);
   const isHidden = system.services.has(named.name) || isOperation(named, system);
-  return exists && allows(node, 'deployment') && (!isHidden || node.arguments?.items[0]?.name === 'deployment');
+  return (
+    namesDeployment(named.name, system) && allows(node, 'deployment') && (!isHidden || node.arguments?.items[0]?.name === 'deployment')
+  );
 }
 
 function describeService(name: string, { services }: SystemContext): Candidate {
@@ -118,8 +176,12 @@ function listCalls({ node }: SystemContext): (WorkloadCall | ScenarioCall)[] {
 }
 
 /** The operations of these deployments that workloads and scenarios call. */
-function listCalled(deployments: readonly ElaboratedRun[], system: SystemContext): Candidate[] {
-  const candidates = listCalls(system).flatMap(({ operation, run }) => {
+function listCalled(
+  deployments: readonly ElaboratedRun[],
+  system: SystemContext,
+  calls: readonly (WorkloadCall | ScenarioCall)[] = listCalls(system),
+): Candidate[] {
+  const candidates = calls.flatMap(({ operation, run }) => {
     const named = deployments.filter((deployed) => run === undefined || run === calledAs(deployed) || run === deployed.local);
     const isShared = system.offered('operations', operation).length > 1;
     return system.offered('operations', operation, named).map((deployed): Candidate => {
@@ -179,6 +241,7 @@ function listNames(node: NameUse, system: SystemContext): string[] {
     ...(allows(node, 'service') ? listOwnServices(system) : []),
     ...(allows(node, 'operation') ? listCalled(system.deployments, system).map(({ text }) => text) : []),
     ...(allows(node, 'deployment') ? system.deployments.map(calledAs) : []),
+    ...(allows(node, 'workload') ? system.workloads.keys() : []),
   ];
 }
 

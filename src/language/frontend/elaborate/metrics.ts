@@ -22,6 +22,7 @@ import {
 } from '../../model/builtins/metrics.ts';
 import { signaturePattern } from '../../model/builtins/signature.ts';
 import type { WordEntry } from '../../model/builtins/word.ts';
+import { type Callers, callersOf } from '../../model/callers.ts';
 import type { Expression } from '../../model/code.ts';
 import type { Metric, NodeMetric } from '../../model/metric.ts';
 import type { Expression as ExpressionNode, NameUse } from '../generated/ast.ts';
@@ -68,12 +69,18 @@ export function expectationWord(name: string): ExpectationWord {
   return getOrInsert(known, name, () => declaredWord(name));
 }
 
+const choices = {
+  callers: " With `on NODES` at the end of the line, or a workload's name as its argument, only those callers count.",
+  emitters: ' With `on NODES` at the end of the line, it counts only if one of those nodes emits the (first) event.',
+  nobody: '',
+} as const;
+
 function declaredWord(name: string): ExpectationWord {
   const { signature, summary, example } = metricTable.get(name) ?? words[name]!;
   const { parameters } = signaturePattern(signature);
   const documentation = isCriterion(name)
     ? withExample(`${summary} With \`not\`, at least one run must fail this.`, `${example}\n${example.replace('expect', 'expect not')}`)
-    : withExample(summary, example);
+    : withExample(`${summary}${choices[metricTable.get(name)?.on ?? 'nobody']}`, example);
   return {
     declaration: builtinDeclaration(name, signature, documentation),
     of: has(networkMetrics, name) ? null : (parameters[0]?.type.name ?? null),
@@ -108,13 +115,18 @@ export function expectationScope(system: SystemContext, defaults: MetricDefaults
   for (const name of Object.keys(metrics) as MetricName[]) {
     if (isOfNodes(name)) declare(name, (site) => nodesMetricOf(name, site, defaults, system));
     else if (has(durations, name)) declare(name, (site) => manyDurations(name, site));
-    else declare(name, ({ node }) => metricExpression(metricOf(name, node, defaults, system), name, spanOf(node)));
+    else
+      declare(name, ({ node }) =>
+        chooseNodes(metricExpression(metricOf(name, node, defaults, system), name, spanOf(node)), defaults, system),
+      );
   }
   declare('availability', (site) => rejectYearly(site, defaults, system));
   for (const name of Object.keys(statistics) as Statistic[]) {
     // `max` is also an ordinary function, which applies unless the argument is a sample of durations.
     const outer = system.scope.find(name, true);
-    declare(name, (site) => (outer && !durationsIn(site.node) ? outer.use(site) : statisticOf(name, site, defaults, system)));
+    declare(name, (site) =>
+      outer && !durationsIn(site.node) ? outer.use(site) : chooseNodes(statisticOf(name, site, defaults, system), defaults, system),
+    );
   }
   // A system's names aren't callable, so `downtime(Write) <= downtime` finds both the metric and the constant.
   const inner = scope.child();
@@ -124,6 +136,13 @@ export function expectationScope(system: SystemContext, defaults: MetricDefaults
     if (own && !own.isBuiltin && builtin && yieldsToSystem(builtin)) inner.declare(own);
   }
   return inner;
+}
+
+/** Limits a metric of calls or events to the nodes after `on`. */
+function chooseNodes(measured: Expression, { nodes }: MetricDefaults, system: SystemContext): Expression {
+  if (!nodes || measured.kind !== 'metric') return measured;
+  const callers: Callers = { ...callersOf(measured.metric), on: textOf(nodes).replace(/\s+/g, ' ') };
+  return { ...measured, metric: { ...measured.metric, callers } as Metric, nodes: elaborateNodes(nodes, system) };
 }
 
 function nodesMetricOf(
@@ -229,7 +248,7 @@ function metricOf(
     const event = resolveMember(node, 'events', system);
     return event && { kind: name, event: event.name, ...event.run };
   }
-  const about = resolveSubject(node, defaults.service, system);
+  const about = resolveSubject(node, defaults.service, system, defaults.nodes !== undefined);
   return about && ({ kind: name, ...about } as Metric);
 }
 

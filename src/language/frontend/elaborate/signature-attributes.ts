@@ -34,12 +34,22 @@ function elaborateCpu(cpu: AttributeCode | undefined): Pick<ProtocolCode['messag
 /** `operation Request(): Bool with (fails: false)` */
 export function elaborateFailure(node: Operation, result: Type, scope: Scope, context: Elaboration): Pick<OperationCode, 'failure'> {
   const [fails] = elaborateAttributes(node.attributes, operationAttributes, 'an operation', spanOf(node), scope, context);
+  return checkFailure(fails, node.name, result, context);
+}
+
+/** Reports a `fails` that names a reply which the operation can't give. */
+export function checkFailure(
+  fails: AttributeCode | undefined,
+  operation: string,
+  result: Type,
+  context: Elaboration,
+): Pick<OperationCode, 'failure'> {
   if (fails?.value.kind !== 'literal' || fails.value.type === ERROR || result === ERROR) return {};
   const word = fails.value.value;
   if (word === 'none' && result.kind === 'Optional') return { failure: null };
   if (word === 'false' && (result.kind === 'Optional' ? result.of : result).kind === 'Bool') return { failure: false };
   const returned = result.kind === 'Unit' ? 'nothing' : `\`${typeToString(result)}\``;
-  context.error('DS1215', fails.value.span, `\`${node.name}\` returns ${returned}, so it never replies \`${word}\``, {
+  context.error('DS1215', fails.value.span, `\`${operation}\` returns ${returned}, so it never replies \`${word}\``, {
     help: 'Use `false` for a `Bool`, and `none` for an optional result.',
   });
   return {};

@@ -3,7 +3,7 @@ import { callAttributes, scenarioCallAttributes } from '../../model/builtins/att
 import { type GeneratorName, generators, nearestTarget } from '../../model/builtins/generators.ts';
 import { signaturePattern } from '../../model/builtins/signature.ts';
 import type { Expression } from '../../model/code.ts';
-import type { CallCode, GeneratorCode, ScenarioCallCode, ServiceCallCode, SystemCode } from '../../model/system-code.ts';
+import type { AttributeCode, CallCode, GeneratorCode, ScenarioCallCode, ServiceCallCode, SystemCode } from '../../model/system-code.ts';
 import type { Type } from '../../model/types.ts';
 import type { Argument, Arguments, Expression as ExpressionNode, NameUse, ScenarioCall, Workload, WorkloadCall } from '../generated/ast.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
@@ -17,6 +17,7 @@ import { elaborateExpression, inferExpression } from './expressions.ts';
 import { preferEarlier } from './precedence.ts';
 import { callsService, elaborateServiceCall } from './service-calls.ts';
 import { orderArguments } from './signature.ts';
+import { checkFailure } from './signature-attributes.ts';
 import { anyOf, calledAs, type ElaboratedRun, nearestOf, type RunMember, type SystemContext } from './system-context.ts';
 import { elaborateNodes } from './system-network.ts';
 
@@ -57,7 +58,7 @@ function elaborateCall(node: WorkloadCall & OperationCall, system: SystemContext
     });
   }
   const target = node.target ? elaborateTarget(node.target, system) : null;
-  const called = elaborateOperation(node, system);
+  const called = elaborateOperation(node, attributes, system);
   const bundle = attributes.find((attribute) => attribute.name === 'bundle');
   if (bundle && !rate) {
     context.error('DS1244', bundle.span, '`bundle` needs a `rate`', { help: 'Add one, as in `rate: 1000/s`, or remove `bundle`.' });
@@ -88,12 +89,16 @@ export function elaborateScenarioCall(
   const items = node.target?.$type === 'ListLiteral' ? node.target.items : [];
   const inTurn = items.length > 0 ? items.map((item) => elaborateExpression(item, NODE, scope, context)) : null;
   const target = node.target && !inTurn ? elaborateTarget(node.target, system) : null;
-  const called = elaborateOperation(node, system);
+  const called = elaborateOperation(node, attributes, system);
   return called && { ...called, at, clients, target: null, ...target, inTurn, attributes, span };
 }
 
 /** Resolves the called operation and its arguments. Returns null after reporting an error. */
-function elaborateOperation(node: OperationCall, system: SystemContext): Pick<CallCode, 'operation' | 'run' | 'arguments'> | null {
+function elaborateOperation(
+  node: OperationCall,
+  attributes: readonly AttributeCode[],
+  system: SystemContext,
+): Pick<CallCode, 'operation' | 'run' | 'arguments'> | null {
   const { context, scope } = system;
   const span = spanOfProperty(node, 'operation');
   const of = node.run === undefined ? null : { name: node.run, span: spanOfProperty(node, 'run') };
@@ -104,6 +109,8 @@ function elaborateOperation(node: OperationCall, system: SystemContext): Pick<Ca
   }
   system.calls.push({ operation: node.operation, run: deployed.run, span });
   const operation = deployed.protocol.environment.operations.get(node.operation) as SignatureSymbol;
+  const fails = attributes.find(({ name }) => name === 'fails');
+  checkFailure(fails, node.operation, operation.result, context);
   const generated = elaborateGenerators(node, operation, system);
   return generated && { operation: node.operation, run: deployed.run, arguments: generated };
 }

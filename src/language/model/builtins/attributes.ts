@@ -1,6 +1,6 @@
 import { bounds } from '../bounds.ts';
 import { accessAttributes, populationAttributes } from './access.ts';
-import { computeAttributes, workerAttributes } from './load-attributes.ts';
+import { computeAttributes, operationAttributes, workerAttributes } from './load-attributes.ts';
 import { replayOptions } from './replay-options.ts';
 import type { AttributeWords } from './value-word.ts';
 import type { WordEntry } from './word.ts';
@@ -259,8 +259,7 @@ export const loses = {
   example: 'unsynced',
 } as const;
 
-/** The attributes of a call in a scenario. */
-export const scenarioCallAttributes = {
+const retryAttributes = {
   timeout: {
     takes: 'Duration',
     allowed: bounds.positive,
@@ -270,6 +269,16 @@ export const scenarioCallAttributes = {
   },
   retries: { takes: 'Int', allowed: bounds.count, default: 0, summary: 'How many times a call that timed out is retried.', example: '3' },
 } as const satisfies AttributeWords;
+
+const fails = {
+  takes: operationAttributes.fails.takes,
+  summary: 'The reply that this caller takes for an error. A call that gets it counts as failed.',
+  otherwise: 'only the `fails` of the operation counts',
+  example: 'false',
+} as const;
+
+/** The attributes of a call in a scenario. */
+export const scenarioCallAttributes = { ...retryAttributes, fails } as const satisfies AttributeWords;
 
 /** The attributes of a call in a workload. */
 export const callAttributes = {
@@ -297,7 +306,7 @@ export const callAttributes = {
     otherwise: 'no pause',
     example: 'exponential(100ms)',
   },
-  ...scenarioCallAttributes,
+  ...retryAttributes,
   start: { takes: 'Duration', allowed: bounds.nonNegative, default: 0, summary: 'The earliest time of the first call.', example: '1s' },
   limit: {
     takes: 'Int',
@@ -314,6 +323,7 @@ export const callAttributes = {
     example: '100ms',
     everyday: 'any',
   },
+  fails,
 } as const satisfies AttributeWords;
 
 export const scenarioAttributes = {

@@ -1,20 +1,22 @@
 import type { Unit } from '../../../base/units.ts';
 import type { WordEntry } from './word.ts';
 
-export type SubjectKind = 'service' | 'operation' | 'deployment';
+export type SubjectKind = 'service' | 'operation' | 'deployment' | 'workload';
 
 /** A metric of `requires` and `expect` lines. The signature gives its argument and its type. */
 export interface MetricEntry extends WordEntry {
   readonly unit: Unit;
   /** What it can be about, if it is about callers. A line that leaves that out means the first kind that the system has. */
   readonly subjects?: readonly SubjectKind[];
+  /** Whom `on NODES` chooses, unless the metric is about the nodes themselves. */
+  readonly on?: 'callers' | 'emitters';
   /** Set if `check` calculates it for a service: whether a goal gives an upper or a lower limit. */
   readonly limit?: 'upper' | 'lower';
 }
 
 type Metrics = Readonly<Record<string, MetricEntry>>;
 
-const anySubject: readonly SubjectKind[] = ['service', 'operation', 'deployment'];
+const anySubject: readonly SubjectKind[] = ['service', 'operation', 'deployment', 'workload'];
 const ofProtocols: readonly SubjectKind[] = ['operation', 'deployment'];
 
 export const eventMetrics = {
@@ -23,6 +25,7 @@ export const eventMetrics = {
     summary: 'How often the event happens in a run, across all nodes.',
     example: 'expect count(Committed) >= 10',
     unit: 'number',
+    on: 'emitters',
   },
   reach: {
     signature: 'reach(event: Event): Real',
@@ -39,6 +42,7 @@ export const operationMetrics = {
     example: 'expect throughput(Submit) >= 100/s',
     unit: 'rate',
     subjects: anySubject,
+    on: 'callers',
   },
   success: {
     signature: 'success(operation: Operation): Real',
@@ -46,6 +50,7 @@ export const operationMetrics = {
     example: 'expect success(Submit) >= 99.9%',
     unit: 'ratio',
     subjects: anySubject,
+    on: 'callers',
     limit: 'lower',
   },
   messages_per: {
@@ -80,6 +85,7 @@ export const failoverMetrics = {
     example: 'expect downtime(Submit) <= 5s',
     unit: 'duration',
     subjects: anySubject,
+    on: 'callers',
     limit: 'upper',
   },
   lost_writes: {
@@ -191,6 +197,7 @@ export const callDurations = {
     example: 'expect p99(latency(Submit)) <= 500ms',
     unit: 'duration',
     subjects: anySubject,
+    on: 'callers',
     limit: 'upper',
   },
 } as const satisfies Metrics;
@@ -244,6 +251,7 @@ export const spreadMetrics = {
       "For each value of the first field, the time from the earliest `first` to each correct member's `second`. It is infinite for a member that never follows.",
     example: 'expect mean(time_between(Committed, Committed)) <= 4s',
     unit: 'duration',
+    on: 'emitters',
   },
   time_to_all: {
     signature: 'time_to_all(event: Event): Duration',

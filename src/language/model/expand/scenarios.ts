@@ -20,6 +20,7 @@ import { nodesOf } from '../value-operations.ts';
 import type { Value } from '../values.ts';
 import { someExpression } from '../walk.ts';
 import { expandActions, reportIdleRecoveries } from './actions.ts';
+import { chooseCallers } from './chosen-callers.ts';
 import type { ExpandContext } from './context.ts';
 import { expandScenarioCall } from './deployments.ts';
 import { expandRules } from './exploration-rules.ts';
@@ -280,7 +281,8 @@ function expandExpectation(context: ExpandContext, code: ExpectationCode, deploy
       return when && { text, span, expect: { kind: 'reachable', deployment: when.deployment, condition: when.condition, text: when.text } };
     }
     case 'metric':
-      return someExpression(code.expect.condition, (part) => hasWrongShare(context, part)) ? null : { text, span, expect: code.expect };
+      if (someExpression(code.expect.condition, (part) => hasWrongShare(context, part))) return null;
+      return { text, span, expect: { kind: 'metric', condition: chooseCallers(context, code.expect.condition, deployments) } };
     case 'history': {
       const { criterion, specification: name, negated } = code.expect;
       const specification = context.code.specifications.findIndex((candidate) => candidate.name === name);

@@ -1,12 +1,23 @@
+import { callersOf } from '../callers.ts';
 import type { Metric } from '../metric.ts';
 
-/** A metric as the language writes it: `p99(latency(Submit))`, `count(east.Committed)`. */
+/** A metric as the language writes it: `p99(latency(Submit))`, `count(east.Committed)`, `success(Submit) on eu`. */
 export function metricText(metric: Metric): string {
-  if ('service' in metric) return 'statistic' in metric ? `${metric.statistic}(latency(${metric.name}))` : `${metric.kind}(${metric.name})`;
   if ('on' in metric) return `${metric.kind}(${metric.on})`;
-  if (!('deployment' in metric)) return metric.kind;
-  const text = `${metric.kind}(${metric.of === undefined ? '' : `${metric.of}.`}${argumentsText(metric)})`;
-  return 'statistic' in metric ? `${metric.statistic}(${text})` : text;
+  if (!('service' in metric || 'deployment' in metric)) return metric.kind;
+  const call = `${metric.kind}(${subjectText(metric)})`;
+  return `${'statistic' in metric ? `${metric.statistic}(${call})` : call}${onText(metric)}`;
+}
+
+/** What stands between the parentheses. */
+export function subjectText(metric: Extract<Metric, { service: number } | { deployment: number }>): string {
+  if (metric.callers?.subject !== undefined) return metric.callers.subject;
+  return 'service' in metric ? metric.name : `${metric.of === undefined ? '' : `${metric.of}.`}${argumentsText(metric)}`;
+}
+
+function onText(metric: Metric): string {
+  const on = callersOf(metric)?.on;
+  return on === undefined ? '' : ` on ${on}`;
 }
 
 function argumentsText(metric: Extract<Metric, { deployment: number }>): string {

@@ -151,7 +151,7 @@ export function listCalls(film: Film): LaneOf<'calls'>[] {
   const all = uniqueBy([...film.run.scene.requests, ...listStrips(film).filter(({ shows }) => shows === 'calls')], ({ name }) => name);
   return all.flatMap(({ name, answered, failed }) => {
     // The headline leaves out the calls before `measure_from`.
-    const isTold = outcome?.kind === 'calls-fail' && subject?.name === name && film.run.summary?.seed === undefined;
+    const isTold = outcome?.kind === 'calls-fail' && subject?.name === name && !subject.callers && film.run.summary?.seed === undefined;
     const failures = isTold ? outcome.count : sum(failed);
     return failures > 0 || sum(answered) >= minCalls ? { kind: 'calls', name, answered, failed, failures } : [];
   });
