@@ -241,7 +241,7 @@ describe('expectations', () => {
     expect(offered.map(({ label }) => label)).toEqual(expect.arrayContaining(words.map(({ declaration }) => declaration.name)));
     expect(offered.map(({ label }) => label)).toEqual(expect.arrayContaining(Object.keys(criteria)));
     expect(offered.find(({ label }) => label === 'causal')?.insertText).toBe(`causal(\${1:Register})`);
-    expect(offered.find(({ label }) => label === 'p99')?.insertText).toBe(`p99(latency(\${1|Put,Get|}))`);
+    expect(offered.find(({ label }) => label === 'p99')?.insertText).toBe(`p99(latency(\${1|Put,Get,Calls|}))`);
   });
 
   test('behind `not` a criterion', async () => {
@@ -256,7 +256,7 @@ describe('expectations', () => {
     expect(await labels(scenario('expect count(|)'))).toEqual(['Stored']);
     expect(await labels(scenario('expect success(|)'))).toEqual(['Put', 'Get']);
     expect(await labels(scenario('expect p90(|)'))).toEqual(['latency', 'time_to', 'time_to_reach', 'time_between']);
-    expect(await labels(scenario('expect p90(latency(|))'))).toEqual(['Put', 'Get']);
+    expect(await labels(scenario('expect p90(latency(|))'))).toEqual(['Put', 'Get', 'Calls']);
   });
 
   test('behind the name of a run or its protocol, what that one has', async () => {

@@ -23,6 +23,7 @@ const pauseSetting = ({ pause }: Deployment) => `takes: ${pause}s`;
 const election = 'pauses "election" when one of members fails with (mean: takes, p99: takes)';
 const unknownFailover = 'pauses "failover" when one of members fails with (mean: 1s, p99: 1s, known: false)';
 const data = 'durable stored = 0  operation Put(key: Int, body: String = "")  on op: Put { stored = max(stored, op.key)  reply }';
+const lookup = 'operation Has(key: Int): Bool  on op: Has { reply op.key <= stored }';
 
 /** The number of parts follows from the pause, so it takes no draw of its own. */
 const inParts = 'serves on (if takes > 6s then 3 else if takes > 3s then 2 else 1) of members';
@@ -32,7 +33,7 @@ const sourceOf = (head: string, quorum: string, ...lines: string[]) =>
 
 export const protocols: Readonly<Record<ProtocolName, Protocol>> = {
   Vote: {
-    source: sourceOf('Vote(takes: Duration)', 'majority(members)', election, data),
+    source: sourceOf('Vote(takes: Duration)', 'majority(members)', election, lookup, data),
     settings: pauseSetting,
     quorum: majority,
     pause: 'given',

@@ -88,7 +88,8 @@ export function workloadsOf(dice: Dice, { deployments }: Design): Scenery[] {
       const attributes = [dice.pick(callRates), ...dice.each(30, callExtras)].join(', ');
       const body = attributes.includes('bundle') ? ', payload(512B, cpu: 50us)' : '';
       const call = `call ${name}.Put(unique${body}) ${dice.pick(['', `to any(${group})`, `to nearest(${group})`])} with (${attributes})`;
-      return { text: `node ${name}_user[2]  workload ${name}_calls on ${name}_user { ${call} }`, doubt: 'overload' };
+      const lookup = dice.fork().chance(30) ? `  call ${name}.Has(7) with (think: 1s, timeout: 1s, fails: false)` : '';
+      return { text: `node ${name}_user[2]  workload ${name}_calls on ${name}_user { ${call}${lookup} }`, doubt: 'overload' };
     });
 }
 

@@ -35,7 +35,7 @@ export const runOutcomes: OutcomeTable<RunOutcome> = {
   stalls: (subject, outcome) => `${subject} ${outcome.isOfWrites ? 'takes no writes' : 'gets no answer'} for ${phraseTime(outcome)}`,
   'calls-fail': (subject, calls) => `${countCalls(subject, calls, calls.count)} ${agree(calls.count, 'fails', 'fail')}`,
   'calls-overdue': (subject, calls) =>
-    `${formatCount(calls.total)} ${nameCalls(subject, calls)} ${agree(calls.total, 'succeeds', 'succeed')}, but ${formatCount(calls.count)} more ${agree(calls.count, 'is', 'are')} still open`,
+    `${formatCount(calls.total)} ${nameCalls(subject, calls)} ${agree(calls.total, 'succeeds', 'succeed')} and ${formatCount(calls.count)} ${agree(calls.count, 'stays', 'stay')} open`,
   'calls-answered': (subject, calls) =>
     `${countCalls(subject, calls, calls.total)} ${agree(calls.total, 'succeeds in', 'succeed within')} ${formatTime(calls.slowest)}`,
   latency: (subject, outcome) =>

@@ -1,4 +1,5 @@
 import type { Finding } from '../../../base/finding.ts';
+import { callersText, isAmong } from '../../../language/model/callers.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
@@ -17,19 +18,21 @@ export function silencedClients(system: System): Finding[] {
     return scenario.actions.flatMap(({ action, choices, span }): Finding[] => {
       if (choices !== undefined) return [];
       const down = action.kind === 'outage' ? (system.zones[action.zone]?.nodes ?? []) : action.kind === 'crash' ? action.nodes : [];
-      const silent = measured.find(({ operation, deployment }) => {
-        const clients = clientsOf(system, scenario, operation, deployment);
+      const silent = measured.find((metric) => {
+        const { deployment } = metric;
+        const clients = clientsOf(system, scenario, metric);
         const servers = (system.deployments[deployment]?.members ?? []).filter((node) => !clients.includes(node));
         return clients.length > 0 && clients.every((client) => down.includes(client)) && servers.some((node) => down.includes(node));
       });
       if (silent === undefined) return [];
-      const clients = clientsOf(system, scenario, silent.operation, silent.deployment);
+      const clients = clientsOf(system, scenario, silent);
+      const among = silent.callers ? ` of \`${callersText(silent.callers)}\`` : '';
       return [
         {
           code: 'DS2115',
           severity: 'information',
           span,
-          message: `Nobody calls \`${silent.operation}\` during this fault: ${clients.length === 1 ? 'its only client' : 'all its clients'}, ${listedNodes(system, clients)}, ${clients.length === 1 ? 'is' : 'are'} down too.`,
+          message: `Nobody${among} calls \`${silent.operation}\` during this fault: ${clients.length === 1 ? 'its only client' : 'all its clients'}, ${listedNodes(system, clients)}, ${clients.length === 1 ? 'is' : 'are'} down too.`,
           why: `\`${silent.kind}\` doesn't measure this period, so the scenario can pass although the system has stopped.`,
           help: "Add a client that the fault doesn't affect.",
           witness: { kind: 'nodes', nodes: nodeNames(system, clients) },
@@ -55,11 +58,14 @@ function measuredOf({ expectations }: Scenario): readonly OfCalls[] {
   return found;
 }
 
-/** All clients of an operation, in workloads and in the scenario's own calls. Empty if no workload calls it. */
-function clientsOf({ workloads }: System, scenario: Scenario, operation: string, deployment: number): readonly number[] {
+/** The clients that a metric counts, in workloads and in the scenario's own calls. Empty if no workload calls it. */
+function clientsOf({ workloads }: System, scenario: Scenario, { operation, deployment, callers }: OfCalls): readonly number[] {
   const isMeant = (call: { readonly operation: string; readonly deployment: number }): boolean =>
     call.operation === operation && call.deployment === deployment;
   const lasting = scenario.workloads === 'none' ? [] : workloads.filter(({ calls }) => calls.some(isMeant));
   const all = lasting.length === 0 ? [] : [...lasting, ...scenario.calls.filter(isMeant)];
-  return [...new Set(all.flatMap(({ clients }) => clients))].sort((a, b) => a - b);
+  const chosen = all.flatMap((line) =>
+    line.clients.filter((caller) => isAmong({ caller, workload: 'name' in line ? line.name : undefined }, callers)),
+  );
+  return [...new Set(chosen)].sort((a, b) => a - b);
 }

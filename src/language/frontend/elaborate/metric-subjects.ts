@@ -33,11 +33,10 @@ interface Candidate {
 /** Runs measure these for a deployment itself, and its other metrics for its calls. */
 const ofStores: readonly string[] = ['downtime', 'lost_data'];
 
-const subjectNames: Readonly<Record<SubjectKind, string>> = {
+const subjectNames: Readonly<Partial<Record<SubjectKind, string>>> = {
   service: 'a service',
   operation: 'an operation',
   deployment: 'a deployment',
-  workload: 'a workload',
 };
 
 const maxFixes: number = 5;
@@ -230,7 +229,7 @@ function reportWrongSubject(node: NameUse, named: Qualifier | null, system: Syst
   if (system.incomplete || (named && system.file.failed.has(named.name))) return null;
   const near = named && nearest(named.name, listNames(node, system));
   const kinds = metricTable.get(node.name)?.subjects ?? [];
-  const what = kinds.map((kind) => subjectNames[kind]).join(' or ');
+  const what = kinds.flatMap((kind) => subjectNames[kind] ?? []).join(' or ');
   const advice = didYouMean(near, named?.span ?? spanOf(node), adviseOnSubject(node, named, system));
   context.error('DS1260', spanOf(node), `\`${node.name}\` needs the name of ${what}`, advice);
   return null;
