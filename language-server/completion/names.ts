@@ -94,6 +94,16 @@ export class NamesAt {
     return this.ofSystem('service').filter(({ name, detail }) => detail === `service ${name}`);
   }
 
+  /** The operations and services that a workload of the enclosing system calls. */
+  calledBy(workload: string): Declaration[] {
+    const code = this.file.systems.find((system) => getDeclaredName(system) === this.systemAround()?.name);
+    const called = [
+      ...(code?.workloads.find(({ name }) => name === workload)?.calls.map(({ operation }) => operation) ?? []),
+      ...(code?.serviceCalls ?? []).flatMap((call) => (call.workload === workload && code?.services[call.service]?.name) || []),
+    ];
+    return [...this.ofProtocols('operation'), ...this.ownServices()].filter(({ name }) => called.includes(name));
+  }
+
   /** The protocols that the enclosing system runs, under the names of their deployments. */
   deployments(): Declaration[] {
     const { runs = [] } = this.file.systems.find((code) => getDeclaredName(code) === this.systemAround()?.name) ?? {};

@@ -36,12 +36,14 @@ export function calledItems({ block, previousWord }: CompletionContext, names: N
   return [...services, ...calls(names.ofProtocols('operation'), names)];
 }
 
-/** The members of the deployment named before the dot that are valid here. Null if the name is not a deployment. */
+/** The members of the deployment before the dot that are valid here, or what the workload there calls. Null for other names. */
 export function runMembers(text: string, context: CompletionContext, names: NamesAt): CompletionItem[] | null {
   const { block, statement, parentheses, dot } = context;
-  if (!calling.has(block)) return null;
-  const protocol = names.protocolCalled(/\w+$/.exec(text.slice(0, dot))?.[0] ?? '');
-  if (!protocol) return null;
+  const qualifier = /\w+$/.exec(text.slice(0, dot))?.[0] ?? '';
+  const protocol = names.protocolCalled(qualifier);
+  const takesWorkload = metricTable.get(parentheses?.callee ?? '')?.subjects?.includes('workload');
+  if (!protocol && takesWorkload) return names.calledBy(qualifier).map((each) => declarationItem(each, CompletionItemKind.Reference));
+  if (!protocol || !calling.has(block)) return null;
   if (statement === 'call') return calls(names.within(protocol, 'operation'), names);
   const word = expectationWords().find(({ declaration }) => declaration.name === parentheses?.callee);
   const inRun = subjects(word?.of ?? null, names).filter(({ uri, span }) => uri === protocol.uri && contains(protocol.span, span));

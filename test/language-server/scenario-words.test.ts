@@ -254,9 +254,18 @@ describe('expectations', () => {
     expect(await labels(scenario('expect violated(|)'))).toEqual(['Positive', 'Known', 'Stays']);
     for (const name of Object.keys(criteria)) expect(await labels(scenario(`expect ${name}(|)`))).toEqual(['Register']);
     expect(await labels(scenario('expect count(|)'))).toEqual(['Stored']);
-    expect(await labels(scenario('expect success(|)'))).toEqual(['Put', 'Get']);
+    expect(await labels(scenario('expect success(|)'))).toEqual(['Put', 'Get', 'Calls']);
     expect(await labels(scenario('expect p90(|)'))).toEqual(['latency', 'time_to', 'time_to_reach', 'time_between']);
     expect(await labels(scenario('expect p90(latency(|))'))).toEqual(['Put', 'Get', 'Calls']);
+  });
+
+  test('the callers that a line can choose, and what they take for an error', async () => {
+    expect(await labels(scenario('expect success(Calls.|)'))).toEqual(['Put']);
+    expect(await labels(scenario('expect success(Put) >= 99% |'))).toContain('on');
+    expect(await labels(scenario('expect success(Put) >= 99% on |'))).toContain('user');
+    expect(await labels(scenario('at 1s call Get(1) from user with (fails: |)'))).toEqual(['false', 'none']);
+    expect(await hover(scenario('expect |success(Put) >= 99% on user'))).toContain('only those callers count');
+    expect(await hover(scenario('expect success(Ca|lls) >= 99%'))).toContain('workload Calls');
   });
 
   test('behind the name of a run or its protocol, what that one has', async () => {

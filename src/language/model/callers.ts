@@ -1,5 +1,3 @@
-import type { Metric } from './metric.ts';
-
 /** The callers that a metric counts: those of one workload, those on some nodes, or both. For events, the emitters. */
 export interface Callers {
   readonly workload?: string;
@@ -12,8 +10,8 @@ export interface Callers {
 }
 
 /** Undefined if the metric counts everybody. */
-export function callersOf(metric: Metric): Callers | undefined {
-  return 'callers' in metric ? metric.callers : undefined;
+export function callersOf(metric: { readonly kind: string; readonly callers?: Callers }): Callers | undefined {
+  return metric.callers;
 }
 
 /** `users`, `eu` or `users on eu`. Empty for everybody. */

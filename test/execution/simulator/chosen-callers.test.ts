@@ -68,7 +68,7 @@ describe.each(['Ask', 'asks', 'Site', 'visits'])('for `%s`', (subject) => {
 
 test('the finding names the callers, and offers a line for them', () => {
   const [finding] = run(system(`${cutOff}  expect p99(latency(visits)) <= 1s on far`)).findings;
-  expect(finding!.message).toMatch(/^For `visits on far`, \d+ of \d+ requests to `Site` fail/);
+  expect(finding!.message).toMatch(/^for `visits on far`, \d+ of \d+ requests to `Site` fail/);
   expect(finding!.help).toContain('`expect success(visits) >= … on far`');
 });
 

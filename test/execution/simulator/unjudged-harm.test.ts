@@ -176,7 +176,7 @@ describe('a metric that leaves out calls', () => {
 
   it("doesn't say that all calls were answered if some are overdue", () => {
     const { summary } = run('at 9.95s crash(n[0])  expect messages >= 0', calling('rate: 100/s, timeout: 1s'));
-    expect(summary.sentence).toMatch(/^\d of 967 `Write` calls stay unanswered after `n\[0\]` crashes\.$/);
+    expect(summary.sentence).toMatch(/^961 `Write` calls succeed and 6 stay open after `n\[0\]` crashes\.$/);
   });
 });
 
