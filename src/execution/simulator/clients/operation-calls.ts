@@ -5,6 +5,9 @@ import { type Callers, isAmong } from '../../../language/model/callers.ts';
 import type { Period } from '../summary/summary.ts';
 import { type CallOutcome, CallRecord, type CallSource } from './call-record.ts';
 
+/** The values that `fails:` can name. */
+export const errorReplies = { false: false, none: null } as const;
+
 /** What the record keeps of a `Call`. */
 interface RecordedCall {
   readonly caller: { readonly client: number; readonly choices?: number; readonly workload?: string };
