@@ -1,5 +1,6 @@
 /* Finds the nodes after `on` for the metrics of calls and events. */
 
+import { sameSpan } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
 import { callersOf } from '../callers.ts';
 import type { Expression } from '../code.ts';
@@ -11,11 +12,12 @@ import type { ExpandContext } from './context.ts';
 
 type Measured = Extract<Expression, { readonly kind: 'metric' }>;
 
-/** Reports an `on` that leaves nobody to count. */
-export function chooseCallers(context: ExpandContext, condition: Expression, deployments: readonly Deployment[]): Expression {
+/** Returns null after reporting an `on` that leaves nobody to count. */
+export function chooseCallers(context: ExpandContext, condition: Expression, deployments: readonly Deployment[]): Expression | null {
   const hasNodes = (part: Expression): boolean => part.kind === 'metric' && callersOf(part.metric)?.on !== undefined;
   if (!someExpression(condition, hasNodes)) return condition;
-  return replaceMetrics(condition, (part) => withNodes(context, part, deployments)) as Expression;
+  if (someExpression(condition, (part) => part.kind === 'metric' && choosesNobody(context, part, deployments))) return null;
+  return replaceMetrics(condition, (part) => withNodes(context, part)) as Expression;
 }
 
 /** Expressions are plain trees, so a generic copy handles every kind. */
@@ -27,19 +29,26 @@ function replaceMetrics(part: unknown, replace: (measured: Measured) => Measured
   return Object.fromEntries(Object.entries(part).map(([key, value]) => [key, isKept(key) ? value : replaceMetrics(value, replace)]));
 }
 
-function withNodes(context: ExpandContext, part: Measured, deployments: readonly Deployment[]): Measured {
-  const { metric, nodes: written } = part;
+function withNodes(context: ExpandContext, part: Measured): Measured {
+  const callers = callersOf(part.metric);
+  if (!callers || !part.nodes) return part;
+  return { ...part, metric: { ...part.metric, callers: { ...callers, nodes: context.nodeSet(part.nodes) ?? [] } } as Metric };
+}
+
+function choosesNobody(context: ExpandContext, { metric, nodes: written }: Measured, deployments: readonly Deployment[]): boolean {
   const callers = callersOf(metric);
-  if (!callers || !written) return part;
+  if (!callers || !written) return false;
+  // A goal is expanded for each of its scenarios.
+  if (context.findings.some(({ span, severity }) => severity === 'error' && sameSpan(span, written.span))) return true;
   const nodes = context.nodeSet(written);
+  if (!nodes) return true;
   const possible = new Set('event' in metric ? deployments[metric.deployment]?.members : listClients(context, metric));
-  if (nodes && !nodes.some((node) => possible.has(node))) {
-    const names = [...possible].sort((a, b) => a - b).map((node) => context.nodes[node]?.name ?? '');
-    context.report('DS2002', 'error', written.span, `No node of \`${callers.on}\` ${phraseLack(metric)}, so there is nothing to measure.`, {
-      help: names.length > 0 ? `Choose among ${listed(names)}.` : 'Give the callers a place, as in `workload users on browsers { … }`.',
-    });
-  }
-  return { ...part, metric: { ...metric, callers: { ...callers, nodes: nodes ?? [] } } as Metric };
+  if (nodes.some((node) => possible.has(node))) return false;
+  const names = [...possible].sort((a, b) => a - b).map((node) => context.nodes[node]?.name ?? '');
+  context.report('DS2002', 'error', written.span, `No node of \`${callers.on}\` ${phraseLack(metric)}, so there is nothing to measure.`, {
+    help: names.length > 0 ? `Choose among ${listed(names)}.` : 'Give the callers a place, as in `workload users on browsers { … }`.',
+  });
+  return true;
 }
 
 function phraseLack(metric: Metric): string {

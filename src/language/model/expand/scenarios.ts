@@ -280,9 +280,11 @@ function expandExpectation(context: ExpandContext, code: ExpectationCode, deploy
       const when = expandWhen(context, { ...code.expect, after: null }, deployments);
       return when && { text, span, expect: { kind: 'reachable', deployment: when.deployment, condition: when.condition, text: when.text } };
     }
-    case 'metric':
+    case 'metric': {
       if (someExpression(code.expect.condition, (part) => hasWrongShare(context, part))) return null;
-      return { text, span, expect: { kind: 'metric', condition: chooseCallers(context, code.expect.condition, deployments) } };
+      const condition = chooseCallers(context, code.expect.condition, deployments);
+      return condition && { text, span, expect: { kind: 'metric', condition } };
+    }
     case 'history': {
       const { criterion, specification: name, negated } = code.expect;
       const specification = context.code.specifications.findIndex((candidate) => candidate.name === name);
