@@ -214,6 +214,8 @@ export interface Scenario extends Location {
     readonly failed: number;
     readonly median: number | null;
   }[];
+  /** In a passing scenario, how many good answers of that run were `false` or `none`. */
+  readonly emptyAnswers?: readonly ({ readonly name: string; readonly reply: 'false' | 'none' } & Numbers<'count' | 'total'>)[];
 }
 
 export interface Verdict extends Location {

@@ -154,6 +154,7 @@ function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scen
     cause: result.cause ? writeCause(result.cause.explanation) : null,
     sentence: result.summary ? writeGist(result.summary) : null,
     ...(result.summary?.zones && { zones: result.summary.zones }),
+    ...emptyAnswersOf(result),
     shown: shown && {
       seed: shown.seed,
       digest: shown.digest,
@@ -166,6 +167,11 @@ function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scen
       metrics: shown.metrics,
     },
   };
+}
+
+function emptyAnswersOf({ summary }: ScenarioResult): Pick<json.Scenario, 'emptyAnswers'> {
+  const facts = summary?.explanation?.asides?.filter((fact) => fact.kind === 'empty-answers') ?? [];
+  return facts.length > 0 ? { emptyAnswers: facts.map(({ name, reply, count, total }) => ({ name, reply, count, total })) } : {};
 }
 
 function searchOf({ trials, ...found }: LoadSearchReport, { utilization }: ScenarioResult): json.LoadSearch {

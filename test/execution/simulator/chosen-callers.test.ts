@@ -8,6 +8,7 @@ import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { check } from '../../analysis/engine/commands.ts';
 import { uncheckedSystems } from '../../support/library.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
+import { nodeWith, simulate, systemWith } from '../programs/support.ts';
 
 const timed = 'rate: 10/s, arrival: constant, timeout: 500ms';
 
@@ -142,6 +143,14 @@ describe('`fails:` of a call', () => {
   test('makes that answer a failure, for this caller only', () => {
     const lines = 'at 1s call Ask(0) from other to server[0]  expect success(w) >= 0%  expect success(Ask) >= 0% on far';
     expect(figuresOf(system(lines, calls(', fails: false')))).toEqual([0, 1]);
+  });
+
+  test("works for a user's program, like `on`", () => {
+    const scenario = `at 1s call Ask() from client to server[0] with (fails: false)  at 1s call Ask() from store to server[0]
+      expect success(Ask) >= 0% on client  expect success(Ask) >= 0% on store`;
+    const program = nodeWith('function handle(_, m) { reply(m, { value: false }); }');
+    const { result } = simulate(program, systemWith({ operation: 'Ask(): Bool', scenario }));
+    expect(result.shown!.expectations.map(({ measured }) => measured)).toEqual([0, 1]);
   });
 
   test('is part of a printed scenario', () => {

@@ -91,8 +91,10 @@ export function explainAnswers(run: ObservedRun, operations: readonly ObservedOp
   const count = operations.reduce((sum, { overdue }) => sum + overdue, 0);
   const calls = { of: only ? 'operation' : 'all', total: operations.reduce((sum, { counts }) => sum + counts.good, 0) } as const;
   const usual: Fact[] = latencies.length < 10 ? [] : [{ kind: 'usual-latency', median: statistic(latencies, 'p50', weights) ?? 0 }];
-  if (count > 0) return explainHarm(run, subject, { kind: 'calls-overdue', ...calls, count }, { faults: run.faults, causes: [] }, usual);
-  return explainHarmless(run, subject, { kind: 'calls-answered', ...calls, slowest: latencies.at(-1) ?? 0 }, usual);
+  if (count === 0) return explainHarmless(run, subject, { kind: 'calls-answered', ...calls, slowest: latencies.at(-1) ?? 0 }, usual);
+  const blamed = operations.flatMap((each) => (each.overdue > 0 ? blameCalls(run, each, each.overdueCalls).faults : []));
+  const faults = run.faults.filter((fault) => blamed.includes(fault));
+  return explainHarm(run, subject, { kind: 'calls-overdue', ...calls, count }, { faults, causes: [] }, usual);
 }
 
 function nameDeployment({ system }: ObservedRun, { deployment }: ObservedOperation): Subject {

@@ -10,7 +10,7 @@ import type { Metric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { Type } from '../../../language/model/types.ts';
-import type { CallCounts, CallRecord, Latencies } from '../clients/call-record.ts';
+import type { CallCounts, CallRecord, Latencies, RowFilter } from '../clients/call-record.ts';
 import type { Call, Calls, OperationCalls } from '../clients/calls.ts';
 import { errorReplies } from '../clients/operation-calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
@@ -79,6 +79,7 @@ export interface ObservedOperation {
   }[];
   /** The number of calls that don't count because the run ended first, although they had waited longer than any answered call. */
   readonly overdue: number;
+  readonly overdueCalls: ObservedOperation['calls'];
   readonly isStuck: boolean;
   /** The period that `downtime` measures. */
   readonly longestWait: Period & { readonly isUnfinished: boolean };
@@ -296,6 +297,10 @@ function observedOperation(
   );
   const [worst = []] = [...groupBy(victims, ({ client }) => client).values()].sort((a, b) => b.length - a.length);
   const victim = worst[worst.length >> 1];
+  const listCalls = (filter: RowFilter): ObservedOperation['calls'] =>
+    awaited.flatMap(({ invokedAt, answeredAt, client, target, count }, row) =>
+      filter(row) ? { invokedAt, answeredAt, client, target, count, isMeasured: record.isMeasured(row) } : [],
+    );
   const measured = estimateIn({ kind: 'downtime', deployment, operation, ...(callers && { callers }) }, sample)?.outage;
   return {
     deployment,
@@ -307,9 +312,8 @@ function observedOperation(
     counts: record.count(),
     served: record.sortLatencies(record.isServed),
     emptyAnswers: countEmptyAnswers(own, name, host.program.operations[index]?.result),
-    calls: awaited.flatMap(({ invokedAt, answeredAt, client, target, count }, row) =>
-      hasEnded(row) ? { invokedAt, answeredAt, client, target, count, isMeasured: record.isMeasured(row) } : [],
-    ),
+    calls: listCalls(hasEnded),
+    overdueCalls: listCalls((row) => isDue(row) && !hasEnded(row)),
     overdue: record.count(isDue).open,
     isStuck: sample.operations.get(sampleKey(deployment, operation, callers))?.isStuck === true,
     longestWait: wait,
