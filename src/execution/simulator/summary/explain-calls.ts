@@ -9,6 +9,7 @@ import { mergeLatencies, sumEnded } from '../clients/call-record.ts';
 import { statistic } from '../verdicts/statistic.ts';
 import { explainHarm, explainHarmless, type ObservedRun } from './account.ts';
 import { blameCalls, blameWait, periodOf } from './blame.ts';
+import type { InjectedFault } from './fault-periods.ts';
 import type { ObservedOperation } from './observe.ts';
 
 export function explainStall(run: ObservedRun, operation: ObservedOperation, limit: number | null): Explanation {
@@ -92,9 +93,18 @@ export function explainAnswers(run: ObservedRun, operations: readonly ObservedOp
   const calls = { of: only ? 'operation' : 'all', total: operations.reduce((sum, { counts }) => sum + counts.good, 0) } as const;
   const usual: Fact[] = latencies.length < 10 ? [] : [{ kind: 'usual-latency', median: statistic(latencies, 'p50', weights) ?? 0 }];
   if (count === 0) return explainHarmless(run, subject, { kind: 'calls-answered', ...calls, slowest: latencies.at(-1) ?? 0 }, usual);
-  const blamed = operations.flatMap((each) => (each.overdue > 0 ? blameCalls(run, each, each.overdueCalls).faults : []));
+  const blamed = operations.flatMap((each) => listFaultsBehindOverdue(run, each));
   const faults = run.faults.filter((fault) => blamed.includes(fault));
   return explainHarm(run, subject, { kind: 'calls-overdue', ...calls, count }, { faults, causes: [] }, usual);
+}
+
+/** A call can also be lost to a fault that begins while it is under way. */
+function listFaultsBehindOverdue(run: ObservedRun, operation: ObservedOperation): InjectedFault[] {
+  const { overdueCalls, served, faults } = operation;
+  if (overdueCalls.length === 0) return [];
+  const slowest = served.latencies.at(-1) ?? 0;
+  const interrupting = faults.filter(({ from }) => overdueCalls.some(({ invokedAt }) => invokedAt <= from && from <= invokedAt + slowest));
+  return [...blameCalls(run, operation, overdueCalls).faults, ...interrupting];
 }
 
 function nameDeployment({ system }: ObservedRun, { deployment }: ObservedOperation): Subject {
