@@ -37,6 +37,12 @@ export class LiveStepper extends Stepper {
     }
   }
 
+  /** Call `settle` afterwards. */
+  endPause(component: number): void {
+    this.state.pauses.delete(component);
+    this.timers.cancel(component);
+  }
+
   /** A copy, for a side of a partition on which no operator acts. */
   fork(): LiveStepper {
     const { state } = this;

@@ -27,7 +27,6 @@ export interface Observation {
   readonly silent: ReadonlySet<number>;
   /** The needs of those that do, whatever their nodes say. */
   readonly met: ReadonlySet<Condition>;
-  readonly congested?: Congested | undefined;
 }
 
 /** What is up, but answers too late. It keeps its load, and nothing stops or is replaced because of it. */

@@ -9,8 +9,9 @@ import { once } from '../../../base/once.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Kernel } from '../kernel.ts';
+import { noEvidence } from './evidence.ts';
 import { outerNeeds, ownNeeds } from './own-needs.ts';
-import { Playback, unobserved } from './playback.ts';
+import { Playback } from './playback.ts';
 import { leftOutDeployments } from './simulated-deployments.ts';
 import type { Situation, Situations } from './situations.ts';
 
@@ -44,7 +45,7 @@ export class CallRoutes {
     private readonly operators: Operators,
     private readonly situations: Situations,
   ) {
-    this.playback = new Playback(operators, false);
+    this.playback = new Playback(operators, noEvidence);
   }
 
   /** The whole playback. Call it only after the run. */
@@ -139,8 +140,8 @@ export class CallRoutes {
       if (next && next.time <= event) {
         this.situation = next;
         this.entered += 1;
-        playback.moveTo(next.time, next, () => unobserved);
-      } else if (this.situation && event <= this.kernel.now) playback.moveTo(event, this.situation, () => unobserved);
+        playback.moveTo(next.time, next);
+      } else if (this.situation && event <= this.kernel.now) playback.moveTo(event, this.situation);
       else return;
     }
   }

@@ -3,7 +3,7 @@ import { strongComponents } from '../../../base/strong-components.ts';
 import { ifDecided } from '../../../base/work.ts';
 import { networkOf } from '../../../language/model/network/carriers.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
-import type { Network } from '../../../language/model/system.ts';
+import type { Network, System } from '../../../language/model/system.ts';
 import { Paths } from '../../../theory/paths/paths.ts';
 import { listSidesBy } from '../../../theory/paths/sides.ts';
 import type { Kernel } from '../kernel.ts';
@@ -42,9 +42,12 @@ export function nodeStatesOf(kernel: Kernel, callers: ReadonlySet<number>): Node
   const usual = hasHosts ? new Paths(system.network, nodes.length) : null;
   const isMutual = (a: number, b: number): boolean => a === b || (reaches(a, b) && reaches(b, a));
   const chained = once((): Set<number>[] => listSidesBy(working, isMutual, callers).map((side) => new Set(side)));
+  const severed = once((): Map<number, number>[] => listSevered(system, working, isMutual));
+  const isSevered = (a: number, b: number): boolean =>
+    severed().some((parts) => parts.has(a) && parts.has(b) && parts.get(a) !== parts.get(b));
   const mayRelay = (a: number, b: number): boolean => {
     const hasCaller = callers.has(a) || callers.has(b);
-    if (usual === null) return !hasCaller || system.nodes[a]?.group === system.nodes[b]?.group;
+    if (usual === null) return (!hasCaller || system.nodes[a]?.group === system.nodes[b]?.group) && !isSevered(a, b);
     // Tiers that never have a route to each other can only work through those between them.
     return hasCaller && !(usual.reaches(a, b) && usual.reaches(b, a)) && chained().some((side) => side.has(a) && side.has(b));
   };
@@ -62,6 +65,17 @@ export function nodeStatesOf(kernel: Kernel, callers: ReadonlySet<number>): Node
     hasCuts: cut.active,
     ...(routeFaults && { routeFaults }),
   };
+}
+
+/** As in the checks, only a deployment's own nodes connect its members. For each deployment that has split, the part of each node. */
+function listSevered(system: System, working: readonly number[], areLinked: (a: number, b: number) => boolean): Map<number, number>[] {
+  if (!system.network.complete) return [];
+  return listRunning(system).flatMap(({ index }) => {
+    const own = new Set([...addUsed(system, [index])].flatMap((each) => system.deployments[each]?.members ?? []));
+    const nodes = working.filter((node) => own.has(node));
+    const parts = [...strongComponents(nodes, (a) => nodes.filter((b) => areLinked(a, b)))];
+    return parts.length > 1 ? new Map(parts.flatMap((part, at) => part.map((node) => [node, at] as const))) : [];
+  });
 }
 
 /** Whether nobody can rely on a node even while it runs. */

@@ -4,14 +4,12 @@ import { copiesAlong, type Route } from '../../../analysis/services/stores.ts';
 import type { Incident, PauseTimes } from '../../../analysis/services/timeline/incident.ts';
 import { LiveStepper } from '../../../analysis/services/timeline/live-stepper.ts';
 import type { Scope } from '../../../analysis/services/timeline/scope.ts';
-import type { Observation } from '../../../analysis/services/timeline/state.ts';
-import { uncongested } from '../../../analysis/services/timeline/state.ts';
+import { type Congested, uncongested } from '../../../analysis/services/timeline/state.ts';
 import type { Period } from '../../../analysis/services/timeline/stepper.ts';
 import type { RecoveryAction } from '../../../analysis/services/timeline/steps.ts';
+import { type Evidence, unobserved } from './evidence.ts';
 import { ownNeeds } from './own-needs.ts';
 import type { Situation } from './situations.ts';
-
-export const unobserved: Observation = { silent: new Set(), met: new Set() };
 
 /** The timeline of one side of the network. */
 export interface Track {
@@ -40,22 +38,23 @@ export class Playback {
   readonly heldBack = new Set<number>();
   private readonly waits = new Map<Period, DeclaredStep>();
   private situation: Situation | null = null;
+  private time = 0;
 
   private readonly scope: Scope;
 
-  /** @param isMeasured whether probes show the failovers of deployments. Otherwise they take the times that the protocols state. */
   constructor(
     private readonly operators: Operators,
-    isMeasured: boolean,
+    private readonly evidence: Evidence,
   ) {
+    const isMeasured = (deployment: number): boolean => evidence.shows(deployment, this.time);
     const crashed = (): number[] => this.situation?.faults.flatMap(({ kind, target }) => (kind === 'crash' ? target : [])) ?? [];
     const times: PauseTimes = {
       isCautious: false,
-      failover: (deployment, missing) => (isMeasured ? null : operators.statedPauses(crashed()).failover(deployment, missing)),
+      failover: (deployment, missing) => (isMeasured(deployment) ? null : operators.statedPauses(crashed()).failover(deployment, missing)),
       election: (deployment) => {
         if (this.lacksMembers(deployment)) this.heldBack.delete(deployment);
         else this.heldBack.add(deployment);
-        return isMeasured && !this.heldBack.has(deployment) ? null : operators.statedPauses(crashed()).election(deployment);
+        return isMeasured(deployment) && !this.heldBack.has(deployment) ? null : operators.statedPauses(crashed()).election(deployment);
       },
     };
     this.scope = operators.scope;
@@ -84,25 +83,28 @@ export class Playback {
     return [...copies, ...this.waits.values()].sort((a, b) => a.start - b.start);
   }
 
-  /** When the next declared time ends. */
+  /** When the next declared time ends, or the evidence changes. */
   nextEvent(): number {
-    return Math.min(...this.tracks.map(({ stepper }) => stepper.nextEvent()));
+    const change = this.situation ? this.evidence.findChange(this.time, this.situation) : Infinity;
+    return Math.min(change, ...this.tracks.map(({ stepper }) => stepper.nextEvent()));
   }
 
   /** No event may lie between the previous call and this one. */
-  moveTo(time: number, situation: Situation, observationOn: (side: readonly number[]) => Observation): void {
+  moveTo(time: number, situation: Situation, congested: Congested = uncongested): void {
     if (situation !== this.situation) this.enter(situation);
+    this.endStatedPauses(time);
+    this.time = time;
     const { home } = this;
     for (const { side, stepper } of this.tracks) {
-      const observed = observationOn(side);
+      const observed = this.evidence.observe(side, time, situation);
       const gone = [...home.state.moved].flatMap(([store, route]) => (stepper.state.moved.get(store) === route ? [] : store));
-      const stopped = [...gone, ...[...situation.stops].filter((deployment) => observed.silent.has(deployment))];
+      const stopped = [...gone, ...[...situation.stops.keys()].filter((deployment) => observed.silent.has(deployment))];
       stepper.state.now = time;
       // The next situation says when a fault has really ended.
       const incident = incidentOn(this.scope, situation, side, stopped, () => Infinity);
       stepper.setIncident(incident, stepper === home ? situation.plan : new Map());
       stepper.state.observed = observed;
-      stepper.state.congested = observed.congested ?? uncongested;
+      stepper.state.congested = congested;
       stepper.settle();
       this.keepWaits(stepper);
     }
@@ -145,6 +147,14 @@ export class Playback {
       if (situation.corrupted.some((domain) => sites.includes(domain)))
         for (const { stepper } of this.tracks) stepper.state.moved.delete(store);
     }
+  }
+
+  /** The first answer of a deployment ends a failover that was only predicted. */
+  private endStatedPauses(time: number): void {
+    const { evidence } = this;
+    const isNewlyShown = (deployment: number): boolean => evidence.shows(deployment, time) && !evidence.shows(deployment, this.time);
+    for (const { stepper } of this.tracks)
+      for (const paused of stepper.state.pauses.keys()) if (isNewlyShown(paused) && !this.heldBack.has(paused)) stepper.endPause(paused);
   }
 
   private keepWaits({ log }: LiveStepper): void {

@@ -3,7 +3,9 @@ import type { Observation } from '../../../analysis/services/timeline/state.ts';
 import { nameOf } from '../../../analysis/wording/service-words.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { Period } from './answer-times.ts';
+import type { Evidence } from './evidence.ts';
 import { measurableNeeds } from './own-needs.ts';
+import type { Situation } from './situations.ts';
 
 /** When each server of a deployment answered the probes for one key. */
 export interface KeyAnswers {
@@ -14,13 +16,15 @@ export interface KeyAnswers {
 export type Answers = readonly KeyAnswers[];
 
 /** What the probes of a finished run say about its deployments, by component. */
-export class ProbeAnswers {
+export class ProbeAnswers implements Evidence {
   readonly answers = new Map<number, Answers>();
   /** Why a deployment couldn't be measured. Its liveness requirements stand in for its answers. */
   readonly doubts = new Map<number, string>();
   readonly neverAnswered = new Set<number>();
   /** The needs that the answers replace. */
   readonly replaced = new Map<number, readonly Condition[]>();
+  /** The times at which a server began or ceased to answer, ascending. */
+  private readonly changes: readonly number[];
 
   /** @param probed a string says why a deployment has no probes. */
   constructor(
@@ -38,16 +42,28 @@ export class ProbeAnswers {
       }
     }
     for (const component of this.answers.keys()) this.replaced.set(component, measurableNeeds(system, graph, component));
-  }
-
-  /** The times at which a server began or ceased to answer, ascending. */
-  changes(): number[] {
     const periods = [...this.answers.values()].flat().flatMap(({ servers }) => servers.flatMap((server) => server.periods));
-    return periods.flatMap(({ from, until }) => [from, until]).sort((a, b) => a - b);
+    this.changes = periods.flatMap(({ from, until }) => [from, until]).sort((a, b) => a - b);
   }
 
-  /** @param since when the faults last changed. Answers that were already on their way say nothing about the new ones. */
-  on(side: readonly number[], time: number, since: number): Observation {
+  /** No stated failover counts as measured. A deployment without answers has a doubt instead. */
+  shows(): boolean {
+    return true;
+  }
+
+  findChange(time: number): number {
+    const { changes } = this;
+    let low = 0;
+    for (let high = changes.length; low < high; ) {
+      const middle = (low + high) >> 1;
+      if (changes[middle]! <= time) low = middle + 1;
+      else high = middle;
+    }
+    return changes[low] ?? Infinity;
+  }
+
+  /** Answers that were already on their way when the faults changed say nothing about the new ones. */
+  observe(side: readonly number[], time: number, { time: since }: Situation): Observation {
     const nodes = new Set(side);
     const silent = [...this.answers.keys()].filter((component) => this.silentKey(component, nodes, time));
     const hasAnswered = (component: number): boolean => !this.silentKey(component, nodes, time, since + this.interval);

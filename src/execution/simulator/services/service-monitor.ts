@@ -28,8 +28,10 @@ import { addCallerOutage } from '../verdicts/served.ts';
 import { CallRoutes, hasSurroundings } from './call-routes.ts';
 import type { RunCourse } from './course.ts';
 import { declaredPart } from './declared-times.ts';
+import { RequestEvidence } from './evidence.ts';
 import { KeyProbes } from './key-probes.ts';
 import { lostDataOf, writesLostWith } from './lost-data.ts';
+import { Playback } from './playback.ts';
 import { type Answers, ProbeAnswers } from './probe-answers.ts';
 import { probeInterval, probePlan } from './probes.ts';
 import { ServiceTimeline } from './service-timeline.ts';
@@ -164,7 +166,8 @@ export class ServiceMonitor {
     const log = new RequestLog(graph, recorder instanceof Recorder, { from: this.calls.kernel.measureFrom, to: end });
     const routes = this.calls.kernel.links.complete ? null : new RequestRoutes(this.calls.kernel, situations.all);
     const rates = this.calls.kernel.arrivals.measureRates();
-    const requests = isFew ? new Requests(operators, situations.all, new Slowdowns(this.applied), seed, end, log, routes, rates) : null;
+    const playback = new Playback(operators, new RequestEvidence(this.answers()));
+    const requests = isFew ? new Requests(playback, situations.all, new Slowdowns(this.applied), seed, end, log, routes, rates) : null;
     if (requests?.isComplete) this.sent = new RequestMetrics(graph, requests, end);
     return this.sent ?? `a run sends at most ${formatCount(mostRequests)} requests, with ten calls each, so shorten it`;
   });
@@ -224,6 +227,12 @@ export class ServiceMonitor {
   }
 
   private play(congestion: readonly CongestedPhase[]): ServiceTimeline {
+    const { now: end, recorder } = this.calls.kernel;
+    return new ServiceTimeline(this.operators, this.services, this.situations.all, this.answers(), end, Boolean(recorder), congestion);
+  }
+
+  /** Only after the run. */
+  private readonly answers = once((): ProbeAnswers => {
     const { interval, operators } = this;
     const { system, now: end } = this.calls.kernel;
     const answers = [...this.probed].map(([component, each]): [number, Answers | string] => {
@@ -232,7 +241,6 @@ export class ServiceMonitor {
         return [component, `${nameOf(operators.scope.graph, component)} answered its probes too rarely, so lengthen the run`];
       return [component, each.map((key) => key.answersUntil(end))];
     });
-    const probes = new ProbeAnswers(system, operators.scope.graph, new Map(answers), interval);
-    return new ServiceTimeline(operators, this.services, this.situations.all, probes, end, Boolean(this.calls.kernel.recorder), congestion);
-  }
+    return new ProbeAnswers(system, operators.scope.graph, new Map(answers), interval);
+  });
 }

@@ -10,8 +10,9 @@ import type { CongestedPhase } from '../traffic/congestion-watch.ts';
 import { type Estimate, unfinishedOutage } from '../verdicts/metrics.ts';
 import type { RunCourse } from './course.ts';
 import { declaredPart } from './declared-times.ts';
+import { unobserved } from './evidence.ts';
 import { type DownPhase, lengthOf, OutageCauses } from './outage-causes.ts';
-import { Playback, type Track, unobserved } from './playback.ts';
+import { Playback, type Track } from './playback.ts';
 import type { ProbeAnswers } from './probe-answers.ts';
 import { measuredFor } from './simulated-deployments.ts';
 import type { Situation } from './situations.ts';
@@ -43,18 +44,15 @@ export class ServiceTimeline {
     keepsCourse: boolean,
     congestion: readonly CongestedPhase[] = [],
   ) {
-    this.playback = new Playback(operators, true);
-    const changes = probes.changes().reverse();
+    this.playback = new Playback(operators, probes);
     let passed = 0;
     situations.forEach((situation, at) => {
       const next = situations[at + 1]?.time ?? end;
       let from = situation.time;
       do {
         while ((congestion[passed]?.from ?? Infinity) <= from) passed++;
-        const congested = congestion[passed - 1];
-        this.playback.moveTo(from, situation, (side) => ({ ...probes.on(side, from, situation.time), congested }));
-        while ((changes.at(-1) ?? Infinity) <= from) changes.pop();
-        const until = Math.min(next, changes.at(-1) ?? next, congestion[passed]?.from ?? next, this.playback.nextEvent());
+        this.playback.moveTo(from, situation, congestion[passed - 1]);
+        const until = Math.min(next, congestion[passed]?.from ?? next, this.playback.nextEvent());
         this.phases.push(this.phaseOf(situation, from, until));
         if (keepsCourse) this.keepCourse(from, situation);
         from = until;

@@ -18,8 +18,8 @@ export interface Situation extends NodeStates {
   /** The stores and the backups that this or an earlier fault has destroyed. */
   readonly destroyed: ReadonlySet<number>;
   readonly lostDomains: readonly number[];
-  /** The deployments that can stop for good although enough of their members are up. */
-  readonly stops: ReadonlySet<number>;
+  /** The deployments that can stop although enough of their members are up, and until when the checks count them as stopped. */
+  readonly stops: ReadonlyMap<number, number>;
   readonly plan: Plan;
   /** The side of a partition on which operators act, if that matters. */
   readonly home: readonly number[] | null;
@@ -29,7 +29,7 @@ type Seen = NodeStates & Pick<Situation, 'faults' | 'heals'> & { readonly begun:
 
 type Judged = Pick<Situation, 'destroyed' | 'lostDomains' | 'stops' | 'plan' | 'home'>;
 
-const unharmed: Judged = { destroyed: new Set(), lostDomains: [], stops: new Set(), plan: new Map(), home: null };
+const unharmed: Judged = { destroyed: new Set(), lostDomains: [], stops: new Map(), plan: new Map(), home: null };
 
 interface Lasting {
   readonly action: PlainAction;
@@ -150,11 +150,13 @@ export class Situations {
     const choice = isPlanned ? disaster.choice() : unharmed;
     // The planner doesn't know that an earlier fault has left a store without its data.
     const routesOf = (store: number): Plan => (destroyed.has(store) && !damage.destroyed.has(store) ? plan : choice.plan);
+    const endOfStop = (deployment: number): number =>
+      Math.max(stops.get(deployment) ?? 0, seen.time + (damage.incidents[0]?.components.get(deployment) ?? Infinity));
     return {
       ...unchanged,
       destroyed: new Set([...destroyed, ...damage.destroyed]),
       lostDomains: [...new Set([...lostDomains, ...(damage.incidents[0]?.lostDomains ?? [])])],
-      stops: new Set([...stops, ...damage.stops.keys()]),
+      stops: new Map([...stops, ...[...damage.stops.keys()].map((each) => [each, endOfStop(each)] as const)]),
       plan: new Map([...choice.plan.keys()].map((store) => [store, routesOf(store).get(store) ?? []])),
       home: choice.home,
     };

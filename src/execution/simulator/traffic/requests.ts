@@ -1,4 +1,3 @@
-import type { Operators } from '../../../analysis/engine/index.ts';
 import type { ServiceGraph, Source } from '../../../analysis/services/graph.ts';
 import { scopeOf } from '../../../analysis/services/timeline/scope.ts';
 import { findFirstNode } from '../../../analysis/services/traffic/calm.ts';
@@ -11,7 +10,7 @@ import type { Pool } from '../../../base/traffic.ts';
 import type { ServiceMetric } from '../../../language/model/metric.ts';
 import type { CallOutcome } from '../clients/call-record.ts';
 import { interval } from '../clients/call-streams.ts';
-import { Playback, unobserved } from '../services/playback.ts';
+import type { Playback } from '../services/playback.ts';
 import type { Situation } from '../services/situations.ts';
 import { CongestionWatch } from './congestion-watch.ts';
 import { type Attempt, Journeys } from './journeys.ts';
@@ -96,7 +95,7 @@ export class Requests {
   private stated = new Map<Pool, Station>();
 
   constructor(
-    private readonly operators: Operators,
+    private readonly playback: Playback,
     situations: readonly Situation[],
     slowdowns: Slowdowns,
     seed: number,
@@ -107,7 +106,7 @@ export class Requests {
     /** By node, the work of protocols, as requests per second. */
     protocolRates: ReadonlyMap<number, number> = new Map(),
   ) {
-    const { graph } = operators.scope;
+    const { graph } = playback.home.state.scope;
     const sources = graph.traffic?.sources ?? [];
     this.graph = graph;
     this.random = new Random(seed, 'arrivals');
@@ -126,15 +125,14 @@ export class Requests {
     for (const { request } of this.held) if (request.source.timeout === null) log.close(request, end, 'unanswered');
   }
 
-  /** Failovers take the times that the protocols state. */
   private *follow(situations: readonly Situation[]): Process {
-    const playback = new Playback(this.operators, false);
+    const { playback } = this;
     for (const [at, situation] of situations.entries()) {
       const next = situations[at + 1]?.time ?? this.end;
       for (let time = situation.time; time < next; time = yield* this.watchUntil(Math.min(next, playback.nextEvent()))) {
         if (time > this.clock.now) yield time;
         const stopped = [...playback.home.state.stoppedNodes];
-        playback.moveTo(time, situation, () => ({ ...unobserved, congested: this.watch.current }));
+        playback.moveTo(time, situation, this.watch.current);
         for (const node of stopped) this.journeys.emptied.set(node, time);
         this.enter(playback);
       }
