@@ -8,8 +8,8 @@ import { defaultLimits } from '../../src/pipeline/api.ts';
 import { planOf, setUp } from '../../src/pipeline/plan.ts';
 import { PreparedSystems } from '../../src/pipeline/prepared-system.ts';
 
-/** Runs the first seed of each scenario once, with a trace that has its requests but no rows. */
-export function runRecorded(code: SystemCode) {
+/** Runs the first seed of each scenario once, with a trace that has its requests and this many rows. */
+export function runRecorded(code: SystemCode, traceEvents = 0) {
   const request = {
     code,
     scenarios: [],
@@ -17,7 +17,7 @@ export function runRecorded(code: SystemCode) {
     runs: null,
     trace: false,
     constants: {},
-    limits: { ...defaultLimits, traceEvents: 0 },
+    limits: { ...defaultLimits, traceEvents },
   };
   const prepared = new PreparedSystems().of(0, request, {});
   return planOf(request, prepared).parts.map((part) => {
