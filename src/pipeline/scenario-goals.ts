@@ -15,7 +15,7 @@ import { conjuncts } from '../language/model/conjuncts.ts';
 import { excessOf } from '../language/model/fault-budget.ts';
 import type { Metric, NetworkMetric } from '../language/model/metric.ts';
 import { measuredNames, type NetworkGoalCode } from '../language/model/network-goal.ts';
-import type { Expectation, Scenario } from '../language/model/scenario.ts';
+import type { Expectation, FaultAction, Scenario } from '../language/model/scenario.ts';
 import { listOwnServices, type Service } from '../language/model/service.ts';
 import { covers, findDowntimeGoal, isLatency, type LoadGoal, listLoadGoals } from '../language/model/service-goal.ts';
 import { spanKey } from '../language/model/span-key.ts';
@@ -56,9 +56,17 @@ export function listScenarioGoals(code: SystemCode, system: System, scenario: Sc
   const model = system.faultModels[faults ?? -1];
   if (model ? excessOf(system, model, actions).length > 0 : actions.length > 0) return [];
   const judged: Case = { code, system, model };
-  const goals = [...listNetworkGoals(judged), ...listOwnServices(system).flatMap((service) => listServiceGoals(judged, service, scenario))];
+  const goals = [
+    ...(actions.some(delaysLinks) ? [] : listNetworkGoals(judged)),
+    ...listOwnServices(system).flatMap((service) => listServiceGoals(judged, service, scenario)),
+  ];
   const stated = new Set(expectations.flatMap(listMetricTexts));
   return uniqueBy(goals, ({ span }) => spanKey(span)).filter((goal) => !listMetricTexts(goal).some((text) => stated.has(text)));
+}
+
+/** These faults need no budget, so no fault model allows them, and `check` promises no figure of the network in spite of them. */
+function delaysLinks({ action }: FaultAction): boolean {
+  return action.kind === 'delay' || action.kind === 'hold' || (action.kind === 'slow' && Boolean(action.to));
 }
 
 function listMetricTexts({ expect }: Expectation): string[] {

@@ -19,6 +19,7 @@ import { isBudgetCovered, isDeafnessOpen } from '../rules/gaps/wider-faults.ts';
 import { quorumsThatCannotForm } from '../rules/unformable-quorums.ts';
 import type { Gap, Harm, TemporaryStop, Violation } from './assessment.ts';
 import { isBrief, temporaryStopOf } from './disruptions.ts';
+import { doubtDetours } from './needs/dead-routes.ts';
 import { mayLoseRelayedMessages } from './needs/omitting-relays.ts';
 import { isTriggered, listedRisks } from './risks.ts';
 
@@ -59,7 +60,8 @@ export class DeploymentRules {
     const ofAlike = this.alike?.evaluate(requirement);
     // A requirement that holds names no node.
     if (ofAlike?.holds === true) return ofAlike;
-    return getOrInsert(this.outcomes, requirement, () => evaluateForAnyCarriers(requirement, this.factsFor(requirement)));
+    const facts = this.factsFor(requirement);
+    return getOrInsert(this.outcomes, requirement, () => doubtDetours(evaluateForAnyCarriers(requirement, facts), facts));
   }
 
   /** Whether some requirements all hold. It stops at the first violation. */

@@ -194,7 +194,7 @@ export function listLeaving({ starts }: Arcs, node: number): number[] {
   return Array.from({ length: starts[node + 1]! - starts[node]! }, (_, at) => starts[node]! + at);
 }
 
-function* groupByTarget(
+export function* groupByTarget(
   { from, to, rate }: Rates,
   nodeCount: number,
 ): Generator<{ target: number; rates: Float64Array; senders: number[] }> {

@@ -69,6 +69,7 @@ export class LinkFaults {
   add(rule: LinkRule): void {
     this.rules.push(rule);
     this.active = true;
+    this.kernel.networkMonitor?.routesChanged();
   }
 
   /** Ends a rule, and sends the messages that it held in their original order. */
@@ -76,6 +77,7 @@ export class LinkFaults {
     const at = this.rules.indexOf(rule);
     if (at < 0) return;
     this.rules.splice(at, 1);
+    this.kernel.networkMonitor?.routesChanged();
     const held = this.held.get(rule) ?? [];
     this.held.delete(rule);
     for (const { slot, at: node, bytes } of held) {
@@ -119,6 +121,11 @@ export class LinkFaults {
   /** Whether a rule drops every message on some links. */
   get losesAll(): boolean {
     return this.rules.some(({ kind, amount, messages }) => kind === 'lose' && amount >= 1 && messages === null);
+  }
+
+  /** The rules that make all messages on their links late. */
+  listDelaying(): LinkRule[] {
+    return this.rules.filter(({ kind, messages }) => messages === null && (kind === 'slow' || kind === 'delay' || kind === 'hold'));
   }
 
   /** The extra delay that the rules add to a message, in ns. */
@@ -174,13 +181,16 @@ export class LinkFaults {
     const cell = slot << 3;
     const [head, index] = [cells[cell] as number, cells[cell + Cell.index] as number];
     const [at, via] = [cells[cell + Cell.hop] as number, cells[cell + Cell.node] as number];
-    const along = rule.from[at] === 1 && rule.to[via] === 1;
-    const against = rule.from[via] === 1 && rule.to[at] === 1;
-    if (rule.where === 'either-end' ? rule.from[at] !== 1 && rule.from[via] !== 1 : !along && (rule.where === 'along' || !against))
-      return false;
+    if (!covers(rule, at, via)) return false;
     if (rule.messages === null) return true;
     return ((head >> 4) & 3) === Category.protocol && rule.messages[head >> 8]?.has(index) === true;
   }
+}
+
+/** Whether a rule concerns the link from `at` to `via`. */
+export function covers({ from, to, where }: LinkRule, at: number, via: number): boolean {
+  if (where === 'either-end') return from[at] === 1 || from[via] === 1;
+  return (from[at] === 1 && to[via] === 1) || (where === 'between' && from[via] === 1 && to[at] === 1);
 }
 
 /** The probability that the link or a rule affects a message. `spared` is the probability that no rule does. */

@@ -68,6 +68,11 @@ export class CurrentRoutes {
     return getOrInsert(this.states, network, () => new RouteState(this.kernel.system, network, this.listFaults()));
   }
 
+  /** Whether some routes still take an arc that has failed. */
+  get isRerouting(): boolean {
+    return [...this.noticedAt.values()].some((time) => time > this.kernel.now);
+  }
+
   listFaults(): RouteFaults {
     const { kernel } = this;
     const { to } = kernel.links.arcs;

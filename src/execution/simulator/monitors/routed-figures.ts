@@ -1,0 +1,76 @@
+/* The figures of a network as its routes deliver them. Times are in ns. */
+
+import { explainUnrouted } from '../../../analysis/rules/gauge-facts.ts';
+import type { WorkingFigure } from '../../../analysis/rules/whole-network.ts';
+import type { WorkingLoad } from '../../../analysis/rules/working-load.ts';
+import { Work } from '../../../base/work.ts';
+import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
+import type { NetworkMetric } from '../../../language/model/metric.ts';
+import type { System } from '../../../language/model/system.ts';
+import { graphWith } from '../../../theory/graphs/graph.ts';
+import { listSides } from '../../../theory/paths/sides.ts';
+import { canBreakRoutes, type Degradation, DegradedRoutes } from '../network/degraded-routes.ts';
+
+export interface RoutedQuestion {
+  readonly system: System;
+  readonly metric: NetworkMetric;
+  readonly members: readonly number[];
+  /** Gets the faults of links that the figure meets. */
+  readonly met: Set<PlainAction>;
+}
+
+/** Null if the routes add nothing to what the shape of the network shows. Throws OutOfWork. */
+export function measureRouted({ system, metric, members, met }: RoutedQuestion, faults: Degradation): WorkingFigure | WorkingLoad | null {
+  const { kind, on } = metric;
+  const isTimed = kind === 'worst_latency';
+  if (!isTimed && !canBreakRoutes(faults)) return null;
+  const work = new Work(200_000_000);
+  const rules = isTimed ? faults.rules : faults.rules.filter((rule) => rule.kind === 'hold');
+  const routes = new DegradedRoutes(system, { ...faults, rules }, met, work);
+  const isUp = (node: number): boolean => !faults.failed.has(node);
+  if (kind === 'link_utilization') {
+    const lost = system.demands && !on ? routes.measureLostTraffic(system.demands, isUp) : null;
+    return lost?.largest ? { value: Infinity, facts: explainUnrouted(system, lost) } : null;
+  }
+  const survivors = members.filter(isUp);
+  const { value, pair, apart } = comparePairs(routes, survivors);
+  const whole = { value, pair, lossDoubt: null, survivors: survivors.length, cutOff: 0, sides: [survivors] };
+  if (value < Infinity) return isTimed ? { ...whole, links: pair ? routes.listLinks(...pair) : undefined } : null;
+  const isShare = kind === 'connected_share';
+  const largest = new Set(isShare ? findLargestSide(apart, work) : findLargeSide(apart));
+  const sides = [survivors.filter((_, at) => largest.has(at)), survivors.filter((_, at) => !largest.has(at))];
+  return { ...whole, value: isShare ? largest.size / survivors.length : Infinity, sides, cutOff: survivors.length - largest.size };
+}
+
+/** By the positions of two nodes: 1 if one of them doesn't reach the other. */
+type Apart = readonly Uint8Array[];
+
+function comparePairs(routes: DegradedRoutes, nodes: readonly number[]): Pick<WorkingFigure, 'value' | 'pair'> & { readonly apart: Apart } {
+  const apart = nodes.map(() => new Uint8Array(nodes.length));
+  let worst: Pick<WorkingFigure, 'value' | 'pair'> = { value: 0, pair: null };
+  for (const [to, target] of nodes.entries()) {
+    routes.measureTimesTo(target, nodes).forEach((time, from) => {
+      if (time > worst.value) worst = { value: time, pair: [nodes[from]!, target] };
+      if (time < Infinity) return;
+      apart[from]![to] = 1;
+      apart[to]![from] = 1;
+    });
+  }
+  return { ...worst, apart };
+}
+
+/** Nobody relays around a dead route, so a side is a clique. */
+function findLargestSide(apart: Apart, work: Work): readonly number[] {
+  const all = new Uint8Array(apart.length).fill(1);
+  const graph = graphWith(apart.map((row) => [...row.keys()].filter((other) => row[other] === 0)));
+  return listSides({ ...graph, hosts: all }, all, undefined, work).reduce((most, side) => (side.length > most.length ? side : most));
+}
+
+/** A greedy choice is enough where a side only illustrates the split. */
+function findLargeSide(apart: Apart): readonly number[] {
+  const counts = apart.map((row) => row.reduce((sum, each) => sum + each, 0));
+  const side: number[] = [];
+  for (const node of [...apart.keys()].sort((a, b) => counts[a]! - counts[b]!))
+    if (!side.some((other) => apart[node]![other])) side.push(node);
+  return side;
+}
