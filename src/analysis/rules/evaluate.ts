@@ -74,7 +74,8 @@ export type RequirementOutcome =
       /** Set if the requirement would hold if this took no time. */
       readonly transfer?: Transfer | undefined;
     }
-  | { readonly holds: 'undecided'; readonly reason: string }
+  /** `unrouted` is set if it would hold, but for this fault that routes avoid late or never. */
+  | { readonly holds: 'undecided'; readonly reason: string; readonly unrouted?: 'reroute' | 'omission' }
   /** The clause has no value. `error` is null if the problem is reported elsewhere. */
   | { readonly holds: 'unknown'; readonly error: EvaluationError | null };
 

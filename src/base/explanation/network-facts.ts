@@ -8,6 +8,14 @@ export type NetworkFact =
   | { readonly kind: 'split'; readonly sizes: readonly number[]; readonly names: readonly string[] }
   | { readonly kind: 'no-side'; readonly name: string }
   | { readonly kind: 'no-path'; readonly from: readonly string[]; readonly to: readonly string[] }
+  /** A route of a run still takes the link between the two `ends`. `omission` is a fault of the second. */
+  | {
+      readonly kind: 'dead-route';
+      readonly from: string;
+      readonly to: string;
+      readonly ends: readonly [string, string];
+      readonly cause: 'hold' | 'omission' | { readonly reroute: number };
+    }
   | { readonly kind: 'disconnected' }
   | { readonly kind: 'nat' }
   /** A path is left through these groups, but they pass nothing on. */

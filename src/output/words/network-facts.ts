@@ -27,6 +27,15 @@ export const networkFacts: FactTable<NetworkFact> = {
   },
   'no-side': { sentence: ({ name }) => `no side has everything that ${quote(name)} needs` },
   'no-path': { sentence: ({ from, to }) => `${listNames(from)} can't reach ${to.length === 0 ? 'the other members' : listNames(to)}` },
+  'dead-route': {
+    sentence({ from, to, ends, cause }) {
+      const route = `the route from ${quote(from)} to ${quote(to)}`;
+      const link = `link ${quote(ends.join(' -- '))}`;
+      if (cause === 'omission') return `${route} still crosses ${quote(ends[1])}, which drops messages`;
+      if (cause === 'hold') return `${route} takes ${link}, which holds messages`;
+      return `${route} still takes ${link}, whose \`reroute\` is ${formatTime(cause.reroute)}`;
+    },
+  },
   disconnected: { sentence: () => "it needs every member to reach every other, and some can't" },
   nat: { sentence: () => "nodes behind NAT can't dial each other" },
   'no-carrier': {

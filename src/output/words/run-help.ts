@@ -35,6 +35,9 @@ function helpWith(fact: Fact): string | null {
       return `Add a replacement for ${listNames(fact.names)}, or let it take over sooner.`;
     case 'split':
       return 'Add a link between the parts.';
+    case 'dead-route':
+      if (fact.cause === 'hold') return 'Shorten the `hold`, or relax the expectation.';
+      return fact.cause === 'omission' ? 'Routes avoid only relays that crash, so link these nodes directly.' : 'Lower `reroute`.';
     case 'failover-setting':
       return `Lower ${quote(fact.name)}, or relax the expectation.`;
     case 'last-reached':

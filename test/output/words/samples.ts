@@ -88,6 +88,7 @@ export function factSamples(count: number): Fact[] {
     ],
     'connected-share': [0.95, null].map((limit) => ({ share: 0.6322, limit })),
     'shifted-load': [{ names: ['cache[0]'], to: ['db'], rate: 45 }],
+    'dead-route': (['hold', 'omission', { reroute: 40e9 }] as const).map((cause) => ({ from: 'a', to: 'c', ends: ['a', 'b'], cause })),
     'random-share': [{ share: 0.9939 }],
     'too-far': [
       { names: nameNodes(2), distance: count + 1, limit: count, unit: 'hops' },

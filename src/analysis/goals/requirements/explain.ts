@@ -71,7 +71,7 @@ export function explainRequirements(
 function describeOpen(scores: readonly RequirementScore[]): Finding[] {
   const valueless = new Set<number>();
   return scores.flatMap(({ requirement, outcome, facts, index }) => {
-    if (outcome.holds === 'undecided') return undecidedFinding(requirement, outcome.reason, facts);
+    if (outcome.holds === 'undecided') return undecidedFinding(requirement, outcome, facts);
     if (outcome.holds !== 'unknown' || outcome.error === null || valueless.has(index)) return [];
     valueless.add(index);
     return notEvaluatedFinding(requirement, outcome.error, facts);

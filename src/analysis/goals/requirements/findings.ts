@@ -4,7 +4,7 @@ import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding, FindingCode, Label, Witness } from '../../../base/finding.ts';
 import { outcomes, predicateOf } from '../../../base/outcomes.ts';
 import { contains, spanNear } from '../../../base/source.ts';
-import { listed } from '../../../base/units.ts';
+import { formatDuration, listed } from '../../../base/units.ts';
 import type { Requirement } from '../../../language/model/code.ts';
 import { displayName, hiddenParameters } from '../../../language/model/product.ts';
 import { isMet, nodesOfQuorum } from '../../../language/model/quorum-values.ts';
@@ -16,12 +16,13 @@ import { toSentence } from '../../../output/words/grammar.ts';
 import { type FaultSet, goneNodes, noFaults, unresponsive } from '../../../theory/quorums/fault-sets.ts';
 import { silentNodes } from '../../facts/answering.ts';
 import type { Facts } from '../../facts/facts.ts';
+import { briefReroute } from '../../facts/links.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import { explainQuorumLoss } from '../../harms/quorums.ts';
 import { explainViolation, listSilent, nameDeployment, nameQuorum } from '../../harms/violation.ts';
 import { requirementReplay, stopReplay } from '../../replay/replays.ts';
 import { breakingFaults, type RequirementFailure, separateSets } from '../../rules/breaking-faults.ts';
-import { requirementEnvironment } from '../../rules/evaluate.ts';
+import { type RequirementOutcome, requirementEnvironment } from '../../rules/evaluate.ts';
 import { namesNetwork, networkNotes, networkTheory, networkWitness } from '../../rules/network-notes.ts';
 import { loadNotes } from '../../wording/capacity-notes.ts';
 import { asWritten, namedValues } from '../../wording/expression-text.ts';
@@ -245,9 +246,19 @@ function theory(code: string, { cause, used }: RequirementFailure, facts: Facts)
   }
 }
 
+const unroutedHelp = {
+  reroute: `Lower \`reroute\` to ${formatDuration(briefReroute)}, or measure the loss in a scenario under this fault model.`,
+  omission: 'Measure the loss in a scenario under this fault model, or limit the goal to another one, with `under`.',
+} as const;
+
 /** The finding for a requirement whose evaluation exceeded its work limit. */
-export function undecidedFinding(requirement: Requirement, reason: string, facts: Facts): Finding {
+export function undecidedFinding(
+  requirement: Requirement,
+  outcome: RequirementOutcome & { readonly holds: 'undecided' },
+  facts: Facts,
+): Finding {
   const { model } = facts;
+  const { reason, unrouted } = outcome;
   const under = model ? ` under \`${model.name}\`` : '';
   return {
     code: 'DS3090',
@@ -259,6 +270,7 @@ export function undecidedFinding(requirement: Requirement, reason: string, facts
     why: 'The requirement may or may not hold. The search found no violation, but it was incomplete.',
     help: adviseOnUndecided(requirement, facts),
     labels: facts.deployment.goal ? [] : [ruleLabel(requirement)],
+    ...(unrouted && { why: 'It holds on the detours, but messages are lost until routes take them.', help: unroutedHelp[unrouted] }),
   };
 }
 

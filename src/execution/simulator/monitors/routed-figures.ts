@@ -3,6 +3,7 @@
 import { explainUnrouted } from '../../../analysis/rules/gauge-facts.ts';
 import type { WorkingFigure } from '../../../analysis/rules/whole-network.ts';
 import type { WorkingLoad } from '../../../analysis/rules/working-load.ts';
+import type { Fact } from '../../../base/explanation/explanation.ts';
 import { Work } from '../../../base/work.ts';
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import type { NetworkMetric } from '../../../language/model/metric.ts';
@@ -19,8 +20,13 @@ export interface RoutedQuestion {
   readonly met: Set<PlainAction>;
 }
 
+export interface RoutedFigure extends WorkingFigure {
+  /** Why it splits although links are left. */
+  readonly causes?: readonly Fact[];
+}
+
 /** Null if the routes add nothing to what the shape of the network shows. Throws OutOfWork. */
-export function measureRouted({ system, metric, members, met }: RoutedQuestion, faults: Degradation): WorkingFigure | WorkingLoad | null {
+export function measureRouted({ system, metric, members, met }: RoutedQuestion, faults: Degradation): RoutedFigure | WorkingLoad | null {
   const { kind, on } = metric;
   const isTimed = kind === 'worst_latency';
   if (!isTimed && !canBreakRoutes(faults)) return null;
@@ -30,7 +36,8 @@ export function measureRouted({ system, metric, members, met }: RoutedQuestion, 
   const isUp = (node: number): boolean => !faults.failed.has(node);
   if (kind === 'link_utilization') {
     const lost = system.demands && !on ? routes.measureLostTraffic(system.demands, isUp) : null;
-    return lost?.largest ? { value: Infinity, facts: explainUnrouted(system, lost) } : null;
+    if (!lost?.largest) return null;
+    return { value: Infinity, facts: [...explainUnrouted(system, lost), ...routes.explainLoss(lost.largest.from, lost.largest.to)] };
   }
   const survivors = members.filter(isUp);
   const { value, pair, apart } = comparePairs(routes, survivors);
@@ -39,7 +46,8 @@ export function measureRouted({ system, metric, members, met }: RoutedQuestion, 
   const isShare = kind === 'connected_share';
   const largest = new Set(isShare ? findLargestSide(apart, work) : findLargeSide(apart));
   const sides = [survivors.filter((_, at) => largest.has(at)), survivors.filter((_, at) => !largest.has(at))];
-  return { ...whole, value: isShare ? largest.size / survivors.length : Infinity, sides, cutOff: survivors.length - largest.size };
+  const causes = routes.explainLoss(...pair!);
+  return { ...whole, value: isShare ? largest.size / survivors.length : Infinity, sides, cutOff: survivors.length - largest.size, causes };
 }
 
 /** By the positions of two nodes: 1 if one of them doesn't reach the other. */

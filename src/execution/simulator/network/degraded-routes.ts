@@ -4,7 +4,7 @@
  */
 
 import { traceRoute } from '../../../analysis/rules/slow-route.ts';
-import type { Whereabouts } from '../../../base/explanation/explanation.ts';
+import type { Fact, Whereabouts } from '../../../base/explanation/explanation.ts';
 import { once } from '../../../base/once.ts';
 import { Work } from '../../../base/work.ts';
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
@@ -111,6 +111,23 @@ export class DegradedRoutes {
   /** For a picture. Undefined in a full mesh. */
   listLinks(from: number, to: number): Whereabouts['links'] {
     return traceRoute(this.system, [from, to], this.faults);
+  }
+
+  /** The first dead link between two nodes. Empty if they have no route at all. */
+  explainLoss(from: number, to: number): Fact[] {
+    const { system, degradation } = this;
+    const { arcs } = this.tree.state;
+    const lossFrom = this.foldLosses(to);
+    const findLossy = (node: number): number | undefined =>
+      this.listNextArcs(node, to).find((arc) => this.timeOf(arc) === Infinity || lossFrom(arcs.to[arc]!) > 0);
+    let arc = findLossy(from);
+    while (arc !== undefined && this.timeOf(arc) < Infinity) arc = findLossy(arcs.to[arc]!);
+    if (arc === undefined) return [];
+    const nameOf = (node: number): string => system.nodes[node]!.name;
+    const ends: [string, string] = [nameOf(arcs.from[arc]!), nameOf(arcs.to[arc]!)];
+    const lasting = degradation.omitting.has(arcs.to[arc]!) ? 'omission' : 'hold';
+    const cause = degradation.known.unnoticed.has(arc) ? { reroute: system.network.classes[arcs.linkClass[arc]!]!.reroute! } : lasting;
+    return [{ kind: 'dead-route', from: nameOf(from), to: nameOf(to), ends, cause, links: [ends] }];
   }
 
   /** The share of a sender's equal routes that are dead. */
