@@ -27,13 +27,15 @@ test.each(seedsOf(600))('the figures are those of the messages between all pairs
   const drawFault = () => {
     const [node, relay] = [`n${random.nextInt(4)}`, `n${4 + random.nextInt(2)}`];
     const delays = [`delay(${node}, ${relay}, by: 300ms)`, `slow(${node}, to: ${relay}, factor: 3)`, `slow(${relay}, factor: 2)`];
-    const losses = [`hold(${node}, ${relay})`, `omission(${relay})`, `crash(${relay})`, `cut(l${random.nextInt(8)})`];
+    const losses = [`hold(${node}, ${relay}, for: 1h)`, `omission(${relay})`, `crash(${relay})`, `cut(l${random.nextInt(8)})`];
     return `at 0s ${[...delays, ...losses][random.nextInt(7)]}`;
   };
   const measure = (faults: string) => {
     const lines = `${faults}  expect worst_latency <= 1h on ${ends}  expect stays_connected on ${ends}`;
     const text = `protocol P {}  system S { ${network}  run P on ${ends}  scenario X (duration: 20s) { ${lines} } }`;
-    const system = expand(fileWith(text).systems[0]!).system!;
+    const file = fileWith(text);
+    expect(file.findings.filter(({ severity }) => severity === 'error')).toEqual([]);
+    const system = expand(file.systems[0]!).system!;
     const { members } = system.deployments[0]!;
     const arrivals: number[] = [];
     const program = makeProgram({
@@ -99,5 +101,5 @@ test('a delay has an effect if a figure meets it', () => {
 test('a dead route loses its traffic, and cuts off a share of the nodes', () => {
   expect(runRing('at 1s cut(site[1], site[2])  expect link_utilization <= 50%').measured).toBe(Infinity);
   expect(runRing('at 1s cut(site[1], site[2], for: 1s)  expect link_utilization <= 50%').measured).toBe(0.1);
-  expect(runRing('at 1s hold(site[0], site[1] + site[3])  expect connected_share >= 90%').measured).toBe(0.75);
+  expect(runRing('at 1s hold(site[0], site[1] + site[3], for: 2s)  expect connected_share >= 90%').measured).toBe(0.75);
 });

@@ -239,7 +239,7 @@ export class Journeys {
       if (queue.held) this.log?.addArrival(node, attempt.service, attempt.now, this.clock.now, isAdmitted);
       const wait = queue.held ? this.clock.now - attempt.now + queue.waitForCore(this.clock.now) : expected;
       addWait(attempt, wait);
-      if (figures?.queue) queue.countAdmission(isAdmitted);
+      if (figures?.queue) queue.countAdmission(isAdmitted, attempt.now);
       if (isAdmitted) attempt.now += wait + queue.serve(attempt.now + wait, rate === undefined, work && this.findSampler(work.cpu));
       else {
         attempt.failure = figures?.queue ? 'rejected' : 'lost';

@@ -20,6 +20,10 @@ const shortestBacklog: number = 0.1e9;
 export class NodeQueue {
   /** When every request that arrived had to wait for too long. */
   readonly behind: Period[] = [];
+  /** When it rejected most requests, even if a short `queue` ran empty now and then. */
+  readonly rejecting: Period[] = [];
+  /** The requests that it has admitted since it last rejected most. */
+  private admittedInRow: number = Infinity;
   /** The longer times in which every request had to wait, and when the last one didn't. */
   private readonly busy: Period[] = [];
   private idleAt: number = 0;
@@ -105,8 +109,13 @@ export class NodeQueue {
   }
 
   /** A `queue` below the timeout keeps all waits short, so only the rejections show an overload. */
-  countAdmission(isAdmitted: boolean): void {
-    const { admissions } = this;
+  countAdmission(isAdmitted: boolean, now: number): void {
+    const { admissions, rejecting } = this;
+    if (this.rejectsMost && !isAdmitted) {
+      const continued = 2 * this.admittedInRow < admissionsPerVerdict ? rejecting.pop() : undefined;
+      rejecting.push({ from: continued?.from ?? now, to: Math.min(now, this.end) });
+      this.admittedInRow = 0;
+    } else this.admittedInRow++;
     admissions.rejected += Number(!isAdmitted);
     if (++admissions.all < admissionsPerVerdict) return;
     this.rejectsMost = (this.rejectsMost ? 4 : 2) * admissions.rejected > admissions.all;

@@ -158,7 +158,7 @@ export class RequestMetrics {
 
   private listJams(service: number, warmUp: number): Jam[] {
     return this.queuesOf(service, true).flatMap(({ node, queue, from, to }) =>
-      queue.behind.flatMap((jam) => {
+      [...queue.behind, ...queue.rejecting].flatMap((jam) => {
         const end = queue.isBehind && jam === queue.behind.at(-1) ? this.end : jam.to;
         return jam.from < to && end > Math.max(from, warmUp) ? { node, from: Math.max(from, jam.from), to: Math.min(to, end) } : [];
       }),
