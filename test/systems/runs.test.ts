@@ -7,10 +7,10 @@ import type { Replay } from '../../src/base/replay.ts';
 import { defaultLimits } from '../../src/pipeline/api.ts';
 import { fileWith, type ReplayRun, replaysOf } from '../support/replays.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
-import { type Design, type Model, named } from './design.ts';
+import { allEdges, type Deployment, type Design, type Model, named, nodesOf, reachable, targetsOf } from './design.ts';
 import { isProduct } from './protocols.ts';
 import { checkRequests, runRecorded } from './recorded-requests.ts';
-import { type Disaster, disastersOf, type Fault, long } from './reference/disasters.ts';
+import { type Disaster, disastersOf, type Fault, long, nodesIn } from './reference/disasters.ts';
 import { runnableTextOf } from './runnable.ts';
 import { drafts } from './systems.ts';
 
@@ -18,20 +18,39 @@ import { drafts } from './systems.ts';
 const precision = 0.7e9;
 
 /**
- * Whether runs must match the predictions. Products may fail over faster than their 99th percentile, and a protocol together with the
- * one that it uses. Runs ignore `assume` lines, and a protocol may recover from wiped disks although `check` doesn't count on that.
+ * Whether runs must match the predictions. A small protocol may fail over together with the one that it uses. Runs ignore `assume`
+ * lines, and a protocol may recover from wiped disks although `check` doesn't count on that.
  */
 function isExact({ deployments, assumptions, models }: Design): boolean {
   const wipes = models.some(({ budgets }) => budgets.some(({ loses }) => loses === 'all'));
-  return (
-    deployments.length === 0 || !(deployments.some((each) => isProduct(each) || each.uses !== null) || assumptions.length > 0 || wipes)
-  );
+  const overlaps = deployments.some((each) => each.uses !== null && !isProduct(each));
+  return deployments.length === 0 || !(overlaps || assumptions.length > 0 || wipes);
 }
 
-function disagreementOf(design: Design, { measure }: Replay, { outcome, measured, detail }: ReplayRun): string | null {
+/** The findings about products that a few seeds need not show, because they are about the worst timing. */
+function needsBadLuck(design: Design, { measure, faults }: Replay): boolean {
+  const listBehind = (name: string) => [
+    ...targetsOf(design, name, allEdges),
+    ...design.standbys.flatMap((standby) => (standby.original === name ? standby.name : [])),
+  ];
+  const behind = reachable([measure.subject?.name ?? ''], listBehind);
+  const products = design.deployments.filter((each) => isProduct(each) && behind.has(each.name));
+  if (products.length === 0) return false;
+  // A failover takes its 99th percentile, which also stands in for the election after a stop.
+  if (measure.kind === 'downtime') return measure.goal !== null && typeof measure.predicted === 'number';
+  // Clock drift uses up the margin of a lease.
+  if (measure.kind === 'invariants') return faults.length === 0;
+  // All members fail, and only lose writes if they don't return together.
+  const failed = new Set(faults.flatMap((fault) => (fault.kind === 'outage' ? nodesIn(design, fault.zone) : [])));
+  const isOut = ({ group }: Deployment) => nodesOf(named(design.groups, group)!).every((node) => failed.has(node));
+  return measure.kind === 'lost_writes' && products.some(isOut);
+}
+
+function disagreementOf(design: Design, replay: Replay, { outcome, measured, detail }: ReplayRun): string | null {
+  const { measure } = replay;
   if (outcome === 'not-checked') return detail === '' ? 'it gives no reason' : null;
   if (!isExact(design)) return null;
-  if (outcome === 'no-harm') return 'it shows no harm';
+  if (outcome === 'no-harm') return needsBadLuck(design, replay) ? null : 'it shows no harm';
   // A missed goal is reported without the elections that a freeze or partition only may cause.
   if (design.deployments.length > 0) return null;
   const most = 'range' in measure ? measure.range?.most : 'predicted' in measure && measure.predicted;
@@ -42,12 +61,14 @@ function disagreementOf(design: Design, { measure }: Replay, { outcome, measured
 /** A lying member can keep a product busy for hours. A run that is stopped counts as one that has shown no harm. */
 const briefLimits = { ...defaultLimits, events: 1_000_000 };
 
+const isBrief = (design: Design) => !isExact(design) || design.deployments.some(isProduct);
+
 const isHarm = ({ severity, outcomes }: Finding) => severity === 'error' && outcomes !== undefined;
 
 test('the findings of generated systems replay', { timeout: 3_600_000 }, async ({ annotate }) => {
   const counts = { harm: 0, 'no-harm': 0, 'not-checked': 0 };
   const replays = fc.property(drafts, (design) => {
-    const { shown, findings, run } = replaysOf(runnableTextOf(design), isExact(design) ? defaultLimits : briefLimits);
+    const { shown, findings, run } = replaysOf(runnableTextOf(design), isBrief(design) ? briefLimits : defaultLimits);
     expect(shown.filter((finding) => isHarm(finding) && !finding.replay).map(({ message }) => message)).toEqual([]);
     for (const { message, replay } of findings.filter(({ replay }) => replay.measure.kind !== 'none')) {
       const result = run(replay);
@@ -86,7 +107,7 @@ const longestFailover = 150;
 
 /** The expectations that `check` calls met under a fault model. */
 function claimsUnder(design: Design, checked: ReturnType<typeof replaysOf>['checked'], { name: model }: Model): string[] {
-  const hasOwnTimes = design.deployments.some(isProduct) || design.assumptions.some(({ failover }) => failover !== null);
+  const hasOwnTimes = design.assumptions.some(({ failover }) => failover !== null);
   const within = (service: string, limit: number | null) =>
     `downtime(${service}) <= ${limit === null || hasOwnTimes ? `${longestFailover + (limit ?? 0) / 1e9}s` : `${(limit + precision) / 1e6}ms`}`;
   return checked.services.flatMap(({ name, recovery, faultModels, downtime }) => {

@@ -63,8 +63,9 @@ export function* compareRuns(network: Networked): Generator<string> {
   const { actions, withoutGoals, nodes } = network;
   const goals = network.goals.filter(({ members }) => members === nodes);
   const expected = goals.map(({ text }) => text.replace('requires', 'expect').replace(/ under .*/, '')).join('  ');
+  // In a run of this length, the `reroute` of 50ms is a short wait.
   const scenarios = actions.map(
-    ({ text }, at) => `scenario Cut${at} (duration: 200ms, seeds: 1, workloads: none) { at 10ms ${text}  ${expected} }`,
+    ({ text }, at) => `scenario Cut${at} (duration: 500ms, seeds: 1, workloads: none) { at 10ms ${text}  ${expected} }`,
   );
   const results = resultsOf(fileWith(withoutGoals.replace(/\}$/, `${scenarios.join('\n')}\n}`)).systems[0]!);
   for (const [at, { lost }] of actions.entries()) {

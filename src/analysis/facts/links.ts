@@ -83,9 +83,6 @@ export function routesFingerprint(network: Network, carried: readonly { readonly
   return content;
 }
 
-/** A goal for the network allows a `reroute` of up to this many ns, which is a short wait in runs too. */
-export const briefReroute: number = 1e9;
-
 /** The longest `reroute` of any link, in ns. */
 export function boundReroute({ network }: System): number {
   return network.classes.reduce((most, { reroute = 0 }) => Math.max(most, reroute), 0);

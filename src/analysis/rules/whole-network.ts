@@ -4,13 +4,15 @@ import { selectNetworkNodes } from '../../language/model/management-nodes.ts';
 import type { NetworkFigure } from '../../language/model/network-goal.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { sidesOf } from '../../theory/graphs/connectivity.ts';
-import { listMesh } from '../../theory/graphs/faults/fallible-graph.ts';
 import { type FigureRange, measureFigure } from '../../theory/graphs/faults/figures.ts';
 import { graphOf } from '../../theory/graphs/graph.ts';
-import { keepArcs } from '../../theory/paths/arcs.ts';
+import { keepArcs, listMesh } from '../../theory/paths/arcs.ts';
 import { Facts, type FactsOptions } from '../facts/facts.ts';
 import { doubtLinks, findLatencyDoubt } from '../facts/network-figures.ts';
 import { traceRoute } from './slow-route.ts';
+
+/** A goal for the network allows a `reroute` of up to this many ns, which is a short wait in runs too. */
+export const briefReroute: number = 1e9;
 
 /** The facts that a goal for all nodes would be judged by, whether or not the system has one. */
 export function factsOfNetwork(

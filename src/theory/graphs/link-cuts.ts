@@ -1,12 +1,12 @@
 import type { Work } from '../../base/work.ts';
 import { endsOf } from '../../language/model/network/link-id.ts';
 import type { Network } from '../../language/model/system.ts';
-import { arcsOf } from '../paths/arcs.ts';
+import { arcsOf, listMesh } from '../paths/arcs.ts';
 import { dropIdleHosts } from '../paths/sides.ts';
 import { type Articulation, articulation } from './articulation.ts';
 import { removableCut, sidesOf } from './connectivity.ts';
 import { type EdgeConnectivity, edgeConnectivity } from './edge-connectivity.ts';
-import { divideLinks, listMesh } from './faults/fallible-graph.ts';
+import { divideLinks } from './faults/fallible-graph.ts';
 import { graphOf } from './graph.ts';
 
 /* The cuts of a network. Unlike those of its `Graph`, they count each parallel link. Both functions throw OutOfWork. */

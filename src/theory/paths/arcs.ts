@@ -1,4 +1,5 @@
 import { WeakMemo } from '../../base/memo.ts';
+import type { Work } from '../../base/work.ts';
 import { mean, routingCost } from '../../language/model/distributions.ts';
 import { identifyLink, keepRows, type LinkId } from '../../language/model/network/link-id.ts';
 import type { Network } from '../../language/model/system.ts';
@@ -113,6 +114,20 @@ export function arcsOf(network: Network, nodeCount: number): Arcs {
     () => ({ classes: network.classes, arcs: new Arcs(network, nodeCount) }),
     ({ classes, arcs }) => classes === network.classes && arcs.nodeCount === nodeCount,
   ).arcs;
+}
+
+const maxMesh = 1_000;
+
+/** A network with its links listed. Throws OutOfWork for a large full mesh. */
+export function listMesh(network: Network, nodeCount: number, work: Work): Network {
+  if (!network.complete) return network;
+  work.spend(nodeCount > maxMesh ? Infinity : nodeCount ** 2);
+  const { kind, kinds, pairClass } = network;
+  const others = Math.max(0, nodeCount - 1);
+  const from = new Int32Array(nodeCount * others).map((_, row) => row / others);
+  const to = from.map((node, row) => (node + 1 + (row % others)) % nodeCount);
+  const linkClass = from.map((node, row) => pairClass[kind[node]! * kinds + kind[to[row]!]!]!);
+  return { ...network, complete: false, from, to, linkClass, directed: new Uint8Array(from.length).fill(1) };
 }
 
 /** A listed network with only some directions of its links. */

@@ -3,9 +3,10 @@ import { ifDecided } from '../../../base/work.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { arcsOf } from '../../../theory/paths/arcs.ts';
 import type { Facts } from '../../facts/facts.ts';
-import { boundReroute, briefReroute } from '../../facts/links.ts';
+import { boundReroute } from '../../facts/links.ts';
 import { mayChangeRoutes } from '../../needs/needed-nodes.ts';
 import type { RequirementOutcome } from '../../rules/evaluate.ts';
+import { briefReroute } from '../../rules/whole-network.ts';
 import { listRoutings, type RouteFailure } from './routings.ts';
 
 /** The figures of a network count on detours. So a goal that they meet is open if routes take a detour late, or never. */

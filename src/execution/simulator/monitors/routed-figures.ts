@@ -8,8 +8,7 @@ import { Work } from '../../../base/work.ts';
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import type { NetworkMetric } from '../../../language/model/metric.ts';
 import type { System } from '../../../language/model/system.ts';
-import { graphWith } from '../../../theory/graphs/graph.ts';
-import { listSides } from '../../../theory/paths/sides.ts';
+import { listSidesBy } from '../../../theory/paths/sides.ts';
 import { canBreakRoutes, type Degradation, DegradedRoutes } from '../network/degraded-routes.ts';
 
 export interface RoutedQuestion {
@@ -40,7 +39,7 @@ export function measureRouted({ system, metric, members, met }: RoutedQuestion, 
     return { value: Infinity, facts: [...explainUnrouted(system, lost), ...routes.explainLoss(lost.largest.from, lost.largest.to)] };
   }
   const survivors = members.filter(isUp);
-  const { value, pair, apart } = comparePairs(routes, survivors);
+  const { value, pair, apart } = comparePairs(routes, survivors, work);
   const whole = { value, pair, lossDoubt: null, survivors: survivors.length, cutOff: 0, sides: [survivors] };
   if (value < Infinity) return isTimed ? { ...whole, links: pair ? routes.listLinks(...pair) : undefined } : null;
   const isShare = kind === 'connected_share';
@@ -50,10 +49,18 @@ export function measureRouted({ system, metric, members, met }: RoutedQuestion, 
   return { ...whole, value: isShare ? largest.size / survivors.length : Infinity, sides, cutOff: survivors.length - largest.size, causes };
 }
 
+const stepsPerPair = 4;
+
 /** By the positions of two nodes: 1 if one of them doesn't reach the other. */
 type Apart = readonly Uint8Array[];
 
-function comparePairs(routes: DegradedRoutes, nodes: readonly number[]): Pick<WorkingFigure, 'value' | 'pair'> & { readonly apart: Apart } {
+function comparePairs(
+  routes: DegradedRoutes,
+  nodes: readonly number[],
+  work: Work,
+): Pick<WorkingFigure, 'value' | 'pair'> & { readonly apart: Apart } {
+  // It pays for the matrix first, which limits the memory.
+  work.spend(stepsPerPair * nodes.length ** 2);
   const apart = nodes.map(() => new Uint8Array(nodes.length));
   let worst: Pick<WorkingFigure, 'value' | 'pair'> = { value: 0, pair: null };
   for (const [to, target] of nodes.entries()) {
@@ -69,9 +76,8 @@ function comparePairs(routes: DegradedRoutes, nodes: readonly number[]): Pick<Wo
 
 /** Nobody relays around a dead route, so a side is a clique. */
 function findLargestSide(apart: Apart, work: Work): readonly number[] {
-  const all = new Uint8Array(apart.length).fill(1);
-  const graph = graphWith(apart.map((row) => [...row.keys()].filter((other) => row[other] === 0)));
-  return listSides({ ...graph, hosts: all }, all, undefined, work).reduce((most, side) => (side.length > most.length ? side : most));
+  const sides = listSidesBy([...apart.keys()], (a, b) => apart[a]![b] === 0, undefined, work);
+  return sides.reduce((most, side) => (side.length > most.length ? side : most));
 }
 
 /** A greedy choice is enough where a side only illustrates the split. */

@@ -7,7 +7,7 @@ import type { LinkId } from '../../../language/model/network/link-id.ts';
 import { withoutLinks } from '../../../language/model/network/link-id.ts';
 import type { FaultModel, Network } from '../../../language/model/system.ts';
 import { complement, mark } from '../../node-marks.ts';
-import { arcsOf } from '../../paths/arcs.ts';
+import { arcsOf, listMesh } from '../../paths/arcs.ts';
 import { FaultFamily, type FaultSet, type FaultTopology, goneNodes } from '../../quorums/fault-sets.ts';
 import { buildGraph, type Graph, graphOf } from '../graph.ts';
 
@@ -76,20 +76,6 @@ export function addDuctNodes(family: FaultFamily): FaultFamily {
   const { system, model } = family;
   if (!model || listDuctedLinks(system, model).length === 0) return family;
   return buildFallibleGraph(new FaultFamily(system, { ...model, cuts: [] }), new Work()).family;
-}
-
-const maxMesh = 1_000;
-
-/** A network with its links listed. Throws OutOfWork for a large full mesh. */
-export function listMesh(network: Network, nodeCount: number, work: Work): Network {
-  if (!network.complete) return network;
-  work.spend(nodeCount > maxMesh ? Infinity : nodeCount ** 2);
-  const { kind, kinds, pairClass } = network;
-  const others = Math.max(0, nodeCount - 1);
-  const from = new Int32Array(nodeCount * others).map((_, row) => row / others);
-  const to = from.map((node, row) => (node + 1 + (row % others)) % nodeCount);
-  const linkClass = from.map((node, row) => pairClass[kind[node]! * kinds + kind[to[row]!]!]!);
-  return { ...network, complete: false, from, to, linkClass, directed: new Uint8Array(from.length).fill(1) };
 }
 
 /** Only the ends and the hosts of the resulting network have a meaning. */
