@@ -46,10 +46,10 @@ export function listSidesBy(
   nodes: readonly number[],
   areLinked: (a: number, b: number) => boolean,
   carriers?: ReadonlySet<number>,
-  work: Work = new Work(maxSideSteps + nodes.length ** 3),
 ): number[][] {
   const graph = graphWith(nodes.map((a) => [...nodes.keys()].filter((at) => areLinked(a, nodes[at]!))));
   const hosts = Uint8Array.from(nodes, (node) => Number(!carriers?.has(node)));
+  const work = new Work(maxSideSteps + nodes.length ** 3);
   return listSides({ ...graph, hosts }, new Uint8Array(nodes.length).fill(1), undefined, work).map((side) => side.map((at) => nodes[at]!));
 }
 

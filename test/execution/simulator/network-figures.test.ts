@@ -93,6 +93,12 @@ test.each([
   expect(runRing(`${faults}  expect worst_latency <= 10ms`).measured).toBe(measured);
 });
 
+test('half of a large ring stays connected while routes cross a crashed node', () => {
+  const text = `system Ring { node site[101]  link ring(site) with (reroute: 40s)
+    scenario X (duration: 5s, seeds: 1) { at 1s crash(site[3])  expect connected_share >= 90% } }`;
+  expect(resultsOf(fileWith(text).systems[0]!)[0]!.verdicts[0]!.measured?.[0]?.value).toBe(0.51);
+});
+
 test('a delay has an effect if a figure meets it', () => {
   expect(runRing('at 1s delay(by: 1ms)  expect worst_latency <= 10ms').isIdle).toBe(false);
   expect(runRing('at 1s delay(by: 1ms)  expect stays_connected').isIdle).toBe(true);

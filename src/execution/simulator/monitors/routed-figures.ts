@@ -4,7 +4,7 @@ import { explainUnrouted } from '../../../analysis/rules/gauge-facts.ts';
 import type { WorkingFigure } from '../../../analysis/rules/whole-network.ts';
 import type { WorkingLoad } from '../../../analysis/rules/working-load.ts';
 import type { Fact } from '../../../base/explanation/explanation.ts';
-import { Work } from '../../../base/work.ts';
+import { ifDecided, Work } from '../../../base/work.ts';
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import type { NetworkMetric } from '../../../language/model/metric.ts';
 import type { System } from '../../../language/model/system.ts';
@@ -43,7 +43,7 @@ export function measureRouted({ system, metric, members, met }: RoutedQuestion, 
   const whole = { value, pair, lossDoubt: null, survivors: survivors.length, cutOff: 0, sides: [survivors] };
   if (value < Infinity) return isTimed ? { ...whole, links: pair ? routes.listLinks(...pair) : undefined } : null;
   const isShare = kind === 'connected_share';
-  const largest = new Set(isShare ? findLargestSide(apart, work) : findLargeSide(apart));
+  const largest = new Set(findLargeSide(apart));
   const sides = [survivors.filter((_, at) => largest.has(at)), survivors.filter((_, at) => !largest.has(at))];
   const causes = routes.explainLoss(...pair!);
   return { ...whole, value: isShare ? largest.size / survivors.length : Infinity, sides, cutOff: survivors.length - largest.size, causes };
@@ -74,17 +74,26 @@ function comparePairs(
   return { ...worst, apart };
 }
 
-/** Nobody relays around a dead route, so a side is a clique. */
-function findLargestSide(apart: Apart, work: Work): readonly number[] {
-  const sides = listSidesBy([...apart.keys()], (a, b) => apart[a]![b] === 0, undefined, work);
-  return sides.reduce((most, side) => (side.length > most.length ? side : most));
+/** The largest side is a maximum clique, which is NP-hard to find. */
+const mostForExactSide = 64;
+
+/** Among more nodes, it may miss the largest, which can only lower a share. */
+function findLargeSide(apart: Apart): readonly number[] {
+  const areLinked = (a: number, b: number): boolean => apart[a]![b] === 0;
+  const sides = apart.length <= mostForExactSide ? ifDecided(() => listSidesBy([...apart.keys()], areLinked)) : null;
+  return sides?.reduce((most, side) => (side.length > most.length ? side : most)) ?? growSide(apart);
 }
 
-/** A greedy choice is enough where a side only illustrates the split. */
-function findLargeSide(apart: Apart): readonly number[] {
-  const counts = apart.map((row) => row.reduce((sum, each) => sum + each, 0));
+/** It keeps adding the node that rules out the fewest others. */
+function growSide(apart: Apart): number[] {
+  const conflicts = apart.map((row) => row.reduce((sum, each) => sum + each, 0));
   const side: number[] = [];
-  for (const node of [...apart.keys()].sort((a, b) => counts[a]! - counts[b]!))
-    if (!side.some((other) => apart[node]![other])) side.push(node);
+  for (let open = [...apart.keys()]; open.length > 0; ) {
+    const added = open.reduce((best, node) => (conflicts[node]! < conflicts[best]! ? node : best));
+    const excluded = open.filter((node) => apart[added]![node] === 1);
+    side.push(added);
+    open = open.filter((node) => node !== added && apart[added]![node] === 0);
+    for (const gone of excluded) for (const node of open) conflicts[node]! -= apart[gone]![node]!;
+  }
   return side;
 }

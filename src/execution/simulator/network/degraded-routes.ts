@@ -88,9 +88,10 @@ export class DegradedRoutes {
   measureTimesTo(target: number, senders: readonly number[]): number[] {
     const timeFrom = this.fold(target, Infinity, (arc, rest) => this.timeOf(arc) + rest, takeSlowestWorking);
     const lossFrom = this.foldLosses(target);
+    const mayLoseSome = canBreakRoutes(this.degradation) && (this.tree.state.isMultipath || this.system.network.copy !== undefined);
     return senders.map((from) => {
       const time = timeFrom(from);
-      return time < Infinity && lossFrom(from) > 0 && !this.delivers(from, target) ? Infinity : time;
+      return mayLoseSome && time < Infinity && lossFrom(from) > 0 && !this.delivers(from, target) ? Infinity : time;
     });
   }
 
