@@ -1,0 +1,45 @@
+import { formatDuration } from '../../../base/units.ts';
+import { ifDecided } from '../../../base/work.ts';
+import type { FaultModel, System } from '../../../language/model/system.ts';
+import { arcsOf } from '../../../theory/paths/arcs.ts';
+import type { Facts } from '../../facts/facts.ts';
+import { boundReroute } from '../../facts/links.ts';
+import { mayChangeRoutes } from '../../needs/needed-nodes.ts';
+import type { RequirementOutcome } from '../../rules/evaluate.ts';
+import { briefReroute } from '../../rules/whole-network.ts';
+import { listRoutings, type RouteFailure } from './routings.ts';
+
+/** The figures of a network count on detours. So a goal that they meet is open if routes take a detour late, or never. */
+export function doubtDetours(outcome: RequirementOutcome, facts: Facts): RequirementOutcome {
+  const { system, deployment, model } = facts;
+  if (outcome.holds !== true || !deployment.goal || model === null) return outcome;
+  const demands = outcome.used.includes('link_utilization') && deployment.goal.nodesText === null ? system.demands : undefined;
+  const ends = outcome.figures ? deployment.members : [...new Set([...(demands?.from ?? []), ...(demands?.to ?? [])])];
+  if (!mayChangeRoutes(system, ends, model)) return outcome;
+  if (mayOmit(system, model) && mayBreakRoute(facts, model, ends, ({ kind }) => kind === 'omission'))
+    return { holds: 'undecided', reason: "routes don't avoid a relay that omits messages", unrouted: 'omission' };
+  const bound = boundReroute(system);
+  if (bound <= briefReroute || !mayBreakRoute(facts, model, ends, (failure) => isAvoidedLate(system, failure))) return outcome;
+  return { holds: 'undecided', reason: `routes take up to ${formatDuration(bound)} to avoid a failure`, unrouted: 'reroute' };
+}
+
+function mayOmit({ network }: System, { budgets }: FaultModel): boolean {
+  return budgets.some((budget) => budget.kind === 'omission' && budget.count > 0 && budget.nodes.some((node) => !network.hosts?.[node]));
+}
+
+function mayBreakRoute(facts: Facts, model: FaultModel, ends: readonly number[], isHarmful: (failure: RouteFailure) => boolean): boolean {
+  const search = (): boolean => {
+    for (const { next } of listRoutings(facts.system, ends, model, facts.work())) if (next.some(isHarmful)) return true;
+    return false;
+  };
+  return ifDecided(search) ?? true;
+}
+
+/** Every link to a failed node counts, because the first detour can lead to the same node over another one. */
+function isAvoidedLate({ network, nodes }: System, { down, cut, kind }: RouteFailure): boolean {
+  if (kind === 'omission' || kind === 'byzantine') return false;
+  const arcs = arcsOf(network, nodes.length);
+  const entering = down.flatMap((node) => [...arcs.entering.subarray(arcs.enteringStarts[node], arcs.enteringStarts[node + 1])]);
+  const broken = [...entering, ...cut.flatMap((link) => arcs.listDirections(link))];
+  return broken.some((arc) => (network.classes[arcs.linkClass[arc]!]!.reroute ?? 0) > briefReroute);
+}
