@@ -2,6 +2,7 @@
 
 import { findDemand } from '../analysis/goals/staying-up/cases.ts';
 import { serviceGraphOf } from '../analysis/needs/service-graph.ts';
+import { findAllowedReroute } from '../analysis/rules/whole-network.ts';
 import { componentAt } from '../analysis/services/graph.ts';
 import { reliedOnBy } from '../analysis/services/stores.ts';
 import type { FindingCode } from '../base/finding.ts';
@@ -90,7 +91,9 @@ function listNetworkGoals(judged: Case): Expectation[] {
   return (code.networkGoals ?? []).flatMap((goal) => {
     const applies = !model || (goal.faultModel ?? model.name) === model.name;
     const isIdle = goal.load === 'implied' && !system.demands?.rate.length;
-    return applies && !isIdle && !isAccepted(judged, 'stops', [goal.called]) ? toMetrics(goal) : [];
+    return applies && !isIdle && !isAccepted(judged, 'stops', [goal.called])
+      ? toMetrics(goal).map((line) => ({ ...line, allowedReroute: findAllowedReroute(goal) }))
+      : [];
   });
 }
 

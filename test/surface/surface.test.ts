@@ -30,6 +30,12 @@ const exceptions: readonly Exception[] = [
     fact: 'default',
     reason: 'It stands for TCP, and 200ms stopped a producer behind a link of 100ms. Below that delay, it is still 200ms.',
   },
+  ...['Jolteon', 'Minimmit', 'Mysticeti'].map((name) => ({
+    item: `library consensus/${name.toLowerCase()} > protocol ${name} > parameter order`,
+    fact: 'default',
+    reason:
+      'All seeds had the same order of leaders, so a scenario could pass by luck. Seed 1 is unchanged, and `order: 0` restores the others.',
+  })),
 ];
 
 const record = new URL('../released/surface.txt', import.meta.url);

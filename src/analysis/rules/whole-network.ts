@@ -1,7 +1,7 @@
 import type { Whereabouts } from '../../base/explanation/explanation.ts';
 import { OutOfWork, Work } from '../../base/work.ts';
 import { selectNetworkNodes } from '../../language/model/management-nodes.ts';
-import type { NetworkFigure } from '../../language/model/network-goal.ts';
+import type { NetworkFigure, NetworkGoal } from '../../language/model/network-goal.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { sidesOf } from '../../theory/graphs/connectivity.ts';
 import { type FigureRange, measureFigure } from '../../theory/graphs/faults/figures.ts';
@@ -9,10 +9,16 @@ import { graphOf } from '../../theory/graphs/graph.ts';
 import { keepArcs, listMesh } from '../../theory/paths/arcs.ts';
 import { Facts, type FactsOptions } from '../facts/facts.ts';
 import { doubtLinks, findLatencyDoubt } from '../facts/network-figures.ts';
+import { maxBriefStop } from './disruptions.ts';
 import { traceRoute } from './slow-route.ts';
 
-/** A goal for the network allows a `reroute` of up to this many ns, which is a short wait in runs too. */
+/** A stated goal for the network allows a `reroute` of up to this many ns, which is a short wait in runs too. */
 export const briefReroute: number = 1e9;
+
+/** The goal that `traffic` implies allows as much as any other failover without a goal. */
+export function findAllowedReroute({ load }: Pick<NetworkGoal, 'load'>): number {
+  return load === 'implied' ? maxBriefStop : briefReroute;
+}
 
 /** The facts that a goal for all nodes would be judged by, whether or not the system has one. */
 export function factsOfNetwork(

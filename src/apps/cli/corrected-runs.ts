@@ -1,3 +1,4 @@
+import { boundReroute } from '../../analysis/facts/links.ts';
 import { serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { ifDecided } from '../../base/work.ts';
 import type { CampaignRecord } from '../../execution/campaign/campaign-record.ts';
@@ -15,6 +16,7 @@ import { findPayment } from '../../execution/simulator/verdicts/payment.ts';
 import type { BuiltInBehavior } from '../../language/model/builtins/behaviors.ts';
 import { expand } from '../../language/model/expand/expand.ts';
 import { isNetworkMetric, type Metric } from '../../language/model/metric.ts';
+import { listRunning } from '../../language/model/network-goal.ts';
 import type { Scenario } from '../../language/model/scenario.ts';
 import { allNeeds, type Service } from '../../language/model/service.ts';
 import type { System } from '../../language/model/system.ts';
@@ -96,6 +98,8 @@ export function findCorrectionOfCalls(code: SystemCode, scenarioName: string, st
   const calls = [...workloads.flatMap((workload) => workload.calls), ...scenario.calls];
   if (calls.some(({ isNearest, retries }) => isNearest && retries > 0)) return 'its `nearest` calls were retried at the same distance';
   const metrics = scenario.expectations.flatMap(({ expect }) => (expect.kind === 'metric' ? metricsOf(expect.condition) : []));
+  const ofModels = findCorrectionOfModels(code, system, scenario, metrics);
+  if (ofModels) return ofModels;
   const hasCallers = (metric: Metric): boolean =>
     'service' in metric ? scenario.workloads === 'all' && system.traffic !== undefined : calls.length > 0;
   const changed = metrics.find(
@@ -105,6 +109,19 @@ export function findCorrectionOfCalls(code: SystemCode, scenarioName: string, st
       findPayment({ system, scenario }, metric) !== 'all',
   );
   return changed && !(stored && servesAllCalls(stored)) ? `its \`${changed.kind}\` left out failed calls` : null;
+}
+
+/** What requests and the figures of a network didn't follow up to 0.7. */
+function findCorrectionOfModels(code: SystemCode, system: System, scenario: Scenario, metrics: readonly Metric[]): string | null {
+  const injects = (...kinds: readonly string[]): boolean => scenario.actions.some(({ action }) => kinds.includes(action.kind));
+  const [isRunning, hasRequests] = [listRunning(system).length > 0, sendsRequests(code, scenario.name)];
+  if (isRunning && hasRequests) return "its requests didn't follow the probes of their deployments";
+  if (hasRequests && metrics.some(({ kind }) => kind === 'downtime') && system.groups.some(({ attributes }) => attributes.queue))
+    return 'its `downtime` cut a jam into pieces';
+  if (metrics.some(isNetworkMetric) && (boundReroute(system) > 0 || injects('delay', 'hold', 'slow', 'omit', 'chaos')))
+    return "its network figures didn't follow the routes";
+  const mayRelay = system.network.complete && isRunning && (measuresService(scenario) || hasSurroundings(system));
+  return mayRelay && injects('disconnect', 'churn', 'chaos') ? 'it let other nodes connect the members of a deployment' : null;
 }
 
 /** A clause that says how `chaos` drew other faults up to 0.7. Null if it draws the same ones today. */

@@ -71,6 +71,18 @@ test.each(seedsOf(300, 12))('a goal that `check` calls met holds within its faul
   expect(isMet && isMissed, text).toBe(false);
 });
 
+test.each([
+  ['', '40s', true],
+  ['', '2min', false],
+  ['requires stays_connected', '40s', false],
+])('with `traffic` and `%s`, a reroute of %s passes: %s', (goal, reroute, passes) => {
+  const text = `system Ring { node site[4] (forwards: true)  link ring(site) with (reroute: ${reroute}, bandwidth: 1Gbps)
+    traffic site[0] -> site[2] with (rate: 1Mbps)  faults F { cut any link }  ${goal}
+    scenario X under F (duration: 10s, seeds: 1) { at 1s cut(site[1], site[2]) } }`;
+  expect(check(text).checked.findings.some(({ code }) => code === 'DS3090')).toBe(!passes);
+  expect(resultsOf(fileWith(text).systems[0]!)[0]!.passed).toBe(passes);
+});
+
 function runRing(lines: string) {
   const text = `system Ring {
     node site[4] (forwards: true)

@@ -44,6 +44,12 @@ describe('a failed call is infinitely late', () => {
     expect(withDowntime('crash(server[0])')).toBe(Infinity);
   });
 
+  test('a late first answer excuses no call after `measure_from`', () => {
+    const late = echo(any, p99).replace('{ reply }', '{ if monotonic > 15s { reply } }');
+    expect(figuresOf(late)[0]).toBeLessThan(0.1e9);
+    expect(figuresOf(late.replace('duration: 20s', '$&, measure_from: 2s'))).toEqual([Infinity]);
+  });
+
   test('for a service too, where an `rto` pays', () => {
     const shop = (goal: string) => `system Shop {
       node db (cpu: 1ms)

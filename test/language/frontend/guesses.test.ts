@@ -57,6 +57,8 @@ const accepted = {
     'loss 10%',
   ],
   scenario: [
+    'expect success(Submit) >= 99% on eu',
+    'expect success(writers) >= 99%',
     'at 5s crash(leader)',
     'at 5s crash(leader, for: 10s)',
     'at 5s crash(leader(db))',
@@ -79,6 +81,7 @@ const accepted = {
     'expect stays_connected on server',
   ],
   system: [
+    'requires p99(latency(Submit)) <= 1s on app',
     'requires downtime(Api) <= 5s',
     'requires downtime(db) <= 5s',
     'requires downtime(Submit) <= 5s under F',
@@ -114,11 +117,8 @@ const refused = [
   ['scenario', 'at 5s crash(any server)', 'any(server)'],
   ['scenario', 'at 5s crash(server[0], recovers: true)', 'for: 10s'],
   ['scenario', 'at 5s restart(server[0])', 'crash(server[0], for: 10s)'],
-  ['scenario', 'expect success(Submit) >= 99% on eu', 'Remove `on eu`'],
-  ['scenario', 'expect success(writers) >= 99%', '`Submit`'],
   ['scenario', 'expect availability(Api) >= 99%', 'requires availability'],
   ['system', 'requires availability(db) >= 99.9%', 'service Front'],
-  ['system', 'requires p99(latency(Submit)) <= 1s on app', 'Remove `on app`'],
 ];
 
 function listErrors(place: string, guess: string) {

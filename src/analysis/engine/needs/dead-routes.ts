@@ -6,7 +6,7 @@ import type { Facts } from '../../facts/facts.ts';
 import { boundReroute } from '../../facts/links.ts';
 import { mayChangeRoutes } from '../../needs/needed-nodes.ts';
 import type { RequirementOutcome } from '../../rules/evaluate.ts';
-import { briefReroute } from '../../rules/whole-network.ts';
+import { findAllowedReroute } from '../../rules/whole-network.ts';
 import { listRoutings, type RouteFailure } from './routings.ts';
 
 /** The figures of a network count on detours. So a goal that they meet is open if routes take a detour late, or never. */
@@ -19,7 +19,8 @@ export function doubtDetours(outcome: RequirementOutcome, facts: Facts): Require
   if (mayOmit(system, model) && mayBreakRoute(facts, model, ends, ({ kind }) => kind === 'omission'))
     return { holds: 'undecided', reason: "routes don't avoid a relay that omits messages", unrouted: 'omission' };
   const bound = boundReroute(system);
-  if (bound <= briefReroute || !mayBreakRoute(facts, model, ends, (failure) => isAvoidedLate(system, failure))) return outcome;
+  const allowed = findAllowedReroute(deployment.goal);
+  if (bound <= allowed || !mayBreakRoute(facts, model, ends, (failure) => isAvoidedLate(system, failure, allowed))) return outcome;
   return { holds: 'undecided', reason: `routes take up to ${formatDuration(bound)} to avoid a failure`, unrouted: 'reroute' };
 }
 
@@ -36,10 +37,10 @@ function mayBreakRoute(facts: Facts, model: FaultModel, ends: readonly number[],
 }
 
 /** Every link to a failed node counts, because the first detour can lead to the same node over another one. */
-function isAvoidedLate({ network, nodes }: System, { down, cut, kind }: RouteFailure): boolean {
+function isAvoidedLate({ network, nodes }: System, { down, cut, kind }: RouteFailure, allowed: number): boolean {
   if (kind === 'omission' || kind === 'byzantine') return false;
   const arcs = arcsOf(network, nodes.length);
   const entering = down.flatMap((node) => [...arcs.entering.subarray(arcs.enteringStarts[node], arcs.enteringStarts[node + 1])]);
   const broken = [...entering, ...cut.flatMap((link) => arcs.listDirections(link))];
-  return broken.some((arc) => (network.classes[arcs.linkClass[arc]!]!.reroute ?? 0) > briefReroute);
+  return broken.some((arc) => (network.classes[arcs.linkClass[arc]!]!.reroute ?? 0) > allowed);
 }

@@ -45,9 +45,9 @@ export function measureLatency(calls: ServedCalls, metric: Metric & { readonly s
   return { value, doubt: null, ...(failed > 0 && { cause }) };
 }
 
-/** The calls of the cold start, and those that other lines pay for. */
+/** The calls of the cold start, which is over by `measure_from`, and those that other lines pay for. */
 function createExcuse(calls: ServedCalls, metric: Metric, record: CallRecord): RowFilter {
-  const warm = findWarmTime(calls.record, findFirstFault(calls));
+  const warm = Math.min(findWarmTime(calls.record, findFirstFault(calls)), record.run.from || Infinity);
   const isPaid = createPayment(calls, metric, record);
   const limits = listPayingMetrics(calls.kernel, metric).filter((other) => !paysForAll(other));
   const allowed = uniqueBy(limits.map(callersOf), callersKey).map((callers) => ({

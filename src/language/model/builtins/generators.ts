@@ -35,6 +35,7 @@ export type GeneratorName = keyof typeof generators;
 /** A target of calls. */
 export const nearestTarget: WordEntry = {
   signature: 'nearest(nodes: Set<Node>): Node',
-  summary: 'The client itself if it is one of the nodes, or else a random one of those with the least mean latency before any fault. Each retry goes to the next larger distance.',
+  summary:
+    'The client itself if it is one of the nodes, or else a random one of those with the least mean latency before any fault. Each retry goes to the next larger distance.',
   example: 'call Submit(unique) to nearest(replica) with (rate: 5/s)',
 };
