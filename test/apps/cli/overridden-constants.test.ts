@@ -167,7 +167,7 @@ describe('files of 5fc7739b', () => {
     const bytes = readFileSync(path);
     const old = open();
     expect(old.closed).toEqual(why && expect.stringContaining(why));
-    expect([specificationOf(path, old.header).isCurrent, isSameCode(today, old)]).toEqual([!why, !why]);
+    expect([specificationOf(path, { header: old.header).isCurrent, isSameCode(today, old)]).toEqual([!why, !why] });
     if (why) expect(readFileSync(path)).toEqual(bytes);
   });
 });
