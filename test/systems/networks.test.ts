@@ -50,6 +50,25 @@ test('the goals, quorums and services of a network agree with the reference', ()
   expect(shareOf('undecided')).toBeLessThan(0.1);
 });
 
+test('removing the bandwidth of a link between routers never lets a missed goal pass', () => {
+  let missed = 0;
+  const loaded = networks.filter(({ flows }) => flows.length > 0);
+  fc.assert(
+    fc.property(loaded, fc.array(fc.boolean(), { minLength: 5, maxLength: 5 }), ({ text, goals, hosts, design }, drops) => {
+      const isOfRouters = (line: string) => /^ *link /.test(line) && !hosts.some((host) => line.includes(host));
+      const drop = (line: string, at: number) => (isOfRouters(line) && drops[at % 5] ? line.replace(/, bandwidth: \w+/, '') : line);
+      const [before, after] = [text, text.split('\n').map(drop).join('\n')].map((each) => judge(engineOf(each)));
+      const goal = goals.at(-1)!.text;
+      for (const { name } of design.models.filter((model) => before!(goal, model.name) === false)) {
+        expect(after!(goal, name), name).not.toBe(true);
+        missed++;
+      }
+    }),
+    casesOf(400, 40),
+  );
+  expect(missed).toBeGreaterThan(0);
+});
+
 test('a goal changes no other verdict, adds only findings of its own, and shows in the headline', () => {
   fc.assert(
     fc.property(networks, ({ text, withoutGoals }) => {

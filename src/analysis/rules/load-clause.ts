@@ -6,7 +6,7 @@ import { roundShare } from '../../theory/paths/gauges.ts';
 import type { LostRoute } from '../../theory/paths/lost-routes.ts';
 import type { Facts } from '../facts/facts.ts';
 import type { BusyLine, BusyLines } from '../facts/link-utilization.ts';
-import { findBusyLines, loadDoubtTexts, loadEffort } from '../facts/link-utilization.ts';
+import { findBusyLines, loadDoubtTexts, loadEffort, requireBandwidths } from '../facts/link-utilization.ts';
 import { searchLostRoute } from '../facts/load-searches.ts';
 import { findLossDoubt } from '../facts/network-figures.ts';
 
@@ -49,6 +49,7 @@ export function judgeLoad(facts: Facts, goal: LoadLimit): LoadVerdict {
   if (found.doubt) throw new OutOfWork(loadDoubtTexts[found.doubt]);
   if (route instanceof OutOfWork) throw route;
   if (model?.budgets.some(({ kind }) => kind === 'partition')) throw new OutOfWork(loadDoubtTexts.partition);
+  requireBandwidths(facts);
   const loss = findLossDoubt(facts);
   if (loss) throw new OutOfWork(loss);
   return verdict;

@@ -30,3 +30,17 @@ function listTiers({ network, nodes }: System, { targets, isNearest }: Call, cli
 export function listAttempts(system: System, call: Call & Pick<WorkloadCall, 'retries'>, client: number): (readonly number[])[] {
   return call.retries === 0 ? [listTargets(system, call, client)] : listTiers(system, call, client);
 }
+
+/** The nodes that get a client's calls while only some are up: those of its first attempt that reaches any. */
+export function listReachedTargets(
+  system: System,
+  call: Call & Pick<WorkloadCall, 'retries'>,
+  client: number,
+  up: readonly number[],
+): number[] {
+  const isUp = (node: number): boolean => up.includes(node);
+  const first = listTargets(system, call, client).filter(isUp);
+  if (first.length > 0) return first;
+  const attempts = listAttempts(system, call, client).slice(0, call.retries + 1);
+  return attempts.find((tier) => tier.some(isUp))?.filter(isUp) ?? [];
+}

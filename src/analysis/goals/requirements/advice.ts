@@ -6,7 +6,7 @@ import { networkFigures } from '../../../language/model/network-goal.ts';
 import { hasHostAmong } from '../../../theory/paths/sides.ts';
 import { codeSummaryOf } from '../../facts/cost/code-summary.ts';
 import type { Facts } from '../../facts/facts.ts';
-import { findLoadLack } from '../../facts/link-utilization.ts';
+import { findLoadLack, findUnknownLoads } from '../../facts/link-utilization.ts';
 import { areLinked } from '../../facts/links.ts';
 import { mentioned, mentions, withDependencies } from '../../facts/mentions.ts';
 import { countUnmeasuredLinks, findLatencyDoubt, findLossDoubt } from '../../facts/network-figures.ts';
@@ -154,7 +154,8 @@ export function adviseOnUndecided({ condition }: Requirement, facts: Facts): str
   const names = mentioned(condition, 'given');
   if (names.has('link_utilization')) {
     const lack = findLoadLack(system, facts.deployment.members);
-    if (lack === 'bandwidth') return 'Give the links a `bandwidth`, on their lines, in the map or with a `channel`.';
+    if (lack === 'bandwidth' || findUnknownLoads(facts).lines.length > 0)
+      return 'Give the links a `bandwidth`, on their lines, in the map or with a `channel`.';
     return lack
       ? 'Add a line such as `traffic a -> b with (rate: 1Gbps)`.'
       : 'Check the load under a fault model with a few crashes, cuts or outages.';
