@@ -49,7 +49,8 @@ test('no request succeeds while a deployment that it needs answers nothing', { t
       return first === second ? '' : `at ${at}s disconnect(${first}, ${second}, for: ${lasts}s)`;
     });
     const scenario = `scenario Faulty (duration: ${seconds}s, seeds: 1) { ${actions.join('  ')}  expect success(${service}) >= 50% }`;
-    const text = runnableTextOf({ ...design, scenery: [] }).replace(/\}$/, `${scenario}\n}`);
+    const scenery = design.scenery.filter(({ text }) => !/\b(workload|scenario) /.test(text));
+    const text = runnableTextOf({ ...design, scenery }).replace(/\}$/, `${scenario}\n}`);
     const trace = runRecorded(fileWith(text).systems[0]!, 2_000_000)[0]!.shown!.trace!;
     const { sources, source, outcome, start, end } = trace.annex!.requests!;
     expect(trace.truncated).toBe(false);
