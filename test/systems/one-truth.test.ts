@@ -13,12 +13,13 @@ import { drafts } from './systems.ts';
 
 const seconds = 20;
 
-/** The called services, each with the nodes of a deployment that nothing can stand in for. */
+/** The called services, each with the nodes of a deployment that every request calls, and that nothing can stand in for. */
 function listNeeds(design: Design) {
   const copied = [...design.standbys, ...design.backups, ...design.rebuilds].map(({ original }) => original);
   return design.traffic.flatMap(({ name: service }) =>
     needsOf(design, service, ['needs'])
       .flatMap(requiredLeavesOf)
+      .filter((leaf) => leaf.kind !== 'called' || (leaf.calls >= 1 && leaf.cache === null))
       .flatMap(({ name }) => (copied.includes(name) ? [] : (named(design.deployments, name) ?? [])))
       .map(({ group }) => ({ service, members: nodesOf(named(design.groups, group)!) })),
   );

@@ -171,7 +171,9 @@ export class Hops {
     const isUp = view.isUp(component);
     // A cycle leads back here, and makes no further calls.
     this.known.set(component, isUp ? none : null);
-    const hops = !isUp && own.needs.every(view.holds) ? null : this.callInTurn(own);
+    // An overloaded need lets requests through, but not to a deployment that a run has found silent.
+    const isSilent = this.state.observed?.silent.has(component) === true;
+    const hops = isSilent || (!isUp && own.needs.every(view.holds)) ? null : this.callInTurn(own);
     this.known.set(component, hops ?? (isUp ? none : null));
     return this.from(component);
   }
