@@ -13,12 +13,13 @@ import { drafts } from './systems.ts';
 
 const seconds = 20;
 
-/** The called services, each with the nodes of a deployment that nothing can stand in for. */
+/** The called services, each with the nodes of a deployment that every request calls, and that nothing can stand in for. */
 function listNeeds(design: Design) {
   const copied = [...design.standbys, ...design.backups, ...design.rebuilds].map(({ original }) => original);
   return design.traffic.flatMap(({ name: service }) =>
     needsOf(design, service, ['needs'])
       .flatMap(requiredLeavesOf)
+      .filter((leaf) => leaf.kind !== 'called' || (leaf.calls >= 1 && leaf.cache === null))
       .flatMap(({ name }) => (copied.includes(name) ? [] : (named(design.deployments, name) ?? [])))
       .map(({ group }) => ({ service, members: nodesOf(named(design.groups, group)!) })),
   );
@@ -49,7 +50,8 @@ test('no request succeeds while a deployment that it needs answers nothing', { t
       return first === second ? '' : `at ${at}s disconnect(${first}, ${second}, for: ${lasts}s)`;
     });
     const scenario = `scenario Faulty (duration: ${seconds}s, seeds: 1) { ${actions.join('  ')}  expect success(${service}) >= 50% }`;
-    const text = runnableTextOf({ ...design, scenery: [] }).replace(/\}$/, `${scenario}\n}`);
+    const scenery = design.scenery.filter(({ text }) => !/\b(workload|scenario) /.test(text));
+    const text = runnableTextOf({ ...design, scenery }).replace(/\}$/, `${scenario}\n}`);
     const trace = runRecorded(fileWith(text).systems[0]!, 2_000_000)[0]!.shown!.trace!;
     const { sources, source, outcome, start, end } = trace.annex!.requests!;
     expect(trace.truncated).toBe(false);
