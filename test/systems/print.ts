@@ -194,7 +194,7 @@ class Printer {
     const { kind, count, isOfPlaces, targets } = budget;
     const inNumber = (label: string) => (count === 1 ? label : `${label}${label.endsWith('x') ? 'es' : 's'}`);
     const number = count === 1 ? this.eitherFault('any', 'any', '1') : count;
-    const labeled = this.labelsOf(budget).map((label) => `${number} ${inNumber(label)}`);
+    const labeled = this.labelsOf(budget).map((label) => `${number} ${named(this.design.groups, label) ? label : inNumber(label)}`);
     if (!isOfPlaces) {
       const nodes = `${count} of ${targets.join(' + ') || 'nodes'}`;
       const chosen = this.eitherFault(nodes, ...labeled);

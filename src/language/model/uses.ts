@@ -158,14 +158,18 @@ function reportMissing(
   const far = `Or to call the \`${use.protocol}\` on other nodes, declare a role for them in \`${code.protocol}\`, such as \`role far { }\`, and write \`call ${use.name}.… to choose(far)\`.`;
   context.report('DS2018', 'error', code.nameSpan, message, {
     why: why(use),
-    help: `${whole ? `Add \`${whole.run}\`${whole.edits.length > 1 ? `, and import \`${use.protocol}\`` : ''}.` : `Add ${listed(context, without)} to the nodes of a \`run ${use.protocol}\`.`}${isFar ? ` ${far}` : ''}`,
+    help: `${whole ? `${writeAddition(whole)}.` : `Add ${listed(context, without)} to the nodes of a \`run ${use.protocol}\`.`}${isFar ? ` ${far}` : ''}`,
     labels: [
       ...(isFar ? elsewhere.map(({ nameSpan }) => ({ span: nameSpan, message: 'runs on other nodes' })) : []),
       ...label(use.local, 'needed here'),
     ],
-    fixes: whole && whole.edits.length > 0 ? [{ title: `Add \`${whole.run}\``, edits: whole.edits, preferred: true }] : [],
+    fixes: whole && whole.edits.length > 0 ? [{ title: writeAddition(whole), edits: whole.edits, preferred: true }] : [],
     witness: { kind: 'nodes', nodes: without.map((node) => context.nodes[node]?.name ?? String(node)) },
   });
+}
+
+function writeAddition({ run, edits }: RunCode['uses'][number]): string {
+  return `Add \`${run}\`${edits.length > 1 ? ' and its import' : ''}`;
 }
 
 /** Reports that no node runs the used protocol, so that every remote call to it would fail. */
@@ -175,7 +179,7 @@ function reportNowhere(context: ExpandContext, code: RunCode, use: UseCode, { pr
   context.report('DS2018', 'error', code.nameSpan, `\`${code.protocol}\` uses \`${use.protocol}\`, but no node runs \`${use.protocol}\`.`, {
     why: `\`${code.protocol}\` calls it on other nodes, and a run ends in an error where the called node doesn't run it.`,
     help: `Add a \`run ${use.protocol}\` on the nodes that are called.${omission === undefined ? '' : ` The model leaves out ${omission}.`}`,
-    ...(proposed && { fixes: [{ title: `Add \`${proposed.run}\``, edits: proposed.edits, preferred: true }] }),
+    ...(proposed && { fixes: [{ title: writeAddition(proposed), edits: proposed.edits, preferred: true }] }),
   });
 }
 

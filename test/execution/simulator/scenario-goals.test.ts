@@ -71,6 +71,17 @@ test('a goal for latency is refuted only by twice its limit', () => {
   expect(['11ms', '9ms', '4ms'].map(judgeAt)).toEqual([[true], [], [false]]);
 });
 
+test('an overload misses a goal for latency, although it is an outage', () => {
+  const text = `system Shop {
+    node api[2] (capacity: 100/s, cpu: 1ms)
+    faults One { crash 1 of api with (for: 10s) }
+    service Web { needs serving(api)  requires p99(latency) <= 200ms }
+    workload users { call Web with (rate: 150/s, timeout: 1s) }
+    scenario S under One (duration: 30s) { at 2s crash(api[0], for: 10s) }
+  }`;
+  expect(judge(text)).toEqual({ 'p99(latency(Web)) <= 200ms': false });
+});
+
 test('a goal of the network is measured, clause by clause', () => {
   const ring = `system Ring {
     node peer[6]  link ring(peer)

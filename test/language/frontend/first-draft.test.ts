@@ -35,8 +35,7 @@ system S {
 // `«written→meant»` marks each difference.
 test.each([
   'run Etcd on api  run Postgres(synchronous_mode: «on→true») on api',
-  'run Kafka(acks: «all→"all"») on api',
-  'run MongoDB(w: «majority→"majority"») on api',
+  '«node x, y[2] in a (capacity: 5/s)→node x in a (capacity: 5/s)  node y[2] in a (capacity: 5/s)»',
   'const mode = "all"  run Kafka(acks: «mdoe→mode») on api',
   'faults F { crash 1 of api with (recovers: «no→false») }',
   'faults F { outage «any→1» of [a, b] }',

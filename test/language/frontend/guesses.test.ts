@@ -4,6 +4,7 @@ import { expand } from '../../../src/language/model/expand/expand.ts';
 import { fileWith } from '../../support/replays.ts';
 
 const system = `import Raft from "dsys/consensus/raft"
+import Kafka from "dsys/products"
 system Lab {
   zone eu, us, asia
   node server[5] in [eu, us, asia]
@@ -81,6 +82,7 @@ const accepted = {
     'expect stays_connected on server',
   ],
   system: [
+    'node broker[3]  run Kafka(acks: all) on broker',
     'requires p99(latency(Submit)) <= 1s on app',
     'requires downtime(Api) <= 5s',
     'requires downtime(db) <= 5s',
@@ -104,6 +106,7 @@ const accepted = {
 };
 
 const refused = [
+  ['faults', 'byzantine 30% of stake', '`byzantine any operator`'],
   ['faults', 'crash app with (for: 5s)', '`crash 1 of app`'],
   ['scenario', 'at 1s call Write() from app to server[0]', '`Submit(command: Data)`'],
   ['faults', 'crash 1 of leader', 'crash 1 of server'],

@@ -27,8 +27,8 @@ test('requests change the digest and the summary, but add no row', () => {
   expect(few.summary.sentence).toBe('10 of 40 requests to `Checkout` fail after `api` crashes.');
   expect(few.summary.detail).toContain('between 1.5s and 1.95s');
   expect(runShop(undefined, 'success(Checkout) >= 50%').summary.sentence).toBe(few.summary.sentence);
-  expect(runShop(undefined, 'p99(latency(Checkout)) <= 500us').summary.sentence).toBe(
-    'The p99 latency of `Checkout` is 1ms after `api` crashes.',
+  expect(runShop(undefined, 'p99(latency(Checkout)) <= 500us  expect success(Checkout) >= 50%').summary.sentence).toBe(
+    'The p99 latency of `Checkout` is 1ms in `Crash`.',
   );
 });
 

@@ -143,8 +143,13 @@ export class ServiceMonitor {
   ofRequests(metric: RequestMetric): Estimate {
     const requests = this.digestRequests();
     if (typeof requests === 'string') return { value: null, doubt: requests };
-    const listOtherOutages = (): readonly Period[] => this.measureOutages(metric.service).outages ?? [];
-    return requests.of(metric, { kernel: this.calls.kernel, applied: this.applied, listOtherOutages });
+    const downtime = once((): Estimate => this.measureOutages(metric.service));
+    return requests.of(metric, {
+      kernel: this.calls.kernel,
+      applied: this.applied,
+      listOtherOutages: () => downtime().outages ?? [],
+      isOverloaded: () => downtime().outage?.facts.some(({ kind }) => kind === 'overload') === true,
+    });
   }
 
   private digestRequests(): RequestMetrics | string {

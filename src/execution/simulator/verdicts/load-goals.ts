@@ -20,7 +20,9 @@ export function measureLoadGoal(
 ): Estimate {
   const { record, kernel, applied } = calls;
   const warm = findWarmTime(record, findFirstFault(calls));
-  const outages = listPaidOutages(calls, warm)
+  // These goals are about load, so an overload excuses no call, unless another line judges it.
+  const isExcused = namesDowntime(kernel, metric) || !calls.isOverloaded?.();
+  const outages = (isExcused ? listPaidOutages(calls, warm) : [])
     .map((outage) => ({ ...outage, to: outage.isUnfinished ? Infinity : findIdleTime(outage.to) }))
     // An outage that never ends is left out only if another line judges it.
     .filter(({ to }) => to < Infinity || namesDowntime(kernel, metric));

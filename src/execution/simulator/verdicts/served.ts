@@ -24,6 +24,8 @@ export interface ServedCalls {
   readonly record: CallRecord;
   /** The outages that `downtime` sees apart from the record. */
   readonly listOtherOutages?: () => readonly Period[];
+  /** Whether the longest of those is an overload. */
+  readonly isOverloaded?: () => boolean;
   /** The calls that count, for a metric about all callers. By default, all do. */
   readonly isJudged?: RowFilter;
 }

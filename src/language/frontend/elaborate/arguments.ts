@@ -1,7 +1,7 @@
 import type { Span } from '../../../base/source.ts';
 import type { Expression } from '../../model/code.ts';
 import type { Type } from '../../model/types.ts';
-import type { Arguments } from '../generated/ast.ts';
+import type { Arguments, Expression as ExpressionNode } from '../generated/ast.ts';
 import { settingName } from '../setting-names.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
 import { nameSpanOf, spanOf, textOf } from '../syntax.ts';
@@ -23,6 +23,8 @@ export interface FormalParameter {
   readonly declaration?: Declaration;
   /** Set on a product's String setting that has numbers among its values, so that they can be written without quotes. */
   readonly takesNumbers?: boolean;
+  /** The texts that a product's setting allows, which can be written without quotes too. */
+  readonly words?: readonly string[];
   /** The other names that users may know a product's setting by, in snake case. They are only used for suggestions. */
   readonly aliases?: readonly string[];
 }
@@ -106,6 +108,11 @@ export function elaborateArguments(
       wrong = true;
       continue;
     }
+    const word = findBareWord(item.value, parameter, scope);
+    if (word) {
+      values[index] = word;
+      continue;
+    }
     const mode = type?.kind === 'Bool' ? switchFor(`${item.name}: ${context.textOf(spanOf(item.value))}`, parameters) : undefined;
     if (mode !== undefined) {
       const text = `${item.name}: true, ${mode}: true`;
@@ -173,4 +180,10 @@ function reportUnknownName(name: string, span: Span, parameters: readonly Formal
       parameters.map((parameter) => parameter.name),
     );
   context.error('DS1008', span, `${what} has no \`${name}\``, didYouMean(suggestion, span, signatureHelp(parameters)));
+}
+
+/** `acks: all` means `acks: "all"`, unless the file declares that name. */
+function findBareWord(value: ExpressionNode, parameter: FormalParameter | undefined, scope: Scope): Expression | null {
+  if (value.$type !== 'NameUse' || value.arguments || !parameter?.type || !parameter.words?.includes(value.name)) return null;
+  return scope.find(value.name)?.declaration.uri ? null : { kind: 'literal', value: value.name, type: parameter.type, span: spanOf(value) };
 }

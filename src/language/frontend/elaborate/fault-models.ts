@@ -21,7 +21,7 @@ import { checkZone } from './system-nodes.ts';
 
 export function elaborateFaultModel(node: FaultModel, system: SystemContext): SystemCode['faultModels'][number] | null {
   const declaration = system.declare('fault-model', 'fault model', node, system.faultModels, `faults ${node.name}`);
-  const lines = node.budgets.filter((budget) => checkNoLeader(budget, system));
+  const lines = node.budgets.filter((budget) => checkNoLeader(budget, system) && checkNoStake(budget, system));
   const budgets = lines.flatMap((budget) => elaborateBudget(budget, system) ?? []);
   const cuts = lines.filter(({ kind }) => kind === 'cut').flatMap((budget) => elaborateCut(budget, system) ?? []);
   return declaration && { name: node.name, budgets, ...(cuts.length > 0 && { cuts }), span: spanOf(node), nameSpan: nameSpanOf(node) };
@@ -32,6 +32,16 @@ function checkNoLeader({ kind, targets }: Budget, system: SystemContext): boolea
   const isDeclared = system.scope.find('leader') || system.links.has('leader') || system.externals.has('leader');
   if (!targets || kind === 'corrupt' || isDeclared || !namesIn(targets).includes('leader')) return true;
   reportLeaderInBlock(spanOf(targets), respellBudget(kind), system);
+  return false;
+}
+
+/** Returns false after reporting a budget such as `byzantine 30% of stake`. */
+function checkNoStake({ kind, targets }: Budget, { scope, context, groups }: SystemContext): boolean {
+  if (!targets || scope.find('stake') || !namesIn(targets).includes('stake')) return true;
+  const [first = 'nodes'] = groups.keys();
+  context.error('DS1216', spanOf(targets), 'a budget counts nodes, zones or domains, not stake', {
+    help: `Write \`${respellBudget(kind)} 2 of ${first}\`: \`check\` takes the heaviest. For an owner's stake, declare a \`domain operator\` and write \`${respellBudget(kind)} any operator\`.`,
+  });
   return false;
 }
 

@@ -221,6 +221,10 @@ class ProductElaborator {
         declaration,
         aliases: configurationNames(declaration.documentation),
         takesNumbers: takesNumbers && type.kind === 'String',
+        words:
+          allowed?.kind === 'list'
+            ? allowed.items.flatMap((item) => (item.kind === 'literal' && typeof item.value === 'string' ? item.value : []))
+            : [],
       });
     }
     return { name: node.name, type, value, span: spanOf(node), documentation: declaration.documentation, ...(allowed && { allowed }) };

@@ -51,9 +51,9 @@ const withBackup = (
   service Web { needs serving(api), serving(db)  ${goal} } }`;
 
 test.each([
-  ['link hub -- api + db with (latency: 300ms)', 'cut 1 of nodes', 'disconnect(north)'],
+  ['link hub -- api + db with (latency: 300ms)', 'cut 1 of nodes', 'cut(north)'],
   ['link hub -- api + db with (latency: 300ms)  domain duct d = north', 'outage 1 of [d]', 'outage(d'],
-  ['link south = api -- db with (latency: 300ms)', 'cut 1 of nodes', 'disconnect(north)'],
+  ['link south = api -- db with (latency: 300ms)', 'cut 1 of nodes', 'cut(north)'],
 ])('a slow detour over `%s` is an error that a run reproduces', (links, faults, action) => {
   for (const [goal, code] of [
     ['', 'DS3909'],
