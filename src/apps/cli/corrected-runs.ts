@@ -116,8 +116,8 @@ function findCorrectionOfModels(code: SystemCode, system: System, scenario: Scen
   const injects = (...kinds: readonly string[]): boolean => scenario.actions.some(({ action }) => kinds.includes(action.kind));
   const [isRunning, hasRequests] = [listRunning(system).length > 0, sendsRequests(code, scenario.name)];
   if (isRunning && hasRequests) return "its requests didn't follow the probes of their deployments";
-  if (hasRequests && metrics.some(({ kind }) => kind === 'downtime') && system.groups.some(({ attributes }) => attributes.queue))
-    return 'its `downtime` cut a jam into pieces';
+  const mayCongest = injects('slow', 'chaos') || system.groups.some(({ attributes }) => attributes.queue);
+  if (hasRequests && mayCongest && metrics.some(({ kind }) => kind === 'downtime')) return 'its `downtime` dated jams and timeouts roughly';
   if (metrics.some(isNetworkMetric) && (boundReroute(system) > 0 || injects('delay', 'hold', 'slow', 'omit', 'chaos')))
     return "its network figures didn't follow the routes";
   const mayRelay = system.network.complete && isRunning && (measuresService(scenario) || hasSurroundings(system));

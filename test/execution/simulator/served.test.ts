@@ -97,6 +97,19 @@ describe("`downtime` is also each caller's", () => {
     expect(figuresOf(echo(any, `${cutOff}  expect success(Ask) >= 1%`))[0]).toBeLessThan(1e9);
   });
 
+  test('a goal is not weakened by such a line', () => {
+    const text = echo(any, 'at 2s isolate(user, for: 10s)  expect success(Ask) >= 1%').replace(
+      'scenario S',
+      'requires downtime(Ask) <= 1s  $&',
+    );
+    expect(figuresOf(text)[1]).toBeCloseTo(10e9, -9.5);
+  });
+
+  test('even if its retries outlast the fault', () => {
+    const patient = 'server[0] with (think: 100ms, timeout: 1s, retries: 20)';
+    expect(figuresOf(echo(patient, cutOff))[0]! / 1e9).toBeCloseTo(9.5, -0.5);
+  });
+
   test('but unlucky draws are no outage of a caller', () => {
     const { expectations } = runToSave(echo(any, 'at 2s crash(server[0..1])  expect downtime(Ask) <= 9s'));
     expect(expectations[0]!.outage?.caller).toBeUndefined();
@@ -114,6 +127,17 @@ describe("`downtime` is also each caller's", () => {
     }`);
     expect(expectations[0]!.measured).toBeCloseTo(8e9, -9.3);
   });
+});
+
+test.each(['', 'serving(web), '])('the outage of a service with few requests lasts as long as they are late: %s', (front) => {
+  const [downtime] = figuresOf(`system Portal {
+    external Rates (latency: 50ms)
+    node web (workers: 8, cpu: 1ms)
+    service Quote { needs ${front}serving(Rates) }
+    workload traders { call Quote with (rate: 3/s, arrival: constant, timeout: 1s) }
+    scenario S (duration: 80s) { at 12s slow(Rates, factor: 30, for: 15s)  expect downtime(Quote) <= 20s }
+  }`);
+  expect(downtime! / 1e9).toBeCloseTo(15, -0.3);
 });
 
 test.each([

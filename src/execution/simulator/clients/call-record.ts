@@ -45,6 +45,8 @@ export class CallRecord {
   /** Only the calls of operations have these. */
   private readonly targets: number[] = [];
   private readonly sizes: number[] = [];
+  /** For the calls that have retried in vain at as many nodes as they have targets: when the last such attempt began. */
+  readonly stalls: Map<number, number> = new Map();
   private hasBundles: boolean = false;
 
   /** @param capacity the number of rows to expect. */
@@ -183,6 +185,7 @@ export class CallRecord {
     const own = this.add(from.source[row] as number, from.startOf(row), 'open');
     this.state[own] = from.state[row] as number;
     this.end[own] = from.endOf(row);
+    if (from.stalls.has(row)) this.stalls.set(own, from.stalls.get(row) as number);
     if (from.targets.length > 0) this.describe(from.targetOf(row), from.sizeOf(row));
   }
 

@@ -51,6 +51,23 @@ export function listCallerOutages(record: CallRecord, isExcused: RowFilter): Cal
   return sortByLength(outages);
 }
 
+/** The retries of one call are such a series too, unless its caller got another answer meanwhile. Gives the longest of each caller. */
+export function listStalls(record: CallRecord, isExcused: RowFilter): CallOutage[] {
+  if (record.stalls.size === 0) return [];
+  const answers = new Map<CallSource, Float64Array>();
+  for (const [source, own] of record.splitBy((each) => each)) answers.set(source, own.collect(own.isGood, (row) => own.endOf(row)).sort());
+  const longest = new Map<CallSource, CallOutage>();
+  for (const [row, to] of record.stalls) {
+    const [source, from] = [record.sourceOf(row), record.startOf(row)];
+    const times = answers.get(source) as Float64Array;
+    const next = times[lastWhere(0, times.length + 1, (count) => (times[count - 1] as number) <= from)];
+    const known = longest.get(source);
+    if (isExcused(row) || (next ?? Infinity) < to || (known && known.to - known.from >= to - from)) continue;
+    longest.set(source, { source, from, to, isUnfinished: next === undefined });
+  }
+  return [...longest.values()];
+}
+
 /** The times between two good answers to anybody in which a call began that failed or was held. The longest comes first. */
 export function listSilences(record: CallRecord): CallOutage[] {
   const end = record.run.to;
@@ -70,6 +87,6 @@ export function isDuring(record: CallRecord, row: number, { from, to, source }: 
   return record.startOf(row) <= to && record.endOf(row) > from && (source === undefined || source === record.sourceOf(row));
 }
 
-function sortByLength(outages: CallOutage[]): CallOutage[] {
+export function sortByLength(outages: CallOutage[]): CallOutage[] {
   return outages.sort((a, b) => b.to - b.from - (a.to - a.from));
 }

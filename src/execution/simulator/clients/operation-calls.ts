@@ -10,7 +10,12 @@ export const errorReplies = { false: false, none: null } as const;
 
 /** What the record keeps of a `Call`. */
 interface RecordedCall {
-  readonly caller: { readonly client: number; readonly choices?: number; readonly workload?: string };
+  readonly caller: {
+    readonly client: number;
+    readonly choices?: number;
+    readonly workload?: string;
+    readonly call: { readonly timeout: number | null };
+  };
   readonly state: 'open' | 'answered' | 'given up' | 'lost';
   readonly invokedAt: number;
   readonly answeredAt: number;
@@ -43,11 +48,19 @@ export function recordCalls<Call extends RecordedCall>(
     const source = getOrInsert(sources, call.caller, () => record.addSource(describeSource(call)));
     const row = record.add(source, call.invokedAt, judgeWaiting(call));
     record.describe(call.firstTarget, call.count);
+    const stall = measureStall(call);
+    if (stall > 0) record.stalls.set(row, call.invokedAt + stall);
     if (call.state === 'answered') record.close(row, 'good', call.answeredAt);
     if (call.state === 'given up')
       record.close(row, call.isError || call.refusals === call.attempts ? 'refused' : 'unanswered', call.gaveUpAt);
   }
   return record;
+}
+
+/** The time from the first to the last start of its attempts that timed out. 0 if they may only have been unlucky in their targets. */
+function measureStall({ caller: { choices = Infinity, call }, state, attempts, refusals }: RecordedCall): number {
+  const timeouts = attempts - refusals - Number(state !== 'given up');
+  return timeouts >= choices ? (timeouts - 1) * (call.timeout ?? 0) : 0;
 }
 
 export function selectCalls<Call extends RecordedCall>(

@@ -117,7 +117,9 @@ export class ServiceMonitor {
     const { kernel } = this.calls;
     const ofAll = this.allowForProbes(metric, this.measureOutages(metric.service));
     const sources = this.operators.scope.graph.traffic?.sources ?? [];
-    if (sources.some(({ component, clients }) => component === metric.service && clients.length > 0)) this.requests();
+    // Only requests show what a lost route or a slow need does to callers.
+    const isSlowed = this.applied.some(({ action }) => action.kind === 'slow');
+    if (sources.some(({ component, clients }) => component === metric.service && (isSlowed || clients.length > 0))) this.requests();
     const record = this.sent?.requests.log.records.get(metric.service);
     return record ? addCallerOutage({ kernel, applied: this.applied, record }, metric, ofAll) : ofAll;
   }

@@ -2,7 +2,8 @@
 
 import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
 import { isNetworkMetric } from '../../../language/model/metric.ts';
-import { sumEnded } from '../clients/call-record.ts';
+import { type RowFilter, sumEnded } from '../clients/call-record.ts';
+import { isDuring } from '../clients/caller-outages.ts';
 import type { RunResult } from '../result.ts';
 import { explainHarmless, type ObservedRun } from './account.ts';
 import { explainAnswers, explainFailures, explainLostWrites, explainStall, measureFailedShare } from './explain-calls.ts';
@@ -60,7 +61,7 @@ function explainOutageOrLoss(run: PassedRun, operations: readonly ObservedOperat
   const [service] = run.services.toSorted((a, b) => lengthOf(b.outage) - lengthOf(a.outage));
   if (service?.outage) return explainMetDowntime(run, service, goals);
   const [stalled] = operations.filter(({ hasOutage }) => hasOutage).sort((a, b) => lengthOf(b.longestWait) - lengthOf(a.longestWait));
-  if (!stalled) return null;
+  if (!stalled || failsMostlyElsewhere(stalled)) return null;
   const goal = goals.find(({ metric }) => metric.kind === 'downtime' && isAbout(metric, stalled));
   return addWorstRun(explainStall(run, stalled, goal?.limit.value ?? null), goal?.verdict, run.shown.seed);
 }
@@ -87,4 +88,10 @@ function explainActivity(run: PassedRun): Explanation {
   return explainHarmless({ ...run, faults }, { kind: 'scenario', name: scenario }, { kind: 'unbroken', isOnlyAfterFaults: brokeEarly }, [
     activity,
   ]);
+}
+
+/** A short silence is not the harm to tell if most failed calls were made at other times. */
+function failsMostlyElsewhere({ record, counts, longestWait }: ObservedOperation): boolean {
+  const isInOutage: RowFilter = (row) => record.isMeasured(row) && record.isFailed(row) && isDuring(record, row, longestWait);
+  return 2 * sumEnded(record.count(isInOutage)) < sumEnded(counts) - counts.good;
 }

@@ -20,13 +20,18 @@ const timeoutsByChance = 10;
 /** Tells since when most attempts have been late. */
 class Spell {
   since: number = Infinity;
+  /** How many more attempts have been late than on time since the `onset`, which can lie in an earlier batch. */
+  private lead: number = 0;
+  private onset: number = Infinity;
   private batch = { all: 0, late: 0, since: Infinity };
 
   /** Returns whether it has decided again. */
   count(sent: number, isLate: boolean): boolean {
     const { batch } = this;
     batch.late += Number(isLate);
-    if (isLate) batch.since = Math.min(batch.since, sent);
+    if (isLate && this.lead === 0) this.onset = sent;
+    this.lead = Math.min(attemptsPerVerdict / 2, Math.max(0, this.lead + (isLate ? 1 : -1)));
+    if (isLate) batch.since = Math.min(batch.since, this.onset, sent);
     if (++batch.all < attemptsPerVerdict) return false;
     this.since = 2 * batch.late > batch.all ? Math.min(this.since, batch.since) : Infinity;
     this.batch = { all: 0, late: 0, since: Infinity };
@@ -40,6 +45,9 @@ export class CongestionWatch {
   private readonly spells = new Map<Source, readonly [withoutWaits: Spell, withWaits: Spell]>();
   /** Since when the attempts of a source have been slow, which only shows once they end. */
   private readonly late = new Map<Source, number>();
+
+  /** When the latest late attempt to each component was sent. A verdict comes up to two batches after that. */
+  private readonly lastLate = new Map<number, number>();
 
   constructor(
     private readonly graph: ServiceGraph,
@@ -56,7 +64,9 @@ export class CongestionWatch {
     const isSlow = failure === 'rejected' || now - sent - waited > timeout;
     slow.count(sent, isSlow);
     // A single wait beyond the timeout shows as a jam.
-    if (!queued.count(sent, isSlow || (now - sent > timeout && longestWait <= timeout))) return;
+    const isLate = isSlow || (now - sent > timeout && longestWait <= timeout);
+    if (isLate) this.lastLate.set(source.component, sent);
+    if (!queued.count(sent, isLate)) return;
     const since = Math.min(slow.since, sent - queued.since > timeoutsByChance * timeout ? queued.since : Infinity);
     if (since < Infinity) getOrInsert(this.late, source, () => since);
     else this.late.delete(source);
@@ -76,7 +86,10 @@ export class CongestionWatch {
     const timingOut = new Set([...this.late.keys()].map(({ component }) => component));
     if (`${[...jammed]} ${[...timingOut]}` === `${[...current.jammed]} ${[...current.timingOut]}`) return false;
     const onsets = [...this.late].flatMap(([{ component }, since]) => (current.timingOut.has(component) ? [] : since));
-    this.phases.push({ from: Math.max(this.phases.at(-1)?.from ?? 0, Math.min(now, ...onsets)), jammed, timingOut });
+    const ends = [...current.timingOut].flatMap((component) => (timingOut.has(component) ? [] : (this.lastLate.get(component) ?? now)));
+    const hasOnlyEnded = ends.length > 0 && onsets.length === 0 && `${[...jammed]}` === `${[...current.jammed]}`;
+    const from = hasOnlyEnded ? Math.max(...ends) : Math.min(now, ...onsets);
+    this.phases.push({ from: Math.max(this.phases.at(-1)?.from ?? 0, from), jammed, timingOut });
     return true;
   }
 }

@@ -1,5 +1,6 @@
 /* A service's goals for latency and `success` in a run. `check` calculates them for the long run, while the service is up. Times are in ns. */
 
+import { counted } from '../../../base/units.ts';
 import type { RequestMetric } from '../../../language/model/metric.ts';
 import { type RowFilter, sumEnded } from '../clients/call-record.ts';
 import { findWarmTime, isDuring } from '../clients/caller-outages.ts';
@@ -40,7 +41,9 @@ export function measureLoadGoal(
   const isLate: RowFilter = (row) => metric.kind === 'latency' && record.endOf(row) - record.startOf(row) > evidence.factor * limit;
   const witnesses = sumEnded(record.count((row) => isJudged(row) && (record.isFailed(row) || isLate(row))));
   const mayBeChance = harm > allowed && (harm <= evidence.factor * allowed || witnesses < evidence.calls);
-  return mayBeChance ? { value: null, doubt: 'the run is too short to tell' } : found;
+  if (mayBeChance) return { value: null, doubt: 'the run is too short to tell' };
+  const hidden = sumEnded(record.count((row) => record.isMeasured(row) && record.isFailed(row) && !isJudged(row)));
+  return hidden === 0 || found.cause ? found : { ...found, cause: `besides ${counted(hidden, 'failed call')} that it doesn't judge` };
 }
 
 function measureAmong(calls: ServedCalls, metric: RequestMetric, isJudged: RowFilter): Estimate {

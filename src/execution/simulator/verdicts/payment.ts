@@ -41,6 +41,10 @@ export function findCalculatedGoal({ expectations }: Scenario, metric: Metric): 
   return expectations.find((line) => line.isCalculated && listMetrics(line).includes(metric));
 }
 
+export function findGoal({ expectations }: Scenario, metric: Metric): Expectation | undefined {
+  return expectations.find((line) => line.isGoal && listMetrics(line).includes(metric));
+}
+
 /** The other lines of a scenario that decide how this one counts failed calls. */
 export function listPayers({ system, scenario }: Setting, line: Expectation): Expectation[] {
   const counting = listMetrics(line).filter(({ kind }) => kind === 'latency' || kind === 'downtime');

@@ -7,12 +7,20 @@ import { callersKey, callersOf, isAmong } from '../../../language/model/callers.
 import type { Metric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import { type CallRecord, type RowFilter, sumEnded } from '../clients/call-record.ts';
-import { type CallOutage, findWarmTime, isDuring, listCallerOutages, listSilences } from '../clients/caller-outages.ts';
+import {
+  type CallOutage,
+  findWarmTime,
+  isDuring,
+  listCallerOutages,
+  listSilences,
+  listStalls,
+  sortByLength,
+} from '../clients/caller-outages.ts';
 import type { Kernel } from '../kernel.ts';
 import { faultPeriods } from '../summary/fault-periods.ts';
 import type { Period } from '../summary/summary.ts';
 import { type Estimate, unfinishedOutage } from './metrics.ts';
-import { findCalculatedGoal, findPayment, listPayingMetrics, paysForAll } from './payment.ts';
+import { findCalculatedGoal, findGoal, findPayment, listPayingMetrics, paysForAll } from './payment.ts';
 import { createSparing } from './spared-callers.ts';
 import { statistic } from './statistic.ts';
 
@@ -107,10 +115,12 @@ function findCallerOutage(calls: ServedCalls, metric: Metric): CallOutage | unde
   const { kernel, applied } = calls;
   const record = calls.record.select(callersOf(metric));
   const since = Math.max(findWarmTime(calls.record, findFirstFault(calls)), kernel.scenario.warm_up ?? 0);
-  const findLongest = (isSpared: RowFilter): CallOutage | undefined =>
-    listCallerOutages(record, (row) => record.startOf(row) < since || isSpared(row))[0];
+  const findLongest = (isSpared: RowFilter): CallOutage | undefined => {
+    const isExcused: RowFilter = (row) => record.startOf(row) < since || isSpared(row);
+    return sortByLength([...listCallerOutages(record, isExcused), ...listStalls(record, isExcused)])[0];
+  };
   if (findCalculatedGoal(kernel.scenario, metric)) return findLongest(createSparing(kernel, applied, record));
-  if (callersOf(metric)) return findLongest(() => false);
+  if (callersOf(metric) || findGoal(kernel.scenario, metric)) return findLongest(() => false);
   return findPayment(kernel, metric) === 'all' ? undefined : findLongest(createPayment(calls, metric, record));
 }
 
