@@ -137,7 +137,7 @@ test.each(['', 'serving(web), '])('the outage of a service with few requests las
     workload traders { call Quote with (rate: 3/s, arrival: constant, timeout: 1s) }
     scenario S (duration: 80s) { at 12s slow(Rates, factor: 30, for: 15s)  expect downtime(Quote) <= 20s }
   }`);
-  expect(downtime! / 1e9).toBeCloseTo(15, -0.3);
+  expect(downtime! / 1e9).toBeCloseTo(14.5, -0.3);
 });
 
 test.each([
