@@ -30,6 +30,10 @@ const exceptions: readonly Exception[] = [
     fact: 'default',
     reason: 'It stands for TCP, and 200ms stopped a producer behind a link of 100ms. Below that delay, it is still 200ms.',
   },
+  {
+    item: 'JSON of test > .findings[](DS3801).numbers',
+    reason: "The sample's warning said that a latency can't exceed the timeout. A failed call now does. Other findings keep the key.",
+  },
   ...['Jolteon', 'Minimmit', 'Mysticeti'].map((name) => ({
     item: `library consensus/${name.toLowerCase()} > protocol ${name} > parameter order`,
     fact: 'default',

@@ -15,7 +15,9 @@ const engineOf = (text: string) => new Engine(expand(fileWith(text).systems[0]!)
 function judge(engine: Engine) {
   const { system } = engine;
   return (goal: string, model: string) => {
-    const deployment = system.deployments.find((each) => `requires ${each.goal?.text}` === goal)!;
+    // A line that lists fault models is one goal for each.
+    const own = goal.replace(/under .*, .*/, `under ${model}`);
+    const deployment = system.deployments.find((each) => `requires ${each.goal?.text}` === own)!;
     return judgeComponent(engine, componentOf(system, deployment), system.faultModels.find(({ name }) => name === model)!);
   };
 }

@@ -42,9 +42,7 @@ function drawGoal(dice: Dice, design: Design, nodes: readonly string[]): Goal {
     worst_diameter: ` <= ${limit}`,
     worst_latency: ` <= ${limit}ms`,
   };
-  // Naming all fault models means the same as naming none.
-  const models = under ?? (design.spelling % 3 === 0 ? [...namesOf(design.models), 'Hubs', 'Aimed', 'Luck'].join(', ') : '');
-  const text = `requires ${figure}${comparison[figure]}${on ? ` on ${on.name}` : ''}${models ? ` under ${models}` : ''}`;
+  const text = `requires ${figure}${comparison[figure]}${on ? ` on ${on.name}` : ''}${under ? ` under ${under}` : ''}`;
   return { figure, limit, members: on ? nodesOf(on) : nodes, under, text };
 }
 
@@ -65,12 +63,15 @@ function drawNetwork(dice: Dice): Networked {
     .map(({ from, to }): Link => ({ from, to, ms: dice.between(1, 5), isOneWay: dice.chance(2) }));
   const mapped: Link = { from: relays[0], to: relays[1], ms: 2, isOneWay: dice.chance(15) };
   const largest = design.groups.toSorted((a, b) => b.size - a.size)[0]!;
-  const goals = [...new Map(dice.times(1, 3, () => drawGoal(dice, design, nodes)).map((goal) => [goal.text, goal])).values()];
+  const drawn = [...new Map(dice.times(1, 3, () => drawGoal(dice, design, nodes)).map((goal) => [goal.text, goal])).values()];
   const luck = `${dice.pick(['crash', 'omission', 'byzantine', 'cut'])} 1 of nodes`;
   const own = dice.fork();
   const plain = wirePlainly(design, nodes, written, mapped);
   // With the queues of services, the further faults would take most of the time.
   const wiring = own.chance(design.traffic.length > 0 ? 5 : 55) ? drawWiring(own, plain) : plain;
+  // Naming all fault models means the same as naming none.
+  const all = [...namesOf(wiring.design.models), 'Hubs', 'Aimed', 'Luck'].join(', ');
+  const goals = drawn.map((goal) => (goal.under || design.spelling % 3 > 0 ? goal : { ...goal, text: `${goal.text} under ${all}` }));
   if (wiring.flows.length > 0) goals.push(drawLoadGoal(own, nodes));
   const degreeOf = (node: string) => new Set(wiring.links.flatMap(({ from, to }) => (from === node || to === node ? [from, to] : []))).size;
   const hubs = nodesOf(largest).toSorted((a, b) => degreeOf(b) - degreeOf(a));
