@@ -153,7 +153,7 @@ system S {
       range: missing?.range,
       context: { diagnostics: [missing] },
     });
-    const edits = actions.find(({ title }) => title === 'Add `run Raft on server`')?.edit?.changes?.[uri];
+    const edits = actions.find(({ title }) => title === 'Add `run Raft on server` and its import')?.edit?.changes?.[uri];
     expect(edits?.map(({ newText }) => newText).toSorted()).toEqual(['\nimport Raft from "dsys/consensus/raft"', 'run Raft on server\n  ']);
   });
 });

@@ -1,4 +1,3 @@
-import { boundReroute } from '../../analysis/facts/links.ts';
 import { serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { ifDecided } from '../../base/work.ts';
 import type { CampaignRecord } from '../../execution/campaign/campaign-record.ts';
@@ -118,7 +117,10 @@ function findCorrectionOfModels(code: SystemCode, system: System, scenario: Scen
   if (isRunning && hasRequests) return "its requests didn't follow the probes of their deployments";
   const mayCongest = injects('slow', 'chaos') || system.groups.some(({ attributes }) => attributes.queue);
   if (hasRequests && mayCongest && metrics.some(({ kind }) => kind === 'downtime')) return 'its `downtime` dated jams and timeouts roughly';
-  if (metrics.some(isNetworkMetric) && (boundReroute(system) > 0 || injects('delay', 'hold', 'slow', 'omit', 'chaos')))
+  if (
+    metrics.some(isNetworkMetric) &&
+    (system.network.classes.some(({ reroute }) => reroute) || injects('delay', 'hold', 'slow', 'omit', 'chaos'))
+  )
     return "its network figures didn't follow the routes";
   const mayRelay = system.network.complete && isRunning && (measuresService(scenario) || hasSurroundings(system));
   return mayRelay && injects('disconnect', 'churn', 'chaos') ? 'it let other nodes connect the members of a deployment' : null;

@@ -120,6 +120,7 @@ const table: Record<string, [Parameters<typeof raft>[0], RegExp] | { reason: str
   'call.think': [{ call: 'think: 1ms' }, /not-checked: how long workload `w` waits after a fault/],
   'call.timeout': [{ call: 'rate: 5/s, timeout: 1us' }, /DS3403/],
   'call.retries': harmless('It decides how many single calls fail, about which the summary claims nothing.'),
+  'call.fails': harmless('It decides which answers count as failures in runs, about which the summary claims nothing.'),
   'call.start': harmless('The load is checked as if the calls had begun.'),
   'call.limit': harmless('It only ends the load.'),
 };

@@ -3,6 +3,7 @@ import { ignoredAsserts } from '../../../src/analysis/checks/lint/specification-
 import { structuralFindings } from '../../../src/analysis/checks/structure/index.ts';
 import { misreadGroups } from '../../../src/analysis/checks/structure/misread-groups.ts';
 import { nodesOfZones } from '../../../src/analysis/checks/structure/nodes-of-zones.ts';
+import { findUnjudgedGoals } from '../../../src/analysis/checks/structure/unjudged-goals.ts';
 import type { Finding } from '../../../src/base/finding.ts';
 import type { CheckedFile } from '../../../src/language/frontend/check-file.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
@@ -25,6 +26,7 @@ export function findingsOf(text: string): Finding[] {
     const { system, findings } = expand(code);
     return [
       ...findings,
+      ...findUnjudgedGoals({ code }),
       ...(system ? [...structuralFindings(system), ...nodesOfZones({ code, system }), ...misreadGroups({ code, system })] : []),
     ];
   });

@@ -40,7 +40,9 @@ function countRegions(text: string): number[] {
   const { zones, groups } = system!;
   const findRoot = (zone: number): number => (zones[zone]!.parent < 0 ? zone : findRoot(zones[zone]!.parent));
   const hasRegions = zones.some(({ parent }) => parent >= 0) || code.zoneLatencies.length + code.channels.length > 0;
-  return groups.map(({ placement }) => (hasRegions ? new Set(placement.map(findRoot)).size : 0));
+  // The zones of a group with a standby are sites.
+  const hasStandby = (name: string) => new RegExp(`standby \\w+ of ${name}\\b`).test(text);
+  return groups.map(({ name, placement }) => (hasRegions || hasStandby(name) ? new Set(placement.map(findRoot)).size : 0));
 }
 
 /** A single node has no failovers of unknown length, so it can meet a goal that is open with two. No repair gives up a goal that is met. */
