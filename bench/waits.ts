@@ -38,9 +38,10 @@ system Five {
   return file;
 }
 
-function compare(name: string, args: readonly string[], status: number, maxRatio?: number): void {
-  const now = measureUsage(root, args, status);
-  const before = released === undefined ? undefined : measureUsage(released, args, status);
+/** @param listArguments by the folder of a release, because 0.7 can't read today's examples and templates. */
+function compare(name: string, listArguments: (release: string) => readonly string[], status: number, maxRatio?: number): void {
+  const now = measureUsage(root, listArguments(root), status);
+  const before = released === undefined ? undefined : measureUsage(released, listArguments(released), status);
   const against = (value: number | undefined, most: number | undefined): object =>
     value === undefined ? {} : { reference: { name: 'release 0.7', value }, maxRatio: most };
   report({ name, value: now.seconds, unit: 'CPU-s', ...against(before?.seconds, maxRatio) });
@@ -48,7 +49,7 @@ function compare(name: string, args: readonly string[], status: number, maxRatio
 }
 
 function compareRun(name: string, file: string, status: number, maxRatio?: number): void {
-  compare(name, ['run', file, '--jobs', '1'], status, maxRatio);
+  compare(name, () => ['run', file, '--jobs', '1'], status, maxRatio);
 }
 
 compareRun('the largest load of three protocols on 20 validators', writeValidators(20, allThree, search), 0, 0.45);
@@ -74,14 +75,19 @@ writeFileSync(
 );
 compareRun('a run with a million requests', shop, 0, 1);
 
-execFileSync(process.execPath, [join(root, 'dist/cli/dsys.cjs'), 'init', 'etcd'], { cwd: folder });
-compare('dsys test of the etcd template', ['test', join(folder, 'etcd.dsys'), '--jobs', '1'], 0, 0.75);
+function testTemplate(release: string): string[] {
+  const own = mkdtempSync(join(folder, 'template-'));
+  execFileSync(process.execPath, [join(release, 'dist/cli/dsys.cjs'), 'init', 'etcd'], { cwd: own });
+  return ['test', join(own, 'etcd.dsys'), '--jobs', '1'];
+}
 
-const inExamples = (name: string): string => join(root, 'examples', name);
+compare('dsys test of the etcd template', testTemplate, 0, 0.75);
+
 const examples = readdirSync(join(root, 'examples')).filter((name) => name.endsWith('.dsys'));
 const tenth = examples.sort().filter((_, at) => at % 10 === 0);
-compare('dsys check --strict, every tenth example', ['check', '--strict', ...tenth.map(inExamples)], 1, 0.4);
+const checkTenth = (release: string): string[] => ['check', '--strict', ...tenth.map((name) => join(release, 'examples', name))];
+compare('dsys check --strict, every tenth example', checkTenth, 1, 0.4);
 for (const name of ['file-search', 'plumtree-churn', 'block-gossip'])
-  compare(`dsys check, the random shape of ${name}`, ['check', inExamples(`${name}.dsys`)], 0, 0.6);
+  compare(`dsys check, the random shape of ${name}`, (release) => ['check', join(release, 'examples', `${name}.dsys`)], 0, 0.6);
 
 rmSync(folder, { recursive: true });

@@ -1,6 +1,7 @@
 /* One row for each call to an operation or a service. Every figure about calls is read from these rows. Times are in ns. */
 
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { once } from '../../../base/once.ts';
 import { type Callers, isAmong } from '../../../language/model/callers.ts';
 import type { Period } from '../summary/summary.ts';
 
@@ -128,6 +129,9 @@ export class CallRecord {
   readonly isMeasured: RowFilter = (row) => this.endOf(row) >= this.run.from;
 
   readonly isServed: RowFilter = (row) => this.isMeasured(row) && this.isGood(row);
+
+  /** The latencies of those calls. Ask only once the record is complete. */
+  readonly sortServed: () => Latencies = once(() => this.sortLatencies(this.isServed));
 
   /** The calls of some callers. */
   select(callers: Callers | undefined): CallRecord {

@@ -322,7 +322,7 @@ function observedOperation(
     callers,
     record,
     counts: record.count(),
-    served: record.sortLatencies(record.isServed),
+    served: record.sortServed(),
     emptyAnswers: countEmptyAnswers(own, name, host.program.operations[index]?.result),
     calls: listCalls(hasEnded),
     overdueCalls: listCalls((row) => isDue(row) && !hasEnded(row)),

@@ -21,7 +21,7 @@ export function measureZones({ nodes, zones }: System, name: string, record: Cal
     const counts = part.count();
     const calls = sumEnded(counts);
     if (calls < minCalls) return [];
-    const { latencies, weights } = part.sortLatencies(part.isServed);
+    const { latencies, weights } = part.sortServed();
     return { name, zone: zones[zone]?.name ?? '', calls, failed: calls - counts.good, median: statistic(latencies, 'p50', weights) };
   });
 }

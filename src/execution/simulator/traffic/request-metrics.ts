@@ -89,7 +89,7 @@ export class RequestMetrics {
     const record = this.requests.log.recordOf(component).select(callers);
     const counts = record.count();
     if (sumEnded(counts) === 0) return undefined;
-    const { latencies } = record.sortLatencies(record.isServed);
+    const { latencies } = record.sortServed();
     const service = componentAt(this.graph, component).name;
     return { service, calls: sumEnded(counts), succeeded: counts.good, latency: summarizeLatencies(latencies) };
   }

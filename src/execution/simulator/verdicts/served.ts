@@ -44,8 +44,10 @@ export function measureLatency(calls: ServedCalls, metric: Metric & { readonly s
   const isMeasured: RowFilter = (row) => record.isMeasured(row) && (calls.isJudged?.(row) ?? true);
   const isGood: RowFilter = (row) => isMeasured(row) && record.isGood(row);
   const { good, open, ...failures } = record.count(isMeasured);
-  if (findPayment(calls.kernel, metric) === 'all' || open + failures.refused + failures.unanswered === 0)
-    return { value: takeStatistic(record, metric.statistic, isGood), doubt: null };
+  if (findPayment(calls.kernel, metric) === 'all' || open + failures.refused + failures.unanswered === 0) {
+    const { latencies, weights } = calls.isJudged ? record.sortLatencies(isGood) : record.sortServed();
+    return { value: statistic(latencies, metric.statistic, weights), doubt: null };
+  }
   const isExcused = createExcuse(calls, metric, record);
   const isJudged: RowFilter = (row) => isMeasured(row) && (record.isGood(row) || !isExcused(row));
   const counts = record.count(isJudged);
