@@ -60,7 +60,7 @@ const scattered = fc.record({
   budget: fc.constantFrom('outage 1 of [north, south]', 'outage any zone', 'crash 1 of own'),
 });
 
-test('the edits of a fix do what was judged, also if maps and other files have a part in the system', () => {
+test('the edits of a fix do what was judged, even if maps and other files have a part in the system', () => {
   const [uri, map, shared] = ['file:///main.dsys', 'file:///sites.gml', 'file:///shared.dsys'];
   const workspace = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
   const errorsOf = (texts: Record<string, string>, fixes: boolean) => {

@@ -208,7 +208,7 @@ describe('a fix that edits another file', () => {
   });
 });
 
-test('a worker finds the same fixes in a snapshot, also if the host spells its URIs differently', () => {
+test('a worker finds the same fixes in a snapshot, even if the host spells its URIs differently', () => {
   const canonicalUri = (each: string) => each.replace('/link/', '/real/');
   const files = new Workspace({ ...host, canonicalUri, readText: () => 'const size = 2' });
   const lines = 'node a[size]  faults F { crash 1 of a }  run Etcd() on a';

@@ -98,7 +98,7 @@ export function explainAnswers(run: ObservedRun, operations: readonly ObservedOp
   return explainHarm(run, subject, { kind: 'calls-overdue', ...calls, count }, { faults, causes: [] }, usual);
 }
 
-/** A call can also be lost to a fault that begins while it is under way. */
+/** A call can also be lost to a fault that begins while it is in flight. */
 function listFaultsBehindOverdue(run: ObservedRun, operation: ObservedOperation): InjectedFault[] {
   const { overdueCalls, served, faults } = operation;
   if (overdueCalls.length === 0) return [];

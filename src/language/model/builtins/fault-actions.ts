@@ -55,7 +55,7 @@ interface FaultActionWord {
 const nodes = {
   takes: 'nodes',
   required: true,
-  summary: 'The affected nodes. `any(…)` draws one at random, and `leader` is whoever leads.',
+  summary: 'The affected nodes. `any(…)` draws one at random, and `leader` is the current leader.',
 } as const;
 const from = { takes: 'ends', default: 'all nodes', summary: 'The sending end of the links. Without it, all nodes.' } as const;
 const to = { takes: 'ends', default: 'all nodes', summary: 'The receiving end of the links. Without it, all nodes.' } as const;
