@@ -116,7 +116,7 @@ describe("`downtime` is also each caller's", () => {
   });
 
   test('a service is down for a caller while its route is lost', () => {
-    const { expectations } = runToSave(`system Site {
+    const { expectations, summary } = runToSave(`system Site {
       node user  node router[2] (forwards: true)  node web (cpu: 1ms)
       link user -- router[0] with (latency: 1ms, reroute: 8s)
       link router[0] -- web with (latency: 1ms, reroute: 8s)
@@ -126,6 +126,7 @@ describe("`downtime` is also each caller's", () => {
       scenario S (duration: 20s) { at 2s crash(router[0])  expect downtime(Web) <= 1s }
     }`);
     expect(expectations[0]!.measured).toBeCloseTo(8e9, -9.3);
+    expect(summary.explanation?.trigger.faults).toMatchObject([{ names: ['router[0]'] }]);
   });
 });
 

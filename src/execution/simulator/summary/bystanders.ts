@@ -12,7 +12,7 @@ export function faultsBehind(
   graph: ServiceGraph | null,
   component: number,
   faults: readonly InjectedFault[],
-  callers: Iterable<number> = [],
+  callers: Iterable<number> = listClients(graph, component),
 ): readonly InjectedFault[] {
   if (graph === null || faults.length === 0) return faults;
   const parts = [...reliedOnBy(graph, [component])];
@@ -25,4 +25,8 @@ export function faultsBehind(
   ]);
   if (needsRelays(system, [...nodes])) return faults;
   return faults.filter((fault) => fault.nodes.length === 0 || (fault.isOutage && isPlaced) || fault.nodes.some((node) => nodes.has(node)));
+}
+
+function listClients(graph: ServiceGraph | null, service: number): number[] {
+  return (graph?.traffic?.sources ?? []).flatMap(({ component, clients }) => (component === service ? clients : []));
 }
