@@ -3,7 +3,7 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { once } from '../../../base/once.ts';
 import { type Callers, isAmong } from '../../../language/model/callers.ts';
-import type { Period } from '../summary/summary.ts';
+import type { Period, Strip } from '../summary/summary.ts';
 
 /** An `open` call can still be answered in time when the run ends. `refused` includes the answers that `fails:` names. */
 export const callOutcomes = ['open', 'good', 'refused', 'unanswered'] as const;
@@ -23,6 +23,9 @@ export interface CallSource {
 }
 
 export type RowFilter = (row: number) => boolean;
+
+/** Ascending, which is the order in which the calls began. */
+export type Rows = readonly number[];
 
 export type CallCounts = Readonly<Record<CallOutcome, number>>;
 
@@ -113,6 +116,9 @@ export class CallRecord {
     return this.end[row] as number;
   }
 
+  /** Infinite for a failed call, and the wait so far for an open one. */
+  readonly waitOf = (row: number): number => (this.isFailed(row) ? Infinity : this.endOf(row) - this.startOf(row));
+
   targetOf(row: number): number {
     return this.targets[row] ?? -1;
   }
@@ -123,7 +129,9 @@ export class CallRecord {
 
   readonly isGood: RowFilter = (row) => this.outcomeOf(row) === 'good';
 
-  readonly isFailed: RowFilter = (row) => !this.isGood(row) && this.outcomeOf(row) !== 'open';
+  readonly isFailed: RowFilter = (row) => !this.isGood(row) && this.hasEnded(row);
+
+  readonly hasEnded: RowFilter = (row) => this.outcomeOf(row) !== 'open';
 
   /** Whether a call was still open at `measure_from`, or came later. */
   readonly isMeasured: RowFilter = (row) => this.endOf(row) >= this.run.from;
@@ -155,6 +163,30 @@ export class CallRecord {
     const counts: Record<CallOutcome, number> = { open: 0, good: 0, refused: 0, unanswered: 0 };
     for (let row = 0; row < this.length; row++) if (filter(row)) counts[this.outcomeOf(row)] += this.sizeOf(row);
     return counts;
+  }
+
+  sum(rows: Rows): number {
+    return rows.reduce((sum, row) => sum + this.sizeOf(row), 0);
+  }
+
+  list(filter: RowFilter): Rows {
+    return Array.from(this.collect(filter, (row) => row));
+  }
+
+  /** For each of the equal parts of a time: the calls that were answered in it, and the failures and longest answer of those begun in it. */
+  countOverTime(duration: number, bins: number): Pick<Strip, 'answered' | 'failed' | 'slowest'> {
+    const binOf = (time: number): number => Math.max(0, Math.min(bins - 1, Math.floor((time / duration) * bins) || 0));
+    const answered = new Array<number>(bins).fill(0);
+    const failed = new Array<number>(bins).fill(0);
+    const slowest = new Array<number | null>(bins).fill(null);
+    for (let row = 0; row < this.length; row++) {
+      const begun = binOf(this.startOf(row));
+      if (this.isFailed(row)) failed[begun]! += this.sizeOf(row);
+      if (!this.isGood(row)) continue;
+      answered[binOf(this.endOf(row))]! += this.sizeOf(row);
+      slowest[begun] = Math.max(slowest[begun] ?? 0, this.waitOf(row));
+    }
+    return { answered, failed, slowest };
   }
 
   /** @param waitOf by default, the time from the start of a call to its end. */

@@ -83,6 +83,10 @@ export function listSilences(record: CallRecord): CallOutage[] {
   );
 }
 
+export function beginsIn(record: CallRecord, { from, to }: Period): RowFilter {
+  return (row) => from <= record.startOf(row) && record.startOf(row) < to;
+}
+
 export function isDuring(record: CallRecord, row: number, { from, to, source }: Period & Pick<CallOutage, 'source'>): boolean {
   return record.startOf(row) <= to && record.endOf(row) > from && (source === undefined || source === record.sourceOf(row));
 }

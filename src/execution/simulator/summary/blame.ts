@@ -6,14 +6,13 @@ import type { FaultKind } from '../../../base/explanation/trigger.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
-import { sumCalls } from '../verdicts/metrics.ts';
+import type { CallRecord, RowFilter, Rows } from '../clients/call-record.ts';
+import { beginsIn } from '../clients/caller-outages.ts';
 import type { Blame, ObservedRun } from './account.ts';
 import type { InjectedFault } from './fault-periods.ts';
 import type { InferredOutage } from './inferred-outages.ts';
 import type { Observations, ObservedOperation } from './observe.ts';
 import type { Period } from './summary.ts';
-
-type Calls = ObservedOperation['calls'];
 
 const cuts: readonly FaultKind[] = ['partition', 'isolation', 'cut'];
 /** These leave every node up and in reach. */
@@ -31,26 +30,27 @@ export function listFaultsAtStart(faults: readonly InjectedFault[], { from, to }
 }
 
 /** The faults during which many of these calls were in flight, or else those before the first call. */
-function listFaultsDuring(faults: readonly InjectedFault[], calls: Calls): InjectedFault[] {
-  const telling = faults.filter((fault) => calls.filter((call) => overlaps(call, fault)).length >= tellingShare * calls.length);
-  return telling.length > 0 ? telling : listFaultsAtStart(faults, periodOf(calls));
+function listFaultsDuring({ faults, record }: ObservedOperation, calls: Rows): InjectedFault[] {
+  const telling = faults.filter((fault) => calls.filter(overlaps(record, fault)).length >= tellingShare * calls.length);
+  return telling.length > 0 ? telling : listFaultsAtStart(faults, periodOf(record, calls));
 }
 
-function overlaps({ invokedAt, answeredAt }: Calls[number], { from, to }: Period): boolean {
-  return invokedAt < to && Math.max(invokedAt, answeredAt) >= from;
+/** A call without an answer counts by its start alone. */
+function overlaps(record: CallRecord, { from, to }: Period): RowFilter {
+  return (row) => record.startOf(row) < to && (record.isGood(row) ? record.endOf(row) : record.startOf(row)) >= from;
 }
 
 /** The faults without which calls fared better than the harmed ones. The record says nothing about a fault that all calls have met. */
-function listFaultsThatMatter({ faults, calls }: ObservedOperation, harmed: Calls): InjectedFault[] {
-  const waitOf = ({ invokedAt, answeredAt }: Calls[number]): number => (answeredAt < 0 ? Infinity : answeredAt - invokedAt);
-  const leastWait = harmed.reduce((least, call) => Math.min(least, waitOf(call)), Infinity);
-  const shareOfHarmed = (some: Calls): number => sumCalls(some.filter((call) => waitOf(call) >= leastWait)) / sumCalls(some);
+function listFaultsThatMatter(operation: ObservedOperation, harmed: Rows): InjectedFault[] {
+  const { record, ended } = operation;
+  const leastWait = harmed.reduce((least, row) => Math.min(least, record.isGood(row) ? record.waitOf(row) : Infinity), Infinity);
+  const shareOfHarmed = (some: Rows): number => record.sum(some.filter((row) => record.waitOf(row) >= leastWait)) / record.sum(some);
   const isWorseDuring = (period: Period): boolean => {
-    const parts = groupBy(calls, (call) => overlaps(call, period));
+    const parts = groupBy(ended, overlaps(record, period));
     return parts.size === 2 && shareOfHarmed(parts.get(true)!) > tellingFactor * shareOfHarmed(parts.get(false)!);
   };
   // A harm can outlast its fault.
-  return listFaultsDuring(faults, harmed).filter((fault) => isWorseDuring(fault) || isWorseDuring({ from: fault.from, to: Infinity }));
+  return listFaultsDuring(operation, harmed).filter((fault) => isWorseDuring(fault) || isWorseDuring({ from: fault.from, to: Infinity }));
 }
 
 /** Keeps those of the faults that have taken away what the root cause lacks. */
@@ -95,31 +95,26 @@ export function blameWait(run: ObservedRun, { deployment, longestWait, stranding
 }
 
 /** Why these calls failed or were slow. */
-export function blameCalls(run: ObservedRun, operation: ObservedOperation, calls: Calls): Blame {
-  const { deployment, stranding, faults } = operation;
-  const hasMost = ({ from, to }: Period): boolean =>
-    2 * calls.filter(({ invokedAt }) => from <= invokedAt && invokedAt < to).length > calls.length;
+export function blameCalls(run: ObservedRun, operation: ObservedOperation, calls: Rows): Blame {
+  const { deployment, stranding, faults, record } = operation;
+  const hasMost = (period: Period): boolean => 2 * calls.filter(beginsIn(record, period)).length > calls.length;
   const outage = listOutagesOf(run, deployment).find(hasMost);
   if (outage) return blameOutage(run, outage);
   if (stranding && hasMost(stranding)) return blameAt(run, stranding.facts, faults, stranding.from);
-  return (
-    blameTargets(
-      run,
-      calls.filter(({ answeredAt }) => answeredAt < 0),
-    ) ?? { faults: listFaultsThatMatter(operation, calls), causes: [] }
-  );
+  const unanswered = calls.filter((row) => !record.isGood(row));
+  return blameTargets(run, operation, unanswered) ?? { faults: listFaultsThatMatter(operation, calls), causes: [] };
 }
 
-function blameTargets(run: ObservedRun, failed: Calls): Blame | null {
-  const hit = groupBy(failed, ({ target, invokedAt }) => faultAt(run, target, invokedAt));
+function blameTargets(run: ObservedRun, { record, findLastTarget }: ObservedOperation, failed: Rows): Blame | null {
+  const hit = groupBy(failed, (row) => faultAt(run, findLastTarget(row), record.startOf(row)));
   const faults = run.faults.filter((fault) => (hit.get(fault)?.length ?? -1) >= tellingShare * failed.length);
   if (faults.length === 0) return null;
   const calls = faults.flatMap((fault) => hit.get(fault) ?? []);
   const names = nodeNames(
     run.system,
-    [...new Set(calls.map(({ target }) => target))].sort((a, b) => a - b),
+    [...new Set(calls.map(findLastTarget))].sort((a, b) => a - b),
   );
-  return { faults, causes: [{ kind: 'faulty-target', names, nodes: names, count: sumCalls(calls), failed: sumCalls(failed) }] };
+  return { faults, causes: [{ kind: 'faulty-target', names, nodes: names, count: record.sum(calls), failed: record.sum(failed) }] };
 }
 
 /** The faults that have hit all these members, or else all faults if a run without them meets the expectations about the metric. */
@@ -140,6 +135,6 @@ export function coversMost(period: Period, { from, to }: Period): boolean {
   return 2 * (Math.min(period.to, to) - Math.max(period.from, from)) > to - from;
 }
 
-export function periodOf(calls: Calls): Period {
-  return { from: calls[0]?.invokedAt ?? 0, to: calls.at(-1)?.invokedAt ?? 0 };
+export function periodOf(record: CallRecord, calls: Rows): Period {
+  return calls.length === 0 ? { from: 0, to: 0 } : { from: record.startOf(calls[0]!), to: record.startOf(calls.at(-1)!) };
 }

@@ -5,7 +5,7 @@ import type { MeasuredOutage } from '../../../base/explanation/measured-outage.t
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import type { System } from '../../../language/model/system.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
-import { mergeLatencies, sumEnded } from '../clients/call-record.ts';
+import { mergeLatencies, type RowFilter, sumEnded } from '../clients/call-record.ts';
 import { statistic } from '../verdicts/statistic.ts';
 import { explainHarm, explainHarmless, type ObservedRun } from './account.ts';
 import { blameCalls, blameWait, periodOf } from './blame.ts';
@@ -14,7 +14,7 @@ import type { ObservedOperation } from './observe.ts';
 
 export function explainStall(run: ObservedRun, operation: ObservedOperation, limit: number | null): Explanation {
   const { longestWait: wait, deployment, lostWrites, isWrite } = operation;
-  if (countFailures(operation) > 0 && operation.calls.every(({ answeredAt }) => answeredAt < 0)) return explainFailures(run, operation);
+  if (countFailures(operation) > 0 && operation.ended.every(operation.record.isFailed)) return explainFailures(run, operation);
   if (operation.callerOutage) return explainCallerOutage(run, operation, operation.callerOutage, limit);
   const time = wait.to - wait.from;
   const outcome: Outcome = { kind: 'stalls', isOfWrites: isWrite, time, limit, isLeast: wait.isUnfinished };
@@ -32,10 +32,9 @@ export function explainStall(run: ObservedRun, operation: ObservedOperation, lim
 
 function explainCallerOutage(run: ObservedRun, operation: ObservedOperation, outage: MeasuredOutage, limit: number | null): Explanation {
   const { from, to, isUnfinished, caller } = outage;
-  const failed = operation.calls.filter(
-    ({ client, invokedAt, answeredAt }) =>
-      run.system.nodes[client]?.name === caller && answeredAt < 0 && from <= invokedAt && invokedAt <= to,
-  );
+  const { record } = operation;
+  const isOfCaller: RowFilter = (row) => run.system.nodes[record.sourceOf(row).caller]?.name === caller;
+  const failed = record.list((row) => isOfCaller(row) && record.isFailed(row) && from <= record.startOf(row) && record.startOf(row) <= to);
   const outcome: Outcome = { kind: 'down-for', time: to - from, limit, isLeast: isUnfinished, caller };
   const course: Fact[] = [{ kind: 'outage-period', from, to, isUnfinished }];
   return explainHarm(run, { kind: 'operation', name: operation.name }, outcome, blameCalls(run, operation, failed), course);
@@ -50,11 +49,11 @@ function findResumption(run: ObservedRun, { longestWait: wait, deployment, fault
 }
 
 export function explainFailures(run: ObservedRun, operation: ObservedOperation): Explanation {
-  const { name, longestWait, hasOutage, counts } = operation;
-  const failed = operation.calls.filter(({ isMeasured, answeredAt }) => isMeasured && answeredAt < 0);
+  const { name, longestWait, hasOutage, counts, record } = operation;
+  const failed = record.list((row) => record.isMeasured(row) && record.isFailed(row));
   if (failed.length === 0) return explainAnswers(run, [operation]);
   const outcome: Outcome = { kind: 'calls-fail', of: 'operation', count: countFailures(operation), total: sumEnded(counts) };
-  const period = periodOf(failed);
+  const period = periodOf(record, failed);
   const course: Fact[] = [{ kind: 'failure-period', ...period }];
   if (hasOutage && counts.good > 0) course.push({ kind: 'no-answers', ...longestWait });
   return explainHarm(run, { kind: 'operation', name }, outcome, blameCalls(run, operation, failed), course);
@@ -66,17 +65,16 @@ function countFailures({ counts }: ObservedOperation): number {
 
 export function explainLatency(run: ObservedRun, operation: ObservedOperation, kind: Statistic, time: number, limit: number): Explanation {
   const { name, record, counts } = operation;
-  const calls = operation.calls.filter(({ isMeasured, answeredAt }) => isMeasured && answeredAt >= 0);
+  const calls = record.list(record.isServed);
   const subject: Subject = { kind: 'operation', name };
   const outcome: Outcome = { kind: 'latency', statistic: kind, time, limit };
-  const slow = calls.filter(({ invokedAt, answeredAt }) => answeredAt - invokedAt > limit);
+  const slow = calls.filter((row) => record.waitOf(row) > limit);
   if (slow.length === 0) return explainHarm(run, subject, outcome, { faults: [], causes: [] });
   // If every call is too slow, a later fault isn't to blame.
-  const { from } = periodOf(slow);
-  const isAlwaysSlow = slow.length === calls.length && operation.faults.every((fault) => fault.from > (slow[0]?.answeredAt ?? 0));
+  const { from } = periodOf(record, slow);
+  const isAlwaysSlow = slow.length === calls.length && operation.faults.every((fault) => fault.from > record.endOf(slow[0]!));
   const blame = isAlwaysSlow ? { faults: [], causes: [] } : blameCalls(run, operation, slow);
-  const count = record.count((row) => record.isMeasured(row) && record.endOf(row) - record.startOf(row) > limit).good;
-  return explainHarm(run, subject, outcome, blame, [{ kind: 'slow-calls', count, total: counts.good, limit, from }]);
+  return explainHarm(run, subject, outcome, blame, [{ kind: 'slow-calls', count: record.sum(slow), total: counts.good, limit, from }]);
 }
 
 export function explainLostWrites(run: ObservedRun, operation: ObservedOperation): Explanation {
@@ -89,7 +87,7 @@ export function explainAnswers(run: ObservedRun, operations: readonly ObservedOp
   const { latencies, weights } = mergeLatencies(operations.map(({ served }) => served));
   const only = operations.length === 1 ? operations[0] : undefined;
   const subject: Subject = only ? { kind: 'operation', name: only.name } : { kind: 'scenario', name: run.scenario };
-  const count = operations.reduce((sum, { overdue }) => sum + overdue, 0);
+  const count = operations.reduce((sum, { record, overdue }) => sum + record.sum(overdue), 0);
   const calls = { of: only ? 'operation' : 'all', total: operations.reduce((sum, { counts }) => sum + counts.good, 0) } as const;
   const usual: Fact[] = latencies.length < 10 ? [] : [{ kind: 'usual-latency', median: statistic(latencies, 'p50', weights) ?? 0 }];
   if (count === 0) return explainHarmless(run, subject, { kind: 'calls-answered', ...calls, slowest: latencies.at(-1) ?? 0 }, usual);
@@ -100,11 +98,13 @@ export function explainAnswers(run: ObservedRun, operations: readonly ObservedOp
 
 /** A call can also be lost to a fault that begins while it is in flight. */
 function listFaultsBehindOverdue(run: ObservedRun, operation: ObservedOperation): InjectedFault[] {
-  const { overdueCalls, served, faults } = operation;
-  if (overdueCalls.length === 0) return [];
+  const { overdue, served, faults, record } = operation;
+  if (overdue.length === 0) return [];
   const slowest = served.latencies.at(-1) ?? 0;
-  const interrupting = faults.filter(({ from }) => overdueCalls.some(({ invokedAt }) => invokedAt <= from && from <= invokedAt + slowest));
-  return [...blameCalls(run, operation, overdueCalls).faults, ...interrupting];
+  const interrupting = faults.filter(({ from }) =>
+    overdue.some((row) => record.startOf(row) <= from && from <= record.startOf(row) + slowest),
+  );
+  return [...blameCalls(run, operation, overdue).faults, ...interrupting];
 }
 
 function nameDeployment({ system }: ObservedRun, { deployment }: ObservedOperation): Subject {

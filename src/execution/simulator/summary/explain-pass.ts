@@ -3,7 +3,7 @@
 import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
 import { isNetworkMetric } from '../../../language/model/metric.ts';
 import { type RowFilter, sumEnded } from '../clients/call-record.ts';
-import { isDuring } from '../clients/caller-outages.ts';
+import { isDuring, listSilences } from '../clients/caller-outages.ts';
 import type { RunResult } from '../result.ts';
 import { explainHarmless, type ObservedRun } from './account.ts';
 import { explainAnswers, explainFailures, explainLostWrites, explainStall, measureFailedShare } from './explain-calls.ts';
@@ -33,7 +33,7 @@ export function explainPass(run: PassedRun): Explanation {
 }
 
 function explainWorst(run: PassedRun): Explanation {
-  const called = run.operations.filter(({ calls }) => calls.length > 0);
+  const called = run.operations.filter(({ ended }) => ended.length > 0);
   const operations = called.filter(({ counts }) => sumEnded(counts) > 0);
   const goals = run.judged.flatMap((judged): Goal[] => {
     const figure = findFigure(run.system, judged);
@@ -44,7 +44,7 @@ function explainWorst(run: PassedRun): Explanation {
   const [failing] = operations.filter((each) => measureFailedShare(each) > 0).sort((a, b) => measureFailedShare(b) - measureFailedShare(a));
   if (failing) return explainFailures(run, failing);
   const [requests] = run.requests.toSorted((a, b) => a.succeeded / a.calls - b.succeeded / b.calls);
-  if (!requests?.failures && operations.some(({ overdue }) => overdue > 0)) return explainAnswers(run, operations);
+  if (!requests?.failures && operations.some(({ overdue }) => overdue.length > 0)) return explainAnswers(run, operations);
   if (run.services[0] && !requests?.failures) return explainMetDowntime(run, run.services[0], goals);
   if (requests) return explainRequests(run, requests);
   const [reach] = run.watched.flatMap(({ metric }) => explainReach(run, metric) ?? []);
@@ -90,8 +90,9 @@ function explainActivity(run: PassedRun): Explanation {
   ]);
 }
 
-/** A short silence is not the harm to tell if most failed calls were made at other times. */
-function failsMostlyElsewhere({ record, counts, longestWait }: ObservedOperation): boolean {
-  const isInOutage: RowFilter = (row) => record.isMeasured(row) && record.isFailed(row) && isDuring(record, row, longestWait);
-  return 2 * sumEnded(record.count(isInOutage)) < sumEnded(counts) - counts.good;
+/** A short silence is not the harm to tell if most failed calls were made while others got answers. Each fault may cause one. */
+function failsMostlyElsewhere({ record, counts, longestWait, faults }: ObservedOperation): boolean {
+  const outages = [longestWait, ...listSilences(record).slice(0, faults.length)];
+  const isInOutage: RowFilter = (row) => record.isMeasured(row) && outages.some((outage) => isDuring(record, row, outage));
+  return 2 * sumEnded(record.count((row) => record.isFailed(row) && isInOutage(row))) < sumEnded(counts) - counts.good;
 }

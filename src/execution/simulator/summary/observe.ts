@@ -10,7 +10,7 @@ import type { Metric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { Type } from '../../../language/model/types.ts';
-import type { CallCounts, CallRecord, Latencies, RowFilter } from '../clients/call-record.ts';
+import type { CallCounts, CallRecord, Latencies, Rows } from '../clients/call-record.ts';
 import type { Call, Calls, OperationCalls } from '../clients/calls.ts';
 import { errorReplies } from '../clients/operation-calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
@@ -70,18 +70,11 @@ export interface ObservedOperation {
   readonly counts: CallCounts;
   readonly served: Latencies;
   readonly emptyAnswers: readonly FactOf<'empty-answers'>[];
-  /** The calls that count for the metrics, in the order of invocation. `target` is the node of the last attempt. */
-  readonly calls: readonly {
-    readonly invokedAt: number;
-    readonly answeredAt: number;
-    readonly client: number;
-    readonly target: number;
-    readonly count: number;
-    readonly isMeasured: boolean;
-  }[];
-  /** The number of calls that don't count because the run ended first, although they had waited longer than any answered call. */
-  readonly overdue: number;
-  readonly overdueCalls: ObservedOperation['calls'];
+  /** The calls that count for the metrics. */
+  readonly ended: Rows;
+  findLastTarget(row: number): number;
+  /** The calls that don't count because the run ended first, although they had waited longer than any answered call. */
+  readonly overdue: Rows;
   readonly isStuck: boolean;
   /** The period that `downtime` measures. */
   readonly longestWait: Period & { readonly isUnfinished: boolean };
@@ -289,7 +282,7 @@ function observedOperation(
   const host = kernel.hosts[deployment] as DeploymentHost;
   const operation = host.program.operations[index]?.name ?? '';
   const name = kernel.hosts.length > 1 ? `${host.deployment.called}.${operation}` : operation;
-  const hasEnded = (row: number): boolean => record.outcomeOf(row) !== 'open';
+  const { hasEnded } = record;
   const counting = awaited.filter((_, row) => hasEnded(row));
   const { latencies } = record.sortLatencies(record.isGood);
   const { longest, endedAt, isUnfinished } = findLongestWait(calls, own, applied);
@@ -309,10 +302,6 @@ function observedOperation(
   );
   const [worst = []] = [...groupBy(victims, ({ client }) => client).values()].sort((a, b) => b.length - a.length);
   const victim = worst[worst.length >> 1];
-  const listCalls = (filter: RowFilter): ObservedOperation['calls'] =>
-    awaited.flatMap(({ invokedAt, answeredAt, client, target, count }, row) =>
-      filter(row) ? { invokedAt, answeredAt, client, target, count, isMeasured: record.isMeasured(row) } : [],
-    );
   const measured = estimateIn({ kind: 'downtime', deployment, operation, ...(callers && { callers }) }, sample)?.outage;
   return {
     deployment,
@@ -324,9 +313,9 @@ function observedOperation(
     counts: record.count(),
     served: record.sortServed(),
     emptyAnswers: countEmptyAnswers(own, name, host.program.operations[index]?.result),
-    calls: listCalls(hasEnded),
-    overdueCalls: listCalls((row) => isDue(row) && !hasEnded(row)),
-    overdue: record.count(isDue).open,
+    ended: record.list(hasEnded),
+    findLastTarget: (row) => (awaited[row] as Call).target,
+    overdue: record.list((row) => isDue(row) && !hasEnded(row)),
     isStuck: sample.operations.get(sampleKey(deployment, operation, callers))?.isStuck === true,
     longestWait: wait,
     callerOutage: measured?.caller === undefined ? undefined : measured,

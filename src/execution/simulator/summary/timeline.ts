@@ -55,7 +55,7 @@ export function timelineOf(observed: Observations, watched: readonly Watched[], 
     const outages = operation.hasOutage || (outageLimit !== null && to - from > outageLimit) ? [{ from, to }] : [];
     const strip = {
       name: nameStrip(operation.name, operation.callers),
-      ...binned(operation, duration),
+      ...operation.record.countOverTime(duration, chooseBins(operation)),
       outageLimit: null,
       latencyLimit: null,
     };
@@ -80,17 +80,7 @@ export function timelineOf(observed: Observations, watched: readonly Watched[], 
   };
 }
 
-function binned({ calls }: ObservedOperation, duration: number): Pick<Strip, 'answered' | 'failed' | 'slowest'> {
-  // With fewer than a few calls in each bin, random gaps would look like outages.
-  const bins = Math.max(30, Math.min(120, Math.floor(calls.length / 5)));
-  const binOf = (time: number): number => Math.max(0, Math.min(bins - 1, Math.floor((time / duration) * bins) || 0));
-  const answered = new Array<number>(bins).fill(0);
-  const failed = new Array<number>(bins).fill(0);
-  const slowest = new Array<number | null>(bins).fill(null);
-  for (const { invokedAt, answeredAt, count } of calls) {
-    const [counts, bin] = answeredAt < 0 ? [failed, binOf(invokedAt)] : [answered, binOf(answeredAt)];
-    counts[bin] = (counts[bin] ?? 0) + count;
-    if (answeredAt >= 0) slowest[binOf(invokedAt)] = Math.max(slowest[binOf(invokedAt)] ?? 0, answeredAt - invokedAt);
-  }
-  return { answered, failed, slowest };
+/** With fewer than a few calls in each bin, random gaps would look like outages. */
+function chooseBins({ ended }: ObservedOperation): number {
+  return Math.max(30, Math.min(120, Math.floor(ended.length / 5)));
 }

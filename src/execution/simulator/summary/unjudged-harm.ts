@@ -5,6 +5,7 @@ import type { UnjudgedHarm } from '../../../base/explanation/run-facts.ts';
 import { asksForOneRun } from '../../../language/model/scenario.ts';
 import { goalUnder } from '../../../language/model/service.ts';
 import { sumEnded } from '../clients/call-record.ts';
+import { beginsIn } from '../clients/caller-outages.ts';
 import { isOpen } from '../result.ts';
 import { metricsOf } from '../verdicts/expectations.ts';
 import { explainFailures, explainLostWrites, explainStall } from './explain-calls.ts';
@@ -81,15 +82,13 @@ function findUncheckedOutage(run: PassedRun): Account | null {
 }
 
 function isMeasured({ services, requests, operations, watched }: PassedRun, outage: InferredOutage): boolean {
-  const { name, from, to } = outage;
+  const { name } = outage;
   const deployments = outage.hasOtherCause ? [] : outage.deployments;
   const isSuccessWatched = watched.some(({ metric }) => metric.kind === 'success' && 'service' in metric && metric.name === name);
   return (
     services.some((service) => service.name === name) ||
     (isSuccessWatched && requests.some(({ service }) => service === name)) ||
-    operations.some(
-      ({ deployment, calls }) => deployments.includes(deployment) && calls.some(({ invokedAt }) => invokedAt >= from && invokedAt < to),
-    )
+    operations.some(({ deployment, record, ended }) => deployments.includes(deployment) && ended.some(beginsIn(record, outage)))
   );
 }
 
@@ -108,5 +107,5 @@ function listExcess({ exceedsModels }: PassedRun): Fact[] {
 }
 
 function hasCalls({ operations }: PassedRun): boolean {
-  return operations.some(({ calls }) => calls.length > 0);
+  return operations.some(({ ended }) => ended.length > 0);
 }

@@ -79,7 +79,7 @@ function createPayment({ kernel }: ServedCalls, metric: Metric, record: CallReco
 }
 
 function takeWorst(record: CallRecord, kind: Statistic, filter: RowFilter): number | null {
-  const hasEnded: RowFilter = (row) => filter(row) && record.outcomeOf(row) !== 'open';
+  const hasEnded: RowFilter = (row) => filter(row) && record.hasEnded(row);
   if (kind === 'mean' && takeStatistic(record, 'p99', hasEnded) === Infinity) return Infinity;
   // A single failure would make any mean infinite.
   const counts: RowFilter = (row) => kind !== 'mean' || !record.isFailed(row);
@@ -88,8 +88,7 @@ function takeWorst(record: CallRecord, kind: Statistic, filter: RowFilter): numb
 }
 
 function takeStatistic(record: CallRecord, kind: Statistic, filter: RowFilter): number | null {
-  const waitOf = (row: number): number => (record.isFailed(row) ? Infinity : record.endOf(row) - record.startOf(row));
-  const { latencies, weights } = record.sortLatencies(filter, waitOf);
+  const { latencies, weights } = record.sortLatencies(filter, record.waitOf);
   return statistic(latencies, kind, weights);
 }
 
