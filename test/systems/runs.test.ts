@@ -36,8 +36,6 @@ function needsBadLuck(design: Design, { measure, faults }: Replay): boolean {
   const behind = reachable([measure.subject?.name ?? ''], listBehind);
   const products = design.deployments.filter((each) => isProduct(each) && behind.has(each.name));
   if (products.length === 0) return false;
-  // A failover takes its 99th percentile, which also stands in for the election after a stop.
-  if (measure.kind === 'downtime') return measure.goal !== null && typeof measure.predicted === 'number';
   // Clock drift uses up the margin of a lease.
   if (measure.kind === 'invariants') return faults.length === 0;
   // All members fail, and only lose writes if they don't return together.

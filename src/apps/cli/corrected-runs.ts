@@ -115,6 +115,8 @@ function findCorrectionOfModels(code: SystemCode, system: System, scenario: Scen
   const injects = (...kinds: readonly string[]): boolean => scenario.actions.some(({ action }) => kinds.includes(action.kind));
   const [isRunning, hasRequests] = [listRunning(system).length > 0, sendsRequests(code, scenario.name)];
   if (isRunning && hasRequests) return "its requests didn't follow the probes of their deployments";
+  const splits = system.network.complete && injects('partition', 'isolate', 'disconnect', 'chaos');
+  if (splits && hasRequests && system.workloads.some(({ clients }) => clients.length > 0)) return 'its requests crossed partitions';
   const mayCongest = injects('slow', 'chaos') || system.groups.some(({ attributes }) => attributes.queue);
   if (hasRequests && mayCongest && metrics.some(({ kind }) => kind === 'downtime')) return 'its `downtime` dated jams and timeouts roughly';
   if (

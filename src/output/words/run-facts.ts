@@ -44,7 +44,7 @@ export const runFacts: FactTable<RunFact> = {
   'wrong-side': { sentence: ({ client, name }) => `${quote(client)} is on a side of the split on which ${quote(name)} can't work` },
   'faulty-target': {
     sentence: (fact) => `${countFailed(fact)} to ${listNames(fact.names)} during the fault`,
-    label: (fact) => `${countFailed(fact)} to ${listNames(fact.names)}`,
+    label: (fact) => `${countFailed(fact)} to ${listNames(fact.names)}${fact.count < fact.failed ? ' meanwhile' : ''}`,
   },
   'failover-setting': { sentence: ({ name, value }) => `its failover time depends on ${quote(name)}, which is ${formatTime(value, 6)}` },
   unreached: { sentence: ({ names }) => `it never reaches ${listNames(names)}` },

@@ -6,6 +6,7 @@ import { CallRecord, callOutcomes } from '../../../src/execution/simulator/clien
 import type { Kernel } from '../../../src/execution/simulator/kernel.ts';
 import { measureLatency } from '../../../src/execution/simulator/verdicts/served.ts';
 import { runToSave } from '../../output/report/saved-runs.ts';
+import { fileWith, resultsOf } from '../../support/replays.ts';
 import { casesOf } from '../../support/tries.ts';
 
 const echo = (call: string, lines: string) => `protocol Echo { operation Ask()  on op: Ask { reply } }
@@ -162,4 +163,57 @@ test('the figures of an operation and of the report add up, whatever fails', () 
     }),
     casesOf(200),
   );
+});
+
+describe('lines that leave failed calls to each other', () => {
+  const shop = (goals: string, lines: string) => `system Web {
+    node user[2] (forwards: false)  node router[3] (forwards: true)  node api (capacity: 200/s, cpu: 1ms, forwards: false)
+    link user[0] -- router[0]  link user[1] -- router[1]  link router[0] -- router[1..2] + api with (latency: 5ms)
+    link router[2] -- api with (latency: 1ms)
+    link main = router[1] -- router[2] with (latency: 1ms, reroute: 8s)
+    faults Fiber { cut 1 of links(router[1], router[2]) }
+    service Shop { needs serving(api) }
+    workload shoppers on user { call Shop with (rate: 10/s, timeout: 1s) }
+    ${goals}
+    scenario S under Fiber (duration: 30s) { at 10s cut(main)  ${lines} }
+  }`;
+  const goals = ['requires success(Shop) >= 99%', 'requires p99(latency(Shop)) <= 300ms', 'requires downtime(Shop) <= 2s'];
+  const lines = ['expect downtime(Shop) <= 2s', 'expect throughput(Shop) >= 1/s', 'expect p99(latency(Shop)) <= 300ms'];
+  const listSubsets = (items: string[]) => items.reduce<string[]>((all, item) => all.flatMap((each) => [each, `${each} ${item}`]), ['']);
+
+  test.each(listSubsets(goals.slice(1)))('never pass a goal for `success` that an outage misses:%s', (others) => {
+    for (const expected of listSubsets(lines)) {
+      const { verdicts } = resultsOf(fileWith(shop(`${goals[0]} ${others}`, expected)).systems[0]!)[0]!;
+      const judged = verdicts.filter(({ kind }) => kind === 'expectation');
+      expect(
+        judged.some(({ passed, notChecked }) => !passed || notChecked),
+        expected,
+      ).toBe(true);
+    }
+  });
+
+  test('say what they leave out', () => {
+    const call = 'nearest(server) with (rate: 10/s, timeout: 500ms)';
+    const paid = `at 5s crash(server[0], for: 5s)  expect downtime(Ask) <= 1s  ${p99}  expect success(Ask) >= 50%`;
+    expect(runToSave(echo(call, paid)).expectations.map(({ detail }) => detail)).toEqual([
+      expect.stringMatching(/ besides 4\.\d+s for user$/),
+      expect.stringMatching(/ besides \d+ failed calls$/),
+      expect.not.stringContaining('besides'),
+    ]);
+  });
+});
+
+test("the calls of a slow caller aren't stuck at the end of the run", () => {
+  const lines = 'at 5s delay(other, server, by: 3s)  expect success(Ask) >= 0%';
+  expect(figuresOf(echo('server[0] with (rate: 10/s)', lines).replace('user + other', 'server + user + other'))).toEqual([1]);
+});
+
+test.each([', timeout: 1s', ''])('requests cross no partition, also without `link` lines%s', (timeout) => {
+  const figures = figuresOf(`system Portal {
+    node api[2] (cpu: 1ms)  node near  node far
+    service Site { needs serving(api) }
+    workload visits on near + far { call Site with (rate: 10/s, arrival: constant${timeout}) }
+    scenario S (duration: 20s) { at 5s isolate(far, for: 10s)  expect success(Site) >= 0% on near  expect success(Site) >= 0% on far }
+  }`);
+  expect(figures).toEqual([1, expect.closeTo(0.5, 0.7)]);
 });

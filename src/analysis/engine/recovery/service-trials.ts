@@ -58,7 +58,8 @@ export class ServiceTrials {
     this.most = trials.map(({ cluster, disaster, most }) => this.shareOf(cluster, disaster, cautious, most));
     this.least = trials.flatMap(({ cluster, disaster, most, least }, at) => {
       if (least === null) return [];
-      return least === most ? (this.most[at] as Share) : this.shareOf(cluster, disaster, hopeful, least);
+      // The course of a share plays the other clusters with the same figures.
+      return least === most ? { ...(this.most[at] as Share), figures: hopeful } : this.shareOf(cluster, disaster, hopeful, least);
     });
   }
 

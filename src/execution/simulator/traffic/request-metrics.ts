@@ -3,7 +3,7 @@ import { createJamTest } from '../../../analysis/services/traffic/congestion.ts'
 import { latencyOf, type Untimed } from '../../../analysis/services/traffic/latency.ts';
 import { isLayered } from '../../../analysis/services/traffic/pools.ts';
 import { visitsOf } from '../../../analysis/services/traffic/visits.ts';
-import { nodesText, untimedText } from '../../../analysis/wording/service-words.ts';
+import { untimedText } from '../../../analysis/wording/service-words.ts';
 import type { Fact, FactOf } from '../../../base/explanation/explanation.ts';
 import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import { once } from '../../../base/once.ts';
@@ -57,8 +57,6 @@ export class RequestMetrics {
     const limit = goal && limitOf(run.kernel.system, goal)?.limit.value;
     const ofGoal = limit === undefined ? null : measureLoadGoal(calls, metric, limit, (time) => this.findIdleTime(service, time));
     if (metric.kind === 'latency') return this.qualifyLatency(service, ofGoal ?? measureLatency(calls, metric));
-    const unrouted = this.findRouteDoubt(service);
-    if (unrouted) return { value: null, doubt: unrouted };
     if (kind === 'success') return ofGoal ?? known(counts.good / sumEnded(counts));
     const inRun = record.count((row) => record.isMeasured(row) && record.endOf(row) <= this.end);
     return known(inRun.good / ((this.end - record.run.from) / 1e9));
@@ -72,10 +70,11 @@ export class RequestMetrics {
 
   private qualifyLatency(service: number, found: Estimate): Estimate {
     const { graph } = this;
+    if (found.hidesOutage) return found;
     if (found.value === null) return { value: null, doubt: `no request to \`${componentAt(graph, service).name}\` was answered in time` };
     if (found.value === Infinity) return found;
     const part = this.listUntimed(service).find((each) => each.kind !== 'link');
-    return { ...found, doubt: part ? untimedText(graph, part) : this.findRouteDoubt(service) };
+    return { ...found, doubt: part ? untimedText(graph, part) : null };
   }
 
   /** The figures of each service that workloads have called. */
@@ -204,13 +203,6 @@ export class RequestMetrics {
     }
     if (jammed.some(({ from, to }) => from <= outage.from && to >= outage.to)) return { facts };
     return { facts, extent: isMostlyJammed(outage) ? 'mostly' : 'partly' };
-  }
-
-  /** Without listed links, requests take no routes, so more of them may fail in a real network. */
-  private findRouteDoubt(service: number): string | null {
-    const { graph, requests } = this;
-    const client = requests.cutOffClients.get(service);
-    return client === undefined ? null : `${nodesText(graph, [client])} was cut off, and only calls of operations notice that`;
   }
 
   private listUntimed(service: number): Untimed[] {

@@ -79,8 +79,8 @@ export class Requests {
   readonly retries = new Map<number, number>();
   readonly watch: CongestionWatch;
   readonly epochs: Epoch[] = [];
-  /** For a component, a working client that was cut off from where its requests were served. */
-  readonly cutOffClients = new Map<number, number>();
+  /** By service, the nodes on whose side of a partition it doesn't serve. Over listed links, the routes tell. */
+  private cutOff = new Map<number, ReadonlySet<number>>();
   /** False if it had to stop, because there were too many steps. */
   readonly isComplete: boolean;
   private readonly graph: ServiceGraph;
@@ -157,11 +157,11 @@ export class Requests {
     this.epochs.push({ from: this.clock.now, hops });
     const choices = this.routes && sides.length > 1 ? sides : [];
     this.ofSides = choices.map((side) => new Map(this.graph.traffic?.sources.map(({ component }) => [component, side.of(component)])));
-    for (const { component, clients } of this.graph.traffic?.sources ?? []) {
-      if (this.routes || tracks.length < 2 || !hops.get(component)) continue;
+    this.cutOff = new Map();
+    const working = new Set(this.routes || tracks.length < 2 ? [] : tracks.flatMap(({ side }) => side));
+    for (const { component } of working.size > 0 ? (this.graph.traffic?.sources ?? []) : []) {
       const served = new Set(tracks.flatMap(({ side }, at) => (sides[at]?.of(component) ? side : [])));
-      const client = clients.find((node) => !served.has(node) && tracks.some(({ side }) => side.includes(node)));
-      if (client !== undefined) this.cutOffClients.set(component, client);
+      if (served.size > 0) this.cutOff.set(component, new Set([...working].filter((node) => !served.has(node))));
     }
     const stations = [...hops.values()].flatMap((each) => listOwnStations(each ?? []));
     this.stated = new Map(stations.map((station) => [station.pool, station]));
@@ -255,7 +255,8 @@ export class Requests {
       chosen: 0,
     };
     const sent = this.clock.now;
-    yield* this.journeys.along(hops, attempt, request.client);
+    if (this.cutOff.get(component)?.has(request.client)) attempt.failure = timeout === null ? 'rejected' : 'lost';
+    else yield* this.journeys.along(hops, attempt, request.client);
     const isRejected = attempt.failure === 'rejected';
     if (timeout !== null || request.reject) this.watch.count(request.source, sent, attempt);
     if (attempt.failure === 'lost' || attempt.now - start > (timeout ?? Infinity)) return;

@@ -55,8 +55,9 @@ export function judge(condition: Expression, samples: readonly RunSample[], syst
 export function judgeRun(condition: Expression, run: RunSample, system: System): Judgement & { readonly decided: boolean } {
   const judgement = judge(condition, [run], system);
   const measured = judgement.measured.map((each) => {
-    const { doubt = null, cause, outage, declared } = estimateIn(each.metric, run) ?? {};
-    return { ...each, doubt, cause: outage?.facts.length ? phraseOutage(outage) : (cause ?? firstRepeated(each, run)), declared };
+    const { doubt = null, cause, aside, outage, declared } = estimateIn(each.metric, run) ?? {};
+    const reason = outage?.facts.length ? phraseOutage(outage) : (cause ?? firstRepeated(each, run));
+    return { ...each, doubt, cause: [reason, aside].filter(Boolean).join(', ') || undefined, declared };
   });
   const distorted = measured.map(({ metric }) => doubtBundles(metric, run)).find(Boolean);
   if (distorted)

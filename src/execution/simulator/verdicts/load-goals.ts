@@ -4,13 +4,16 @@ import { counted } from '../../../base/units.ts';
 import type { RequestMetric } from '../../../language/model/metric.ts';
 import { type RowFilter, sumEnded } from '../clients/call-record.ts';
 import { findWarmTime, isDuring } from '../clients/caller-outages.ts';
+import type { Period } from '../summary/summary.ts';
 import type { Estimate } from './metrics.ts';
-import { namesDowntime } from './payment.ts';
+import { judgesSingleCallers, namesDowntime } from './payment.ts';
 import { findFirstFault, listPaidOutages, measureLatency, type ServedCalls } from './served.ts';
 import { createSparing } from './spared-callers.ts';
 
 /** A run refutes such a goal only with this many calls, which are this many times as bad as it allows. */
 const evidence = { calls: 10, factor: 2 };
+
+const unjudgedOutage: string = 'an outage misses it, and no `requires downtime` says how long one may last';
 
 /** @param findIdleTime when the queues of the service have worked off what they had at some time. */
 export function measureLoadGoal(
@@ -29,21 +32,26 @@ export function measureLoadGoal(
     .filter(({ to }) => to < Infinity || namesDowntime(kernel, metric));
   const isSpared = createSparing(kernel, applied, record);
   const isCounted: RowFilter = (row) => record.isMeasured(row) && (record.isGood(row) || record.startOf(row) >= warm) && !isSpared(row);
-  const isJudged: RowFilter = (row) => isCounted(row) && !outages.some((outage) => isDuring(record, row, outage));
+  const leaveOut =
+    (periods: readonly Period[]): RowFilter =>
+    (row) =>
+      isCounted(row) && !periods.some((period) => isDuring(record, row, period));
+  const isJudged = leaveOut(outages);
   const found = measureAmong(calls, metric, isJudged);
   if (found.value === null) return { value: null, doubt: 'no call is left to judge' };
   const toHarm = (value: number): number => (metric.kind === 'latency' ? value : 1 - value);
   const [harm, allowed] = [toHarm(found.value), toHarm(limit)];
-  if (harm <= allowed && outages.length > 0 && !namesDowntime(kernel, metric)) {
-    const withOutages = measureAmong(calls, metric, isCounted).value;
-    if (withOutages !== null && toHarm(withOutages) > allowed) return { value: null, doubt: 'no line judges the outage' };
+  const paid = outages.filter(({ source }) => (source ? judgesSingleCallers(kernel, metric) : namesDowntime(kernel, metric)));
+  if (harm <= allowed && paid.length < outages.length) {
+    const withOutages = measureAmong(calls, metric, leaveOut(paid)).value;
+    if (withOutages !== null && toHarm(withOutages) > allowed) return { value: null, doubt: unjudgedOutage, hidesOutage: true };
   }
   const isLate: RowFilter = (row) => metric.kind === 'latency' && record.endOf(row) - record.startOf(row) > evidence.factor * limit;
   const witnesses = sumEnded(record.count((row) => isJudged(row) && (record.isFailed(row) || isLate(row))));
   const mayBeChance = harm > allowed && (harm <= evidence.factor * allowed || witnesses < evidence.calls);
   if (mayBeChance) return { value: null, doubt: 'the run is too short to tell' };
   const hidden = sumEnded(record.count((row) => record.isMeasured(row) && record.isFailed(row) && !isJudged(row)));
-  return hidden === 0 || found.cause ? found : { ...found, cause: `besides ${counted(hidden, 'failed call')} that it doesn't judge` };
+  return hidden === 0 || found.cause ? found : { ...found, aside: `besides ${counted(hidden, 'failed call')} that it doesn't judge` };
 }
 
 function measureAmong(calls: ServedCalls, metric: RequestMetric, isJudged: RowFilter): Estimate {

@@ -25,10 +25,25 @@ export function namesDowntime(setting: Setting, metric: Metric): boolean {
   return listPayingMetrics(setting, metric).some((other) => other.kind === 'downtime' && !callersOf(other));
 }
 
-/** The metrics that judge failed calls of the same operation or service. Each pays only for the callers that it counts. */
-export function listPayingMetrics({ system, scenario }: Setting, metric: Metric): Metric[] {
-  const lines = [...scenario.expectations, ...(scenario.goalsApart ?? [])].flatMap(listMetrics);
-  return lines.filter((other) => payingKinds.includes(other.kind) && isOfSameCalls(system, metric, other));
+/** Whether a `downtime` about all callers also judges the outages of single ones. */
+export function judgesSingleCallers(setting: Setting, metric: Metric): boolean {
+  const limits = listPayingMetrics(setting, metric).filter((other) => other.kind === 'downtime' && !callersOf(other));
+  return limits.some(
+    (limit) => listLines(setting).some((line) => line.isGoal && listMetrics(line).includes(limit)) || findPayment(setting, limit) !== 'all',
+  );
+}
+
+/**
+ * The metrics that judge failed calls of the same operation or service. Each pays only for the callers that it counts. A calculated
+ * `success` leaves outages to `downtime`, so it can't pay for them.
+ */
+export function listPayingMetrics(setting: Setting, metric: Metric): Metric[] {
+  const lines = listLines(setting).filter(({ isCalculated }) => !isCalculated || metric.kind !== 'downtime');
+  return lines.flatMap(listMetrics).filter((other) => payingKinds.includes(other.kind) && isOfSameCalls(setting.system, metric, other));
+}
+
+function listLines({ scenario }: Setting): Expectation[] {
+  return [...scenario.expectations, ...(scenario.goalsApart ?? [])];
 }
 
 /** `downtime` pays only for outages. */

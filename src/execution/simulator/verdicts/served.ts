@@ -1,7 +1,7 @@
 /* What failed calls do to `latency` and `downtime`, for operations and services alike. Times are in ns. */
 
 import { groupBy, uniqueBy } from '../../../base/group-by.ts';
-import { formatCount } from '../../../base/units.ts';
+import { counted, formatCount, formatDuration } from '../../../base/units.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import { callersKey, callersOf, isAmong } from '../../../language/model/callers.ts';
 import type { Metric } from '../../../language/model/metric.ts';
@@ -46,7 +46,9 @@ export function measureLatency(calls: ServedCalls, metric: Metric & { readonly s
   const { good, open, ...failures } = record.count(isMeasured);
   if (findPayment(calls.kernel, metric) === 'all' || open + failures.refused + failures.unanswered === 0) {
     const { latencies, weights } = calls.isJudged ? record.sortLatencies(isGood) : record.sortServed();
-    return { value: statistic(latencies, metric.statistic, weights), doubt: null };
+    const left = calls.isJudged ? 0 : failures.refused + failures.unanswered;
+    const aside = `besides ${counted(left, 'failed call')}`;
+    return { value: statistic(latencies, metric.statistic, weights), doubt: null, ...(left > 0 && { aside }) };
   }
   const isExcused = createExcuse(calls, metric, record);
   const isJudged: RowFilter = (row) => isMeasured(row) && (record.isGood(row) || !isExcused(row));
@@ -111,24 +113,33 @@ export function listPaidOutages(
   ];
 }
 
-/** The longest outage of one caller. An `expect` line about all callers leaves that to `success` or `throughput`, where those count it. */
-function findCallerOutage(calls: ServedCalls, metric: Metric): CallOutage | undefined {
-  const { kernel, applied } = calls;
+/** `downtime` is the longer of the outage of all callers and that of one. A longer one that doesn't count is named beside it. */
+export function addCallerOutage(calls: ServedCalls, metric: Metric, ofAll: Estimate): Estimate {
+  const { kernel } = calls;
   const record = calls.record.select(callersOf(metric));
   const since = Math.max(findWarmTime(calls.record, findFirstFault(calls)), kernel.scenario.warm_up ?? 0);
-  const findLongest = (isSpared: RowFilter): CallOutage | undefined => {
+  const findLonger = (isSpared: RowFilter): CallOutage | undefined => {
     const isExcused: RowFilter = (row) => record.startOf(row) < since || isSpared(row);
-    return sortByLength([...listCallerOutages(record, isExcused), ...listStalls(record, isExcused)])[0];
+    const [longest] = sortByLength([...listCallerOutages(record, isExcused), ...listStalls(record, isExcused)]);
+    return longest && longest.to - longest.from > (ofAll.value ?? Infinity) ? longest : undefined;
   };
-  if (findCalculatedGoal(kernel.scenario, metric)) return findLongest(createSparing(kernel, applied, record));
-  if (callersOf(metric) || findGoal(kernel.scenario, metric)) return findLongest(() => false);
-  return findPayment(kernel, metric) === 'all' ? undefined : findLongest(createPayment(calls, metric, record));
+  const worst = findLonger(() => false);
+  if (!worst) return ofAll;
+  const isSpared = createDowntimeExcuse(calls, metric, record);
+  const judged = isSpared ? findLonger(isSpared) : worst;
+  if (judged) return toEstimate(calls, judged, ofAll);
+  const caller = kernel.system.nodes[worst.source?.caller ?? -1]?.name;
+  return caller ? { ...ofAll, aside: `besides ${formatDuration(worst.to - worst.from)} for ${caller}` } : ofAll;
 }
 
-/** `downtime` is the longer of the outage of all callers and that of one. */
-export function addCallerOutage(calls: ServedCalls, metric: Metric, ofAll: Estimate): Estimate {
-  const outage = findCallerOutage(calls, metric);
-  if (!outage || ofAll.value === null || outage.to - outage.from <= ofAll.value) return ofAll;
+/** An `expect` line about all callers leaves single ones to `success` or `throughput`, where those count them. */
+function createDowntimeExcuse(calls: ServedCalls, metric: Metric, record: CallRecord): RowFilter | null {
+  const { kernel, applied } = calls;
+  if (findCalculatedGoal(kernel.scenario, metric)) return createSparing(kernel, applied, record);
+  return callersOf(metric) || findGoal(kernel.scenario, metric) ? null : createPayment(calls, metric, record);
+}
+
+function toEstimate(calls: ServedCalls, outage: CallOutage, ofAll: Estimate): Estimate {
   const { from, to, isUnfinished, source } = outage;
   const caller = calls.kernel.system.nodes[source?.caller ?? -1]?.name;
   return {

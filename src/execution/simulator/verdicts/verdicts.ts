@@ -76,7 +76,8 @@ export function verdictsOf(system: System, scenario: Scenario, tallied: Tallied)
     verdicts: [
       ...expectations.flatMap(({ verdict }, at) => {
         const expectation = scenario.expectations[at] as Expectation;
-        if (expectation.isCalculated && verdict.notChecked !== undefined) return [];
+        const hidesOutage = outcomes.some(({ result }) => result.expectations[at]?.gap === 'unjudged-outage');
+        if (expectation.isCalculated && verdict.notChecked !== undefined && !hidesOutage) return [];
         return { ...withProductLimits(system, scenario, expectation, verdict), limit: limitOf(system, expectation)?.limit };
       }),
       ...properties,

@@ -35,6 +35,10 @@ test.each([
   expect(open).not.toContain('recovery-goal');
 });
 
+test('an election that only may happen is no error, even beside a certain failover', () => {
+  expect(answer(reported('paused-members'))).toMatchObject({ errors: [], open: expect.arrayContaining(['recovery-goal']) });
+});
+
 test('a promoted standby carries the load of its readers too', () => {
   const errorsAt = (rate: number) => answer(reported('standby-load').replace('800/s, replica', `${rate}/s, replica`)).errors;
   expect([errorsAt(200), errorsAt(201)]).toEqual([[], ['DS3906 RegionLoss']]);
