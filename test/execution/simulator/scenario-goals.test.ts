@@ -26,7 +26,9 @@ const crash = (lines = '', under = 'under One') => `${under} (duration: 20s) { a
 /** Whether each line of the scenario holds, by its text. */
 function judge(text: string) {
   const [{ verdicts }] = runRecorded(fileWith(text).systems[0]!) as [ReturnType<typeof runRecorded>[number]];
-  return Object.fromEntries(verdicts.flatMap(({ kind, text, passed }) => (kind === 'expectation' ? [[text, passed]] : [])));
+  return Object.fromEntries(
+    verdicts.flatMap(({ kind, text, passed, notChecked }) => (kind === 'expectation' ? [[text, notChecked ? 'open' : passed]] : [])),
+  );
 }
 
 test.each([
@@ -38,7 +40,7 @@ test.each([
   ['requires availability >= 99.9999%  requires utilization <= 0.001%', {}],
   ['requires success >= 99.9%  requires downtime <= 9s', { 'success(Orders) >= 99.9%': true, 'downtime(Orders) <= 9s': true }],
   // A pass would hide the calls of the outage, and `check` allows the failover.
-  ['requires success >= 99.9%', {}],
+  ['requires success >= 99.9%', { 'success(Orders) >= 99.9%': 'open' }],
 ])('a scenario is held to `%s`', (goal, verdicts) => {
   expect(judge(shop(goal, crash()))).toEqual(verdicts);
 });
