@@ -52,7 +52,7 @@ export function replaysOf(text: string, limits = defaultLimits) {
   const run = (replay: Replay, isWorstCase = false): ReplayRun => runReplay(text, code, system, replay, isWorstCase, limits);
   const runFirst = (replay: Replay): ReplayRun => runOnce(text, code, system, replay);
   const shown: readonly Finding[] = briefFindings(report.findings);
-  return { checked, system, shown, findings: replayable(shown), run, runFirst };
+  return { report, checked, system, shown, findings: replayable(shown), run, runFirst };
 }
 
 export function runReplay(

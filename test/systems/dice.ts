@@ -1,4 +1,4 @@
-import type fc from 'fast-check';
+import fc from 'fast-check';
 
 /** Random choices from fast-check's seeded source. */
 export class Dice {
@@ -43,4 +43,22 @@ export class Dice {
   seconds(): number {
     return this.chance(95) ? this.between(1, 9) : 40;
   }
+}
+
+/** Systems that fast-check shows as source text, and doesn't shrink. */
+export function drawnBy<Drawn extends { readonly text: string }>(draw: (dice: Dice) => Drawn): fc.Arbitrary<Drawn> {
+  return new (class extends fc.Arbitrary<Drawn> {
+    generate(random: fc.Random): fc.Value<Drawn> {
+      const drawn = draw(new Dice(random));
+      return new fc.Value(Object.defineProperty(drawn, fc.toStringMethod, { value: () => `\n${drawn.text}\n` }), undefined);
+    }
+
+    canShrinkWithoutContext(_: unknown): _ is Drawn {
+      return false;
+    }
+
+    shrink(): fc.Stream<fc.Value<Drawn>> {
+      return fc.Stream.nil();
+    }
+  })();
 }

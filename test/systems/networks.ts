@@ -1,7 +1,7 @@
 /* Gives a generated system links, a map, and goals for its network. */
-import fc from 'fast-check';
+import type fc from 'fast-check';
 import { type Design, namesOf, nodesOf } from './design.ts';
-import { Dice } from './dice.ts';
+import { type Dice, drawnBy } from './dice.ts';
 import { draw } from './draw.ts';
 import { textOf } from './print.ts';
 import { allNodes } from './reference/disasters.ts';
@@ -89,19 +89,4 @@ function drawNetwork(dice: Dice): Networked {
   return { ...wiring, goals, hubs: hubs.slice(0, 2), text, withoutGoals: withLines(lines) };
 }
 
-class Networks extends fc.Arbitrary<Networked> {
-  generate(random: fc.Random): fc.Value<Networked> {
-    const drawn = drawNetwork(new Dice(random));
-    return new fc.Value(Object.defineProperty(drawn, fc.toStringMethod, { value: () => `\n${drawn.text}\n` }), undefined);
-  }
-
-  canShrinkWithoutContext(_: unknown): _ is Networked {
-    return false;
-  }
-
-  shrink(): fc.Stream<fc.Value<Networked>> {
-    return fc.Stream.nil();
-  }
-}
-
-export const networks: fc.Arbitrary<Networked> = new Networks();
+export const networks: fc.Arbitrary<Networked> = drawnBy(drawNetwork);

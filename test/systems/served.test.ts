@@ -1,0 +1,73 @@
+/* A ✓ means that callers are served. The judge reads only the traces of runs. */
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { requestOutcomes } from '../../src/execution/simulator/trace/annex.ts';
+import { EventKind, type Trace } from '../../src/execution/simulator/trace/trace.ts';
+import { summaryOf } from '../../src/pipeline/summary.ts';
+import { fileWith, replaysOf } from '../support/replays.ts';
+import { casesOf, scaleToSample } from '../support/tries.ts';
+import { runRecorded } from './recorded-requests.ts';
+import { type Wired, wiredSystems } from './wired-callers.ts';
+
+/** In s. */
+const faultTime = 30;
+/** A caller notices that it is served again with its next call, or with the next that draws a working target. */
+const slack = 12;
+
+/** Every other gap leaves the promise in force. */
+const excuses = ['service-stop', 'work-limit', 'omitting-relays'];
+
+function listAnswerTimes({ kind, time, node, nodes, annex }: Trace, caller: string): number[] {
+  const replies = [...kind.keys()].filter((at) => kind[at] === EventKind.reply && nodes[node[at]!] === caller).map((at) => time[at]!);
+  const table = annex?.requests;
+  const rows = [...(table?.source.keys() ?? [])].filter(
+    (row) => nodes[table!.client[row]!] === caller && requestOutcomes[table!.outcome[row]!] === 'answered',
+  );
+  return [...replies, ...rows.map((row) => table!.end[row]!)].map((ns) => ns / 1e9).sort((a, b) => a - b);
+}
+
+function measureSilence(answers: readonly number[], end: number): number {
+  const times = [faultTime, ...answers.filter((time) => time > faultTime && time < end), end];
+  return Math.max(...times.slice(1).map((time, at) => time - times[at]!));
+}
+
+/** Runs every fault of the model, and returns the number of callers that it has judged. */
+function checkCallers({ text, callers, faults }: Wired): number {
+  const end = faultTime + Math.max(...callers.map(({ limit }) => limit)) + 2 * slack;
+  const scenarios = faults.map(({ action }, at) => `scenario F${at} (duration: ${end}s, seeds: 1) { at ${faultTime}s ${action} }`);
+  const file = fileWith(text.replace(/\}$/, () => `${scenarios.join('\n')}\n}`));
+  const results = runRecorded(file.systems[0]!, 1_000_000);
+  expect(results).toHaveLength(faults.length);
+  return faults.flatMap(({ action, spared }, at) =>
+    callers
+      .filter(({ node }) => !spared.includes(node))
+      .map(({ node, limit }) => {
+        const silence = measureSilence(listAnswerTimes(results[at]!.shown!.trace!, node), end);
+        expect(silence, `${node} gets no answer after ${action}`).toBeLessThanOrEqual(limit + slack);
+      }),
+  ).length;
+}
+
+test('after a ✓, every caller gets answers again within its goal, and each reported stop shows in its replay', {
+  timeout: 3_600_000,
+}, async ({ annotate }) => {
+  const counts = { served: 0, stops: 0, excused: 0 };
+  const law = fc.property(wiredSystems, (wired) => {
+    const { report, shown, run } = replaysOf(wired.text);
+    const stops = shown.filter(({ outcomes }) => outcomes?.includes('stops'));
+    expect(shown.filter((finding) => finding.severity === 'error' && !stops.includes(finding))).toEqual([]);
+    for (const { message, replay } of stops) {
+      const { outcome, scenario, detail } = run(replay!);
+      expect(outcome, `${message}\n${scenario}\n${detail}`).toBe('harm');
+      counts.stops++;
+    }
+    if (stops.length > 0) return;
+    const gaps = summaryOf(report, { scenarios: 'apart' }).flatMap((statement) => ('gap' in statement && statement.gap?.name) || []);
+    if (gaps.some((gap) => excuses.includes(gap))) counts.excused++;
+    else counts.served += checkCallers(wired);
+  });
+  fc.assert(law, casesOf(scaleToSample(600), 12));
+  await annotate(JSON.stringify(counts));
+  expect(Math.min(counts.served, counts.stops)).toBeGreaterThan(0);
+});
