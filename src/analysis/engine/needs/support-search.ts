@@ -1,0 +1,63 @@
+import type { FaultModel } from '../../../language/model/system.ts';
+import { addDuctNodes, buildFallibleGraph, readDamage } from '../../../theory/graphs/faults/fallible-graph.ts';
+import { type Graph, graphOf } from '../../../theory/graphs/graph.ts';
+import { outageSubsets } from '../../../theory/graphs/separation.ts';
+import { complement } from '../../../theory/node-marks.ts';
+import { minimalFaults } from '../../../theory/quorums/availability.ts';
+import { selectHittingSet } from '../../../theory/quorums/blocking.ts';
+import { withDomains } from '../../../theory/quorums/domain-faults.ts';
+import { FaultFamily, type FaultSet, unresponsive } from '../../../theory/quorums/fault-sets.ts';
+import { addCallers } from '../../needs/needed-nodes.ts';
+import type { Breach } from './gate-faults.ts';
+import { anywhere, type Enough, Support, type SupportSetting } from './support.ts';
+
+export interface SupportQuestion extends Pick<SupportSetting, 'system' | 'graph' | 'work' | 'isWhole'> {
+  readonly model: FaultModel | null;
+  /** The node that doesn't fail, nor do its zones, its links or their ducts. It can be `anywhere`. */
+  readonly spared: number;
+  /** Whether a service's own nodes may pass on calls between the items of its `needs`. */
+  readonly isHopeful: boolean;
+  ask(support: Support, links: Graph): Enough;
+}
+
+const stepsPerAnswer = 20;
+
+/** Allowed faults after which no nodes are enough: a hitting set of all that `Support` names. It ignores partitions. Throws OutOfWork. */
+export function findLostSupport(question: SupportQuestion): Breach | null {
+  const { system, model, work } = question;
+  const plain = new FaultFamily(system, model);
+  const fallible = model?.cuts && buildFallibleGraph(plain, work);
+  const found = (fallible?.family ?? addDuctNodes(plain)).findInCases(unresponsive, work, (family) => searchFamily(question, family));
+  if (found === null) return null;
+  const { faults, cut } = fallible ? readDamage(fallible, found) : { faults: found, cut: [] };
+  return { faults: withDomains(system, model, faults), how: 'apart', sides: [], ...(cut.length > 0 && { cut }) };
+}
+
+function searchFamily(question: SupportQuestion, family: FaultFamily): FaultSet | null {
+  const { system, graph, work, isWhole, isHopeful } = question;
+  const links = graphOf(family.system.network, family.nodeCount);
+  const withinService = isHopeful ? addCallers(system, graph).network.hosts : links.hosts;
+  const spared = listSpared(question, links);
+  const selection = family.newSelection(unresponsive);
+  const classes = Int32Array.from({ length: family.nodeCount }, (_, node) => node);
+  for (const outages of outageSubsets(family, unresponsive, work)) {
+    const alive = complement(family.nodesOf(outages));
+    if (spared.some((node) => !alive[node])) continue;
+    const setting = { system, graph, links, outages, work, withinService, isWhole };
+    const quorum = (live: Uint8Array): Enough => {
+      const enough = new Support(setting, live).solve((support) => question.ask(support, links));
+      return enough && [...new Set(enough)].filter((node) => !spared.includes(node));
+    };
+    selection.clear();
+    if (selectHittingSet({ quorum, cost: stepsPerAnswer, alive, selection, classes, work }))
+      return minimalFaults(family, outages, selection, (gone) => quorum(complement(gone)) === null);
+  }
+  return null;
+}
+
+/** The spared node, and the nodes in the middle of its links. */
+function listSpared({ system, spared }: SupportQuestion, links: Graph): number[] {
+  if (spared === anywhere) return [];
+  const neighbors = [...(links.out[spared] ?? []), ...(links.in[spared] ?? [])];
+  return [spared, ...neighbors.filter((node) => node >= system.nodes.length)];
+}

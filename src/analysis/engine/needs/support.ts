@@ -1,0 +1,165 @@
+import { getOrInsert } from '../../../base/get-or-insert.ts';
+import type { Work } from '../../../base/work.ts';
+import { networkOf } from '../../../language/model/network/carriers.ts';
+import type { System } from '../../../language/model/system.ts';
+import { type Graph, reach, traversalCost } from '../../../theory/graphs/graph.ts';
+import { deploymentAt } from '../../needs/service-graph.ts';
+import { type Condition, componentAt, hasWorkingSite, leavesOf, type ServiceGraph } from '../../services/graph.ts';
+
+/** The nodes and relays that are enough to meet a need. Null if the live ones aren't. */
+export type Enough = readonly number[] | null;
+
+/** 1 for the nodes that don't forward. */
+type Hosts = Graph['hosts'];
+type Tree = ReturnType<typeof reach>;
+
+export interface SupportSetting {
+  readonly system: System;
+  readonly graph: ServiceGraph;
+  /** It has a node in the middle of each link that can fail. */
+  readonly links: Graph;
+  readonly outages: readonly number[];
+  readonly work: Work;
+  /** Who relays between the items of one service's `needs`, which doesn't say who calls whom. */
+  readonly withinService: Hosts;
+  /** Whether a deployment is known to serve at each of its working members. */
+  isWhole(component: number): boolean;
+}
+
+/** Stands for a caller that reaches every node. */
+export const anywhere: number = -1;
+
+const stepsPerNeed = 5;
+
+/** Judges each need from the node that has it, among the live nodes which that node reaches. Every method can throw OutOfWork. */
+export class Support {
+  private readonly trees = new Map<Hosts, Map<number, Tree[]>>();
+  private readonly known = new Map<string, Enough>();
+  private readonly lost = new Set<string>();
+  private hasGuessedWrong = false;
+
+  constructor(
+    private readonly setting: SupportSetting,
+    private readonly live: Uint8Array,
+  ) {}
+
+  /** The greatest fixed point: a need that is being evaluated counts as met, until it has turned out not to be. */
+  solve(ask: (support: Support) => Enough): Enough {
+    for (;;) {
+      this.known.clear();
+      this.hasGuessedWrong = false;
+      const found = ask(this);
+      if (found === null || !this.hasGuessedWrong) return found;
+    }
+  }
+
+  /** @param targets the members of a deployment that the caller tries. By default, all. */
+  serves(component: number, from: number, hosts: Hosts, targets?: readonly number[]): Enough {
+    const { graph, outages, withinService } = this.setting;
+    const { kind, needs, members, sites } = componentAt(graph, component);
+    if (!hasWorkingSite(sites, outages)) return null;
+    if (kind === 'deployment')
+      return findFirst(targets ?? members, (to) => join(this.reaches(from, to, hosts), () => this.servesAt(component, to)));
+    return this.remember(`${component} from ${from} ${hosts === withinService}`, () => {
+      const front = needs.find((need) => leavesOf([need]).nodes.length > 0);
+      const rest = needs.filter((need) => need !== front);
+      if (front) return this.meets(front, from, hosts, (node) => this.meetsAll(rest, node, withinService));
+      if (from !== anywhere || needs.length < 2) return this.meetsAll(needs, from, hosts);
+      return findFirst([...graph.nodes.keys()], (node) => join(this.works(node), () => this.meetsAll(needs, node, withinService)));
+    });
+  }
+
+  /** A member reaches enough others over the deployment's carriers, and its other needs over routers. */
+  private servesAt(component: number, member: number): Enough {
+    const { system, graph, links, isWhole } = this.setting;
+    if (isWhole(component)) return [];
+    return this.remember(`${component} at ${member}`, () => {
+      const { needs, members } = componentAt(graph, component);
+      const { hosts } = networkOf(system, deploymentAt(system, component)!);
+      const own = needs.filter((need) => leavesOf([need]).nodes.some((node) => members.includes(node)));
+      const others = needs.filter((need) => !own.includes(need));
+      return join(this.meetsAll(own, member, hosts), () => this.meetsAll(others, member, links.hosts));
+    });
+  }
+
+  private meetsAll(needs: readonly Condition[], from: number, hosts: Hosts): Enough {
+    return this.meets({ kind: 'atleast', count: needs.length, of: needs }, from, hosts);
+  }
+
+  /** @param also what each node that counts must have besides. */
+  private meets(need: Condition, from: number, hosts: Hosts, also: (node: number) => Enough = () => []): Enough {
+    this.setting.work.spend(stepsPerNeed);
+    if (need.kind === 'node') return join(this.reaches(from, need.node, hosts), () => also(need.node));
+    if (need.kind === 'component') return this.serves(need.component, from, hosts);
+    const taken: number[] = [];
+    let missing = need.count;
+    for (let at = 0; at < need.of.length && missing > 0; at++) {
+      const part = this.meets(need.of[at]!, from, hosts, also);
+      if (part === null) continue;
+      taken.push(...part);
+      missing -= need.weights?.[at] ?? 1;
+    }
+    return missing > 0 ? null : taken;
+  }
+
+  private reaches(from: number, to: number, hosts: Hosts): Enough {
+    return join(this.works(to), () => this.findRelays(from, to, hosts));
+  }
+
+  /** A node is live, and the needs of its group are met from it. */
+  private works(node: number): Enough {
+    const { graph, links } = this.setting;
+    if (!this.live[node]) return null;
+    const group = graph.nodes[node]!.component;
+    if (group < 0) return [node];
+    return this.remember(`${node}`, () => join([node], () => this.meetsAll(componentAt(graph, group).needs, node, links.hosts)));
+  }
+
+  /** The relays there and back. */
+  private findRelays(from: number, to: number, hosts: Hosts): Enough {
+    const { links, work } = this.setting;
+    if (from === anywhere || from === to || links.complete) return [];
+    const byStart = getOrInsert(this.trees, hosts, () => new Map<number, Tree[]>());
+    const trees = getOrInsert(byStart, from, () => {
+      work.spend(2 * traversalCost(links));
+      const directions = links.directed ? (['out', 'in'] as const) : (['out'] as const);
+      return directions.map((direction) => reach({ ...links, hosts }, from, this.live, direction));
+    });
+    const relays: number[] = [];
+    for (const tree of trees) {
+      if (!tree.seen[to]) return null;
+      for (let at = tree.from[to]!; at !== from; at = tree.from[at]!) relays.push(at);
+    }
+    return relays;
+  }
+
+  private remember(key: string, compute: () => Enough): Enough {
+    if (this.lost.has(key)) return null;
+    const known = this.known.get(key);
+    if (known !== undefined) return known;
+    this.known.set(key, []);
+    const found = compute();
+    if (found === null) {
+      this.lost.add(key);
+      this.hasGuessedWrong = true;
+      return null;
+    }
+    const distinct = [...new Set(found)];
+    this.known.set(key, distinct);
+    return distinct;
+  }
+}
+
+function join(first: Enough, findSecond: () => Enough): Enough {
+  if (first === null) return null;
+  const second = findSecond();
+  return second && [...first, ...second];
+}
+
+function findFirst(nodes: readonly number[], attempt: (node: number) => Enough): Enough {
+  for (const node of nodes) {
+    const found = attempt(node);
+    if (found !== null) return found;
+  }
+  return null;
+}
