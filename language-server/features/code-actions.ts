@@ -134,7 +134,7 @@ function acceptance(finding: Finding, systems: readonly SystemCode[], lines: Lin
     const { start } = subject.span;
     const text = accepts.map((accept) => `${accept}\n${indentation}`).join('');
     const under = finding.faultModel && system.faultModels.length > 1 ? ` under \`${finding.faultModel}\`` : '';
-    const title = `Accept that \`${finding.deployment ?? finding.service}\` ${predicateOf(finding.outcomes ?? [])}${under}`;
+    const title = `Accept that \`${finding.deployment ?? finding.service ?? finding.caller}\` ${predicateOf(finding.outcomes ?? [])}${under}`;
     return [{ title, edits: [{ span: spanNear(span, { start, end: start }), text }] }];
   }
   const start = lines.offset({ line, column: indentation.length });

@@ -143,6 +143,8 @@ export interface Finding {
   readonly deployment?: string;
   /** The service that it is about. */
   readonly service?: string;
+  /** The workload whose calls it is about. For `traffic`, it is the name under which `accept` lines know the network. */
+  readonly caller?: string;
   /** The Kubernetes workloads whose drains a budget blocks. */
   readonly workloads?: readonly string[];
   /** What happens to the deployment: the first of `outcomes`. Set both with `consequence` in src/analysis/wording/words.ts. */

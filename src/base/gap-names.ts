@@ -48,7 +48,6 @@ export const gapNames = [
   'declared-capacity',
   'unused-value',
   'missing-size',
-  'cut-off-clients',
   'unstated-relays',
   'partial-reach',
   'other-draws',

@@ -91,9 +91,9 @@ export type FaultKind =
   | { readonly kind: 'partition'; readonly sides: readonly (readonly string[])[] }
   | { readonly kind: 'lose' | 'duplicate'; readonly probability: number };
 
-/** A service, or a deployment by its `as` name or protocol. */
+/** A service, a deployment by its `as` name or protocol, or a caller. */
 export interface Subject {
-  readonly kind: 'service' | 'deployment';
+  readonly kind: 'service' | 'deployment' | 'caller';
   readonly name: string;
 }
 
@@ -155,6 +155,8 @@ export interface DurationMeasure {
   readonly needsLoad?: true;
   /** Set if `predicted` includes a backlog, which drains at random: what a run can measure. `most` is null if it may never end. */
   readonly range?: { readonly least: number; readonly most: number | null };
+  /** Set for a caller: the argument of the metric, the calling node, and the longest outage that is no harm. */
+  readonly calls?: { readonly metric: string; readonly node: string; readonly limit: number };
   /** How long the recovery that loses the data takes. */
   readonly takes?: number;
   /** The name of the store that loses everything. */

@@ -27,6 +27,7 @@ export function applyAcceptances(
   const unmatched = acceptances.filter(
     (line) =>
       !used.has(line) &&
+      !line.wasGap &&
       !recoveries.some((row) => coversLoss(line, row)) &&
       !findings.some((finding) => mayCover(line, finding) || coversFinalState(line, finding)),
   );
@@ -46,8 +47,8 @@ export function applyAcceptances(
   ];
 }
 
-const concerns = (line: Acceptance, { deployment, service, outcomes: possible }: Finding): boolean =>
-  (deployment ?? service) === line.deployment && possible?.includes(line.outcome) === true;
+const concerns = (line: Acceptance, { deployment, service, caller, outcomes: possible }: Finding): boolean =>
+  (deployment ?? service ?? caller) === line.deployment && possible?.includes(line.outcome) === true;
 
 const coversLoss = ({ outcome, deployment, faultModel }: Acceptance, row: RecoveryRow): boolean =>
   isLoss(outcome) &&

@@ -32,12 +32,12 @@ function leaderOf(group: readonly Finding[]): Finding {
 
 function merged(first: Finding, group: readonly Finding[]): Finding {
   // One cause can stop hundreds of services.
-  const most = first.service === undefined ? Number.POSITIVE_INFINITY : 10;
+  const most = (first.service ?? first.caller) === undefined ? Number.POSITIVE_INFINITY : 10;
   const places = new Map(group.map(({ span }) => [spanKey(span), span]));
   for (const { span } of [first, ...(first.service === undefined ? [] : (first.labels ?? []))]) places.delete(spanKey(span));
   const labels = [...places.values()].slice(0, most).map((span): Label => ({ span, message: 'affected too', isDetail: true }));
-  const names = new Set(group.flatMap(({ deployment, service }) => deployment ?? service ?? []));
-  names.delete(first.deployment ?? first.service ?? '');
+  const names = new Set(group.flatMap(({ deployment, service, caller }) => deployment ?? service ?? caller ?? []));
+  names.delete(first.deployment ?? first.service ?? first.caller ?? '');
   // The fixes of a stop remove one trigger of a restart cycle, but leave the cycle.
   const fixes = (first.code === 'DS3905' ? [first] : [first, ...group]).find((finding) => finding.fixes?.length)?.fixes;
   // A service stops with its first partition, so only the deployment's finding says how much of the data is affected.

@@ -48,7 +48,7 @@ export function isPlaceholderReason(because: string): boolean {
   return /^\s*((TODO|FIXME|TBD)\b|(todo|\u2026|\.{3})\s*$)/.test(because);
 }
 
-type Problem = Pick<Finding, 'service' | 'deployment' | 'outcomes' | 'faultModel'>;
+type Problem = Pick<Finding, 'service' | 'caller' | 'deployment' | 'outcomes' | 'faultModel'>;
 
 /**
  * The narrowest `accept` lines that cover these findings and that the system doesn't have yet. Null if `accept` can't cover one
@@ -56,7 +56,7 @@ type Problem = Pick<Finding, 'service' | 'deployment' | 'outcomes' | 'faultModel
  */
 export function acceptLines(code: SystemCode, findings: readonly Problem[], because: string = missingReason): string[] | null {
   const heads = new Set<string>();
-  for (const { service, deployment = service, outcomes, faultModel = null } of findings) {
+  for (const { caller, service = caller, deployment = service, outcomes, faultModel = null } of findings) {
     if (deployment === undefined || outcomes === undefined) return null;
     if (service === undefined && code.runs.filter(({ called }) => called === deployment).length !== 1) return null;
     for (const outcome of acceptanceOf(code.acceptances, deployment, outcomes, [faultModel]).open) {

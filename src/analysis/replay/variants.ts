@@ -130,6 +130,7 @@ export function prolong(replay: Replay): Replay {
 
 /** -1 if the system has no such service or deployment. */
 export function findComponent(system: System, { kind, name }: Subject): number {
+  if (kind === 'caller') return -1;
   if (kind === 'service') return system.services.findIndex((service) => service.name === name);
   const deployment = system.deployments.find(({ called }) => called === name);
   return deployment ? componentOf(system, deployment) : -1;

@@ -31,5 +31,5 @@ export function acceptanceOf(
 }
 
 export function acceptanceOfFinding(all: readonly Acceptance[], finding: Finding): Accepted {
-  return acceptanceOf(all, finding.deployment ?? finding.service, finding.outcomes ?? [], [finding.faultModel ?? null]);
+  return acceptanceOf(all, finding.deployment ?? finding.service ?? finding.caller, finding.outcomes ?? [], [finding.faultModel ?? null]);
 }

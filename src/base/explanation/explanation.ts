@@ -30,6 +30,7 @@ export interface Subject {
   readonly kind:
     | 'service'
     | 'deployment'
+    | 'caller'
     | 'network'
     | 'quorum'
     | 'node'

@@ -59,7 +59,8 @@ export type RecoveryFact =
   | { readonly kind: 'order-unknown' }
   | { readonly kind: 'old-problem' }
   | { readonly kind: 'absent'; readonly names: readonly string[]; readonly reason: 'catch-up' | 'restart' | 'down' }
-  | { readonly kind: 'too-slow'; readonly goal: 'rto' | 'downtime'; readonly takes: number; readonly limit: number }
+  /** `name` is set if the goal isn't the subject's own. */
+  | { readonly kind: 'too-slow'; readonly goal: 'rto' | 'downtime'; readonly name?: string; readonly takes: number; readonly limit: number }
   | { readonly kind: 'too-lossy'; readonly store: string; readonly loses: number; readonly limit: number }
   /** Recovering from these copies instead would make `names` miss their goals. */
   | { readonly kind: 'conflict'; readonly copies: readonly string[]; readonly names: readonly string[] }

@@ -54,8 +54,10 @@ function merged(group: readonly Finding[]): Finding {
   const leader = group.reduce((best, next) => (rankOf(next) > rankOf(best) ? next : best));
   if (group.length === 1) return leader;
   const others = group.filter((each) => each !== leader);
-  const names = new Set(group.flatMap(({ service, deployment, affected = [] }) => [service ?? deployment ?? '', ...affected]));
-  names.delete(leader.service ?? leader.deployment ?? '');
+  const names = new Set(
+    group.flatMap(({ service, deployment, caller, affected = [] }) => [service ?? deployment ?? caller ?? '', ...affected]),
+  );
+  names.delete(leader.service ?? leader.deployment ?? leader.caller ?? '');
   const models = [...new Set(others.flatMap(({ faultModel }) => (faultModel === leader.faultModel ? [] : (faultModel ?? []))))];
   const kept = {
     ...withAsides(leader, models.length > 0 ? [{ kind: 'other-models', names: models, isMet: false }] : []),

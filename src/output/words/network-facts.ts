@@ -27,6 +27,10 @@ export const networkFacts: FactTable<NetworkFact> = {
   },
   'no-side': { sentence: ({ name }) => `no side has everything that ${quote(name)} needs` },
   'no-path': { sentence: ({ from, to }) => `${listNames(from)} can't reach ${to.length === 0 ? 'the other members' : listNames(to)}` },
+  targets: { sentence: ({ from, names }) => `${quote(from)} calls only ${listNames(names)}` },
+  'idle-targets': {
+    sentence: ({ name, names }) => `${listNames(names)} ${agree(names, 'is', 'are')} up, but cut off from what ${quote(name)} needs`,
+  },
   'dead-route': {
     sentence({ from, to, ends, cause }) {
       const route = `the route from ${quote(from)} to ${quote(to)}`;

@@ -85,9 +85,11 @@ export const recoveryFacts: FactTable<RecoveryFact> = {
   absent: { sentence: ({ names, reason }) => `meanwhile ${listNames(names)} ${agree(names, ...absences[reason])}` },
   freeze: { sentence: () => 'it waits for the pause to end, and longer if a failover starts' },
   'too-slow': {
-    sentence({ goal, takes, limit }) {
+    sentence({ goal, name, takes, limit }) {
       const [time, most] = formatApart(takes, limit, formatTime);
-      return `${takes === Infinity ? 'the outage has no time limit' : `it is down for ${time}`}, but its ${goal === 'rto' ? '`rto`' : 'downtime goal'} is ${most}`;
+      const subject = name === undefined ? 'it' : quote(name);
+      const unlimited = `the outage ${name === undefined ? '' : `of ${subject} `}has no time limit`;
+      return `${takes === Infinity ? unlimited : `${subject} is down for ${time}`}, but its ${goal === 'rto' ? '`rto`' : 'downtime goal'} is ${most}`;
     },
   },
   'too-lossy': {

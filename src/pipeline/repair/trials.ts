@@ -110,13 +110,13 @@ function isAbout(code: SystemCode, { findings }: CheckedSystem, span: Finding['s
   return contains(code.span, span) || findings.some((each) => each.span.uri === span.uri && each.span.start === span.start);
 }
 
-export function goalOf({ name }: System, { service, deployment, faultModel, code }: Finding): RepairGoal {
-  return { subject: service ?? deployment ?? name, faultModel: faultModel ?? null, code };
+export function goalOf({ name }: System, { service, deployment, caller, faultModel, code }: Finding): RepairGoal {
+  return { subject: service ?? deployment ?? caller ?? name, faultModel: faultModel ?? null, code };
 }
 
 /** Equal for the same problem in two versions. */
-export function keyOf({ code, service, deployment, faultModel, requirementIndex, outcomes }: Finding): string {
-  return `${code} ${service} ${deployment} ${faultModel} ${requirementIndex} ${outcomes}`;
+export function keyOf({ code, service, deployment, caller, faultModel, requirementIndex, outcomes }: Finding): string {
+  return `${code} ${service} ${deployment} ${caller} ${faultModel} ${requirementIndex} ${outcomes}`;
 }
 
 export function hasProblem({ errors, risks }: Version, problem: Finding): boolean {

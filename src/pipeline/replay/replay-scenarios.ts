@@ -121,6 +121,7 @@ class ReplayWriter {
       return draft ? [{ name: this.name, ...draft }] : [];
     }
     if (measure.kind === 'network') return this.network(measure);
+    if (measure.kind === 'downtime' && measure.calls) return [this.callerDowntime(measure, measure.calls)];
     const component = measure.kind === 'none' ? -1 : findComponent(this.system, measure.subject);
     if (measure.kind === 'none' || component < 0) return [];
     if ('attack' in measure && measure.attack) return this.attack(measure.attack);
@@ -158,6 +159,24 @@ class ReplayWriter {
       hasUncountedCopies: !measure.hasTakeovers && this.listTakeovers(component).length > 0,
       expectations: [`downtime(${writeSubject(this.system, subject)}) <= ${durationLiteral(limit)}`],
       limitNote: goal === null ? `The downtime limit of ${durationLiteral(limit)} is ${source}.` : undefined,
+    };
+  }
+
+  /** The run goes on until several calls have failed after the limit. A workload with a `limit` may be over after a warm-up. */
+  private callerDowntime({ subject, goal }: DurationMeasure, { metric, node, limit }: NonNullable<DurationMeasure['calls']>): Written {
+    const { workloads, traffic = [] } = this.system;
+    const calls = workloads.find(({ name }) => name === subject.name)?.calls ?? [];
+    const lines = [...calls, ...traffic.filter(({ workload }) => workload === subject.name)];
+    const pace = Math.max(...lines.map(({ rate, timeout, retries }) => (rate ? second / rate : 0) + (timeout ?? 0) * (retries + 1)));
+    const start = calls.some((call) => call.limit !== null) ? 0 : this.start + Math.max(...lines.map((line) => line.start));
+    return {
+      ...this.lasting(0),
+      start,
+      duration: start + Math.ceil((1.25 * limit + 3 * pace) / second + 5) * second,
+      seeds: 1,
+      options: [],
+      expectations: [`downtime(${metric}) <= ${durationLiteral(limit)} on ${node}`],
+      limitNote: goal === null ? `The downtime limit of ${durationLiteral(limit)} is dsys's choice.` : undefined,
     };
   }
 

@@ -1,7 +1,6 @@
 /* What checks say about routes that break, and that runs agree. */
 import { expect, test } from 'vitest';
 import { Engine } from '../../../src/analysis/engine/index.ts';
-import { cutOffWorkloads } from '../../../src/analysis/views/summary/cut-off-clients.ts';
 import { fileWith, replaysOf, resultsOf } from '../../support/replays.ts';
 
 const routed = (faults: string, lines: string) => `import Etcd from "dsys/products"

@@ -88,6 +88,8 @@ export function factSamples(count: number): Fact[] {
     ],
     'connected-share': [0.95, null].map((limit) => ({ share: 0.6322, limit })),
     'shifted-load': [{ names: ['cache[0]'], to: ['db'], rate: 45 }],
+    targets: [{ from: 'wallet', names: ['validator[2]'] }],
+    'idle-targets': [{ name: 'Site', names: ['web[0]'] }],
     'dead-route': (['hold', 'omission', { reroute: 40e9 }] as const).map((cause) => ({ from: 'a', to: 'c', ends: ['a', 'b'], cause })),
     'random-share': [{ share: 0.9939 }],
     'too-far': [
@@ -137,6 +139,7 @@ export function factSamples(count: number): Fact[] {
     'too-slow': [
       { goal: 'rto', takes: 20 * minute, limit: 5 * minute },
       { goal: 'downtime', takes: Infinity, limit: 30e9 },
+      { goal: 'rto', name: 'Web', takes: 40e9, limit: 5e9 },
     ],
     'too-lossy': [{ store: name, loses: 30e9, limit: 0 }],
     conflict: [[], ['nightly']].map((copies) => ({ copies, names: ['Shop', 'Search'].slice(0, some) })),

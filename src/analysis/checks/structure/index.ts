@@ -13,14 +13,12 @@ import { reroutedDisconnects } from './rerouted-disconnects.ts';
 import { silencedClients } from './silenced-clients.ts';
 import { splitDeployments } from './split-deployment.ts';
 import { unheardCallers } from './unheard-callers.ts';
-import { unreachableServices } from './unreachable-service.ts';
 import { unservedRoles } from './unserved-roles.ts';
 import { idleNodes, unusedZones } from './unused.ts';
 
 const checks: readonly ((system: System, withFixes: WithFixes) => Finding[])[] = [
   isolatedNodes,
   splitDeployments,
-  unreachableServices,
   latencyBeyondDelay,
   oversizedBudgets,
   emptyDeployments,

@@ -13,6 +13,8 @@ import { listRoutings, type RouteFailure } from './routings.ts';
 export function doubtDetours(outcome: RequirementOutcome, facts: Facts): RequirementOutcome {
   const { system, deployment, model } = facts;
   if (outcome.holds !== true || !deployment.goal || model === null) return outcome;
+  // Each `traffic` line is a caller, so the goal that it implies leaves dead routes to the callers' goal.
+  if (deployment.goal.load === 'implied') return outcome;
   const demands = outcome.used.includes('link_utilization') && deployment.goal.nodesText === null ? system.demands : undefined;
   const ends = outcome.figures ? deployment.members : [...new Set([...(demands?.from ?? []), ...(demands?.to ?? [])])];
   if (!mayChangeRoutes(system, ends, model)) return outcome;

@@ -1,11 +1,12 @@
 import type { Fact } from '../../../base/explanation/explanation.ts';
 import { formatShare } from '../../../base/units.ts';
-import type { Deployment } from '../../../language/model/system.ts';
+import type { Deployment, FaultModel } from '../../../language/model/system.ts';
 import type { BrokenRequirement } from '../../fixes/directions.ts';
 import type { FixDirection, FixTrials } from '../../fixes/fixes.ts';
 import { relayDirections } from '../../fixes/relay-fixes.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Figure, Scorecard } from '../../scorecard/scorecard.ts';
+import { callerGoal } from '../callers/index.ts';
 import { explainRequirements } from '../requirements/explain.ts';
 import { type RequirementScore, scoreRequirements } from '../requirements/scores.ts';
 import { addedLinkDirections, type NetworkViolation } from './added-links.ts';
@@ -49,9 +50,17 @@ export const networkGoal: GoalKind<Deployment, RequirementScore> = {
     });
     const { condition, text } = scores[0].requirement;
     const claim = condition.kind === 'given' ? 'stays connected' : `meets \`${text}\``;
-    sheet.remarks.claims.push(...met.map((where) => `${nameNetwork(deployment)} ${claim} ${where}`));
+    const claimed = deployment.goal?.load === 'implied' ? listMetCases(scores.filter(({ faults }) => isCarried(sheet.card, faults))) : met;
+    sheet.remarks.claims.push(...claimed.map((where) => `${nameNetwork(deployment)} ${claim} ${where}`));
   },
 };
+
+/** The load of links says little about `traffic` that dead routes lose. */
+function isCarried(card: Scorecard, model: FaultModel | null): boolean {
+  return card
+    .get(callerGoal, card.system)
+    .every(({ caller, faults, verdict }) => caller.callee !== null || faults !== model || verdict.kind === 'holds');
+}
 
 /** No constant is changed, since it may be the goal itself. */
 export function listLinkDirections(trials: FixTrials, _: BrokenRequirement, violation?: NetworkViolation): FixDirection[] {

@@ -26,6 +26,7 @@ export function elaborateAcceptedGaps({ name, members }: System, system: SystemC
   return members.flatMap((node) => {
     if (node.$type !== 'AcceptUnchecked') return [];
     requireReason(node, system);
+    if (listNamedWorkloads(node, members).length > 0) return [];
     const { item, scenario = null, reason: because } = node;
     if (scenario === null || scenarios.includes(scenario)) return [{ item, system: name, scenario, because, span: spanOf(node) }];
     const span = spanOfProperty(node, 'scenario');
@@ -34,6 +35,26 @@ export function elaborateAcceptedGaps({ name, members }: System, system: SystemC
     system.context.unknown('DS1267', span, `\`${name}\` has no scenario or exploration \`${scenario}\``, help);
     return [];
   });
+}
+
+/** Up to 0.7, the stop of a client was the gap `cut-off-clients`. The lines that accepted that gap accept the stop. */
+export function listAcceptedClients({ members }: System): Acceptance[] {
+  return members.flatMap((node) => {
+    if (node.$type !== 'AcceptUnchecked') return [];
+    const line = { outcome: 'stops', faultModel: null, because: node.reason, span: spanOf(node), wasGap: true } as const;
+    return listNamedWorkloads(node, members).map((deployment) => ({ ...line, deployment }));
+  });
+}
+
+function listNamedWorkloads({ item, scenario }: AcceptUnchecked, members: System['members']): string[] {
+  const words = item.replaceAll('`', '').replace(/\s+/g, ' ').trim();
+  const match = /^cut-off-clients(?: ?[:,] ?([^ .]+))?\.?$/.exec(words) ?? /^whether workload (\S+) keeps running\b/.exec(words);
+  if (match === null || scenario !== undefined) return [];
+  return listWorkloads(members).filter((name) => name === (match[1] ?? name));
+}
+
+function listWorkloads(members: System['members']): string[] {
+  return members.flatMap((member) => (member.$type === 'Workload' ? member.name : []));
 }
 
 export function requireReason(node: Accept | AcceptUnchecked | Assume | StepAcceptance, { context }: SystemContext): void {
@@ -53,6 +74,14 @@ function deploymentOf(node: Accept, system: SystemContext): string | null {
     system.context.use(span, service);
     if (node.outcome.name === 'stops') return service.name;
     system.context.error('DS1267', span, `\`${service.name}\` is a service, and only \`stops\` can be accepted for a service`, {
+      help: `Accept \`${node.outcome.name}\` for the deployment that causes it.`,
+    });
+    return null;
+  }
+  const isRun = system.deployments.some((run) => calledAs(run) === node.deployment || run.local === node.deployment);
+  if (!isRun && listWorkloads(system.node.members).includes(node.deployment)) {
+    if (node.outcome.name === 'stops') return node.deployment;
+    system.context.error('DS1267', span, `\`${node.deployment}\` is a workload, and only \`stops\` can be accepted for a workload`, {
       help: `Accept \`${node.outcome.name}\` for the deployment that causes it.`,
     });
     return null;

@@ -1,6 +1,5 @@
 /* Requests to a service take the same routes as the calls of an operation. */
 import { expect, test } from 'vitest';
-import { cutOffWorkloads } from '../../../../src/analysis/views/summary/cut-off-clients.ts';
 import { fileWith, replaysOf, resultsOf } from '../../../support/replays.ts';
 
 const direct = 'link nodes -- nodes with (latency: 1ms)';
@@ -70,7 +69,7 @@ test('a client needs a route to its service', () => {
   const text = systemWith(`link hub -- user + server  ${asService}  faults F { crash 1 of hub }`);
   const { shown } = replaysOf(text.replace('node hub', 'node hub (forwards: false)'));
   expect(shown.map(({ code }) => code)).toContain('DS2103');
-  expect(cutOffWorkloads(replaysOf(text).system, [])).toHaveLength(1);
+  expect(replaysOf(text).findings).toMatchObject([{ code: 'DS3902', caller: 'users' }]);
 });
 
 test('a detour that takes a failed server leaves the verdict open', () => {

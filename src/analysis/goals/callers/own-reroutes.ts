@@ -1,0 +1,86 @@
+import type { Finding } from '../../../base/finding.ts';
+import { gapId } from '../../../base/gap-names.ts';
+import { formatTime } from '../../../base/units.ts';
+import { breaksWith, harmsOf, holdsOn, leaveOpen, type Verdict } from '../../../base/verdict.ts';
+import { ifDecided } from '../../../base/work.ts';
+import type { Service } from '../../../language/model/service.ts';
+import type { FaultModel, System } from '../../../language/model/system.ts';
+import { tell } from '../../../output/words/findings.ts';
+import { type Course, Engine } from '../../engine/index.ts';
+import { boundReroute } from '../../facts/links.ts';
+import { acceptHead, narrowest, orAccept } from '../../harms/accept-lines.ts';
+import { explainTrigger } from '../../harms/trigger.ts';
+import { stopReplay, subjectAt } from '../../replay/replays.ts';
+import { maxBriefStop } from '../../rules/disruptions.ts';
+import type { GoalKind } from '../../scorecard/goal-kind.ts';
+import type { Score } from '../../scorecard/scorecard.ts';
+import { findDemand } from '../staying-up/cases.ts';
+import { shortenReroutes } from './fixes.ts';
+
+interface RerouteScore extends Score {
+  readonly faults: FaultModel;
+  readonly verdict: Verdict<Course, 'work-limit'>;
+}
+
+/** The nodes of a service call each other. Without a goal, their routes may lose messages for as long as those of any caller. */
+export const ownRerouteGoal: GoalKind<Service, RerouteScore> = {
+  noun: 'goal of rerouting within a minute',
+  isImplied: true,
+
+  score({ system, engine }, { index }) {
+    if (system.network.complete) return [];
+    return system.faultModels.flatMap((faults): RerouteScore | [] => {
+      const { limit, isExempt } = findDemand(system, index, faults.name);
+      return isExempt || limit !== null ? [] : { faults, part: '', verdict: judge(engine, index, faults) };
+    });
+  },
+
+  explain({ card: { system }, report, remarks }, service, scores) {
+    for (const { faults, verdict } of scores) {
+      const rest = ` is down for over a minute until routes avoid a failure: there are too many combinations of faults to try`;
+      if (verdict.kind === 'open') remarks.gaps.push({ id: gapId('work-limit'), lead: 'whether', rest, isLimit: true });
+      for (const course of harmsOf(verdict)) {
+        const finding = describeReroute(system, service, faults, course);
+        remarks.findings.push(finding);
+        report.remedies.push((trials) => {
+          const isFixed = (tried: System): boolean =>
+            judge(new Engine(tried), service.index, tried.faultModels[system.faultModels.indexOf(faults)]!).kind === 'holds';
+          const fixes = trials.withBudget('callers').find([{ candidates: shortenReroutes(trials.code, maxBriefStop), monotone: false }], isFixed);
+          if (fixes.length > 0) report.amend(finding, { fixes });
+        });
+      }
+    }
+  },
+};
+
+/** A longer `reroute` that only may stop the service is part of its failover time. */
+function judge(engine: Engine, service: number, faults: FaultModel): RerouteScore['verdict'] {
+  const isBrief = boundReroute(engine.system) <= maxBriefStop || engine.rerouteOf(service, faults) <= maxBriefStop;
+  if (isBrief || engine.assess(service, faults).stop !== null) return holdsOn(faults);
+  const found = ifDecided(() => ({ course: engine.findRerouteCourse(service, faults) }));
+  if (found === null) return leaveOpen('work-limit');
+  return found.course && found.course.time > maxBriefStop ? breaksWith(found.course) : holdsOn(faults);
+}
+
+function describeReroute(system: System, { name, index, nameSpan }: Service, model: FaultModel, course: Course): Finding {
+  const trigger = explainTrigger(system, model, course);
+  return {
+    code: 'DS3902',
+    severity: 'warning',
+    span: nameSpan,
+    ...tell({
+      subject: { kind: 'service', name },
+      outcome: { kind: 'outage', time: course.time, isBound: true },
+      trigger,
+      facts: [{ kind: 'step', step: 'reroute', names: [], takes: course.time }],
+    }),
+    service: name,
+    outcome: 'stops',
+    outcomes: ['stops'],
+    faultModel: model.name,
+    ...orAccept(`Lower \`reroute\` below ${formatTime(maxBriefStop)}`, acceptHead('stops', name, narrowest(system, model))),
+    figures: [course.time],
+    replay: stopReplay(system, subjectAt(system, index), model, course, course.time),
+    sharedCause: `${system.name} reroute ${course.time} ${JSON.stringify(trigger.faults)}`,
+  };
+}

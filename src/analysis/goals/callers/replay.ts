@@ -1,0 +1,32 @@
+import type { Measure, Replay } from '../../../base/replay.ts';
+import type { FaultModel, System } from '../../../language/model/system.ts';
+import { nodeNames } from '../../../language/model/text/node-names.ts';
+import type { CallerOutage } from '../../engine/index.ts';
+import { nameCaller } from '../../harms/caller-outage.ts';
+import type { Caller } from '../../needs/callers.ts';
+import { measureDowntime, subjectAt } from '../../replay/replays.ts';
+import { WitnessFaults } from '../../replay/witness-faults.ts';
+import type { OutageLimit } from './scores.ts';
+
+/** It measures the calls of the one node that is out. Runs send no `traffic`, but they know whether its route works. */
+export function replayOutage(system: System, caller: Caller, model: FaultModel, outage: CallerOutage, limit: OutageLimit): Replay {
+  const faults = new WitnessFaults(system, model).of(outage, outage.time < Infinity ? 'mttr' : 'late', 'silence');
+  return { faults, measure: measureCaller(system, caller, outage, limit), faultModel: model.name };
+}
+
+function measureCaller(system: System, caller: Caller, outage: CallerOutage, { time, goal }: OutageLimit): Measure {
+  const { workload, callee, line } = caller;
+  const subject = { kind: 'caller', name: nameCaller(system, caller, outage) } as const;
+  const [node = '', target] = nodeNames(system, [outage.from, ...outage.targets.slice(0, 1)]);
+  if (callee === null) return { kind: 'network', subject, expectations: [`stays_connected(${node} + ${target})`], isHarm: true };
+  const called = line?.operation ?? subjectAt(system, callee).name;
+  const hasOtherCalls = countCalled(system, subject.name) > 1;
+  const calls = { metric: `${workload}${hasOtherCalls ? `.${called}` : ''}`, node, limit: time };
+  return { ...measureDowntime(subject, outage.time, goal && time), calls };
+}
+
+function countCalled({ workloads, traffic = [] }: System, name: string): number {
+  const operations = workloads.find((each) => each.name === name)?.calls.map(({ operation }) => operation) ?? [];
+  const services = traffic.flatMap(({ workload, callee }) => (workload === name ? JSON.stringify(callee) : []));
+  return new Set([...operations, ...services]).size;
+}
