@@ -1,6 +1,7 @@
 /* The goals that `check` calculates, as lines of the scenarios to which they apply. Times are in ns. */
 
 import { findDemand } from '../analysis/goals/staying-up/cases.ts';
+import { listCallers } from '../analysis/needs/callers.ts';
 import { serviceGraphOf } from '../analysis/needs/service-graph.ts';
 import { findAllowedReroute } from '../analysis/rules/whole-network.ts';
 import { componentAt } from '../analysis/services/graph.ts';
@@ -119,7 +120,8 @@ function listServiceGoals(judged: Case, service: Service, { workloads }: Scenari
   const { system, model } = judged;
   const { stated, limit, isExempt } = findDemand(system, service.index, model?.name);
   const of = { service: service.index, name: service.name };
-  const mayStop = isExpected(judged, 'stops') || isAccepted(judged, 'stops', listNeeded(system, service));
+  const callers = listCallers(system).flatMap(({ workload, callee }) => (callee === service.index && workload) || []);
+  const mayStop = isExpected(judged, 'stops') || isAccepted(judged, 'stops', [...listNeeded(system, service), ...callers]);
   const goals: Expectation[] = [];
   const downSpan = stated ? (stated.limitedBy ?? stated.rtoSpan) : findDowntimeGoal(service, model?.name)?.span;
   if (limit !== null && downSpan && !mayStop && !isExpected(judged, stated ? 'recovery' : 'downtime'))

@@ -49,10 +49,11 @@ test.each([
   expect(JSON.stringify(checked.caveats).includes('omitting-relays')).toBe(isOpen);
 });
 
-test.each([1, 2])('one cut, and a client with %i links', (count) => {
-  const { system } = replaysOf(`system S { node user  node server (cpu: 1ms)  link user -- server with (count: ${count})
+test.each([1, 2])('one cut, and a client behind %i links', (count) => {
+  const { findings } = replaysOf(`system S { node user  node hub (forwards: true)  node server (cpu: 1ms)
+    link user -- hub  link hub -- server with (count: ${count})
     faults F { cut 1 of nodes }  service Ask { needs server }  workload w on user { call Ask with (rate: 20/s) } }`);
-  expect(cutOffWorkloads(system, [])).toHaveLength(2 - count);
+  expect(findings).toHaveLength(2 - count);
 });
 
 test.each([

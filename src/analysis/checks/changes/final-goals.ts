@@ -39,15 +39,18 @@ export function compareFinalGoals(
     }
     const sheet = createSheet(new CheckFindings(cards.now));
     goal.explain(sheet);
-    const { explanation, message = `${subject} misses its ${goal.noun}.` } =
-      sheet.remarks.findings.findLast(({ severity }) => severity === 'error') ?? {};
+    const error = sheet.remarks.findings.findLast(({ severity }) => severity === 'error');
+    const risks = sheet.remarks.findings.filter((finding) => finding.code === 'DS3902');
+    const risk = risks.findLast((finding) => !sheet.report.isAccepted(finding));
+    if (!error && !risk && risks.length > 0) continue;
+    const { explanation, severity = 'error', message = `${subject} misses its ${goal.noun}.` } = error ?? risk ?? {};
     const phase = { step: change.name, isDone: true };
     const told = explanation
       ? tell({ ...explanation, trigger: { ...explanation.trigger, phase } })
       : { message: `After \`${change.name}\`, ${message}` };
     missed.push({
       code: 'DS3950',
-      severity: 'error',
+      severity,
       span: change.nameSpan,
       ...told,
       help: 'Choose other members, zones or settings for the final state.',

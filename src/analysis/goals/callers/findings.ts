@@ -1,5 +1,6 @@
 import type { Finding } from '../../../base/finding.ts';
 import { formatTime, listed } from '../../../base/units.ts';
+import { displayName } from '../../../language/model/product.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { tell } from '../../../output/words/findings.ts';
@@ -8,9 +9,8 @@ import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { CallerOutage } from '../../engine/index.ts';
 import { acceptHead, narrowest, orAccept } from '../../harms/accept-lines.ts';
 import { explainCallerOutage, findReachedTargets } from '../../harms/caller-outage.ts';
-import type { Caller } from '../../needs/callers.ts';
+import { type Caller, listServers } from '../../needs/callers.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
-import { displayName } from '../../../language/model/product.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
 import { replayOutage } from './replay.ts';
 import type { OutageLimit } from './scores.ts';
@@ -21,7 +21,8 @@ const codes = { rto: 'DS3906', downtime: 'DS3904' } as const;
 export function describeOutage(system: System, caller: Caller, model: FaultModel, outage: CallerOutage, limit: OutageLimit): Finding {
   const { goal } = limit;
   const told = explainCallerOutage(system, caller, model, outage);
-  const missed = goal && ({ kind: 'too-slow', goal: goal.kind, name: goal.name, takes: outage.time, limit: limit.time, span: goal.span } as const);
+  const missed =
+    goal && ({ kind: 'too-slow', goal: goal.kind, name: goal.name, takes: outage.time, limit: limit.time, span: goal.span } as const);
   const name = caller.workload ?? system.deployments.find((each) => each.goal)!.called;
   return {
     ...(goal ? { code: codes[goal.kind], severity: 'error' } : { code: 'DS3902', severity: 'warning' }),
@@ -45,9 +46,12 @@ function advise(system: System, { line }: Caller, outage: CallerOutage, limit: O
   const [from] = nodeNames(system, [outage.from]);
   if (route) return `Keep the routes of \`${from}\` off the relays that can drop messages`;
   const { working, reached } = findReachedTargets(system, outage);
-  const hasOthers = line !== undefined && targets.length < system.deployments[line.deployment]!.members.length;
+  const hasOthers = line !== undefined && targets.length < listServers(system, line).length;
+  if (working.length === 0 && !hasOthers) return 'Let more nodes answer this call';
   if (working.length > reached.length || !hasOthers) return `Give \`${from}\` a second path`;
-  return line.isNearest && targets.length < line.targets.length ? 'Add `retries`, which go to the next nearest nodes' : 'Give this call more targets';
+  return line.isNearest && targets.length < line.targets.length
+    ? 'Add `retries`, which go to the next nearest nodes'
+    : 'Give this call more targets';
 }
 
 /** DS2103. DS2101 reports the clients that have no link at all. */
@@ -55,7 +59,10 @@ export function describeUnserved(system: System, { span, callee, line }: Caller,
   const graph = graphOf(system.network, system.nodes.length);
   const linked = outages.filter(({ from }) => graph.out[from]!.length + graph.in[from]!.length > 0);
   if (linked.length === 0) return [];
-  const clients = nodeNames(system, linked.map(({ from }) => from));
+  const clients = nodeNames(
+    system,
+    linked.map(({ from }) => from),
+  );
   const protocol = system.protocols[deploymentAt(system, callee!)?.protocol ?? -1];
   const answer = line ? `to \`${line.operation}\` of \`${displayName(protocol)}\`` : `from \`${system.services[callee!]!.name}\``;
   const hasPath = linked.every((outage) => findReachedTargets(system, outage).reached.length > 0);

@@ -15,7 +15,7 @@ import { type CallerOutage, Engine } from '../../engine/index.ts';
 import type { FixCandidate } from '../../fixes/candidates.ts';
 import type { FixTrials } from '../../fixes/fixes.ts';
 import { hasWrittenLinks, writeNewLinks } from '../../fixes/new-links.ts';
-import { type Caller, listCallers } from '../../needs/callers.ts';
+import { type Caller, listCallers, listServers } from '../../needs/callers.ts';
 import { judgeCaller, type OutageLimit } from './scores.ts';
 
 /** More links than this are a new design, and no quick fix. */
@@ -45,33 +45,45 @@ export function findCallerFixes(trials: FixTrials, caller: Caller, model: FaultM
 /** To half of the limit, which leaves time for a timeout and a retry. Only numbers that are written in a `link` line change. */
 export function shortenReroutes({ links }: SystemCode, limit: number): FixCandidate[] {
   const time = roundTo(limit / 2, 1);
-  const isLong = (name: string, value: Expression): boolean => name === 'reroute' && value.kind === 'literal' && Number(value.value) > limit;
+  const isLong = (name: string, value: Expression): boolean =>
+    name === 'reroute' && value.kind === 'literal' && Number(value.value) > limit;
   const long = links.flatMap(({ attributes }) => attributes.flatMap(({ name, value }) => (isLong(name, value) ? value : [])));
   if (long.length === 0) return [];
   const shortened = links.map((link) => ({
     ...link,
-    attributes: link.attributes.map((each) => (long.includes(each.value) ? { ...each, value: { ...each.value, value: time } as Expression } : each)),
+    attributes: link.attributes.map((each) =>
+      long.includes(each.value) ? { ...each, value: { ...each.value, value: time } as Expression } : each,
+    ),
   }));
   const text = durationLiteral(time);
   const edits = uniqueBy(long, ({ span }) => spanKey(span)).map(({ span }) => ({ span, text }));
   return [{ title: `Lower \`reroute\` to ${text}`, edits, cost: 1, key: `reroute ${text}`, overrides: { links: shortened } }];
 }
 
-/** Each group of members in turn, and more `retries` for `nearest`. */
+/** The groups of its targets, all groups that offer the operation, and more `retries` for `nearest`. */
 function addTargets(code: SystemCode, system: System, { line }: Caller): FixCandidate[] {
   const written = line && code.workloads.flatMap(({ calls }) => calls).find(({ span }) => spanKey(span) === spanKey(line.span));
   if (!line || !written?.target) return [];
   const rewrite = (changes: Partial<CallCode>): FixCandidate['overrides'] => {
-    const workloads = code.workloads.map((each) => ({ ...each, calls: each.calls.map((call) => (call === written ? { ...call, ...changes } : call)) }));
+    const workloads = code.workloads.map((each) => ({
+      ...each,
+      calls: each.calls.map((call) => (call === written ? { ...call, ...changes } : call)),
+    }));
     return { declarations: { workloads } };
   };
   const { span, type } = written.target;
-  const listGroups = (nodes: readonly number[]): string[] => [...new Set(nodes.map((node) => system.groups[system.nodes[node]!.group]!.name))];
+  const listGroups = (nodes: readonly number[]): string[] => [
+    ...new Set(nodes.map((node) => system.groups[system.nodes[node]!.group]!.name)),
+  ];
   const toExpression = (name: string): Expression => ({ kind: 'group', name, type: { kind: 'Set', of: { kind: 'Node' } }, span });
-  const { members } = system.deployments[line.deployment]!;
-  const wider = [listGroups(line.targets), listGroups(members)].map((groups): FixCandidate => {
+  const servers = listServers(system, line);
+  const offersAll = (groups: readonly string[]): boolean =>
+    system.nodes.every(({ index, group }) => !groups.includes(system.groups[group]!.name) || servers.includes(index));
+  const wider = [listGroups(line.targets), listGroups(servers)].filter(offersAll).map((groups): FixCandidate => {
     const nodes = groups.join(' + ');
-    const target = groups.map(toExpression).reduce((left, right) => ({ kind: 'binary', operator: '|', left, right, type: left.type, span }));
+    const target = groups
+      .map(toExpression)
+      .reduce((left, right) => ({ kind: 'binary', operator: '|', left, right, type: left.type, span }));
     return {
       title: `Send \`${line.operation}\` to ${line.isNearest ? 'the nearest' : 'any'} node of \`${nodes}\``,
       edits: [{ span, text: type.kind === 'Node' && !line.isNearest ? `any(${nodes})` : nodes }],

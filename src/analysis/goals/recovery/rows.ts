@@ -13,7 +13,17 @@ import { joined } from '../../wording/words.ts';
 
 /** One row for each fault model. */
 export function listRecoveryRows({ system, engine }: Scorecard, { index }: Service): RecoveryRow[] {
-  return system.faultModels.map((model) => recoveryRow(engine.graph, model, engine.assess(index, model).recovery as Recovery));
+  return system.faultModels.map((model) => {
+    const recovery = engine.assess(index, model).recovery as Recovery;
+    return addWaitOfCallers(recoveryRow(engine.graph, model, recovery), recovery, engine.waitOfCallers(index, model, Infinity));
+  });
+}
+
+/** The callers' own goal reports a wait that is too long. */
+function addWaitOfCallers(row: RecoveryRow, { goal, slowest }: Recovery, wait: number): RecoveryRow {
+  if (goal === null || wait <= slowest.time) return row;
+  const meetsGoal = wait <= (goal.rto ?? Infinity) && row.downtime.meetsGoal;
+  return { ...row, downtime: { ...timeFigure(wait, meetsGoal === 'undecided'), meetsGoal }, how: 'some callers get no answer' };
 }
 
 export function recoveryRow(graph: ServiceGraph, model: FaultModel, recovery: Recovery): RecoveryRow {
