@@ -10,6 +10,7 @@ import { boundReroute } from '../facts/links.ts';
 import { type Caller, type CallingNode, listCallers } from '../needs/callers.ts';
 import { nodesBehind } from '../needs/needed-nodes.ts';
 import { faultLengths, outlasting } from '../rules/fault-lengths.ts';
+import { leavesOf } from '../services/graph.ts';
 import type { FaultWitness } from './assessment.ts';
 import type { Engine } from './engine.ts';
 import { type DeadRoute, LostCalls } from './needs/lost-calls.ts';
@@ -43,6 +44,7 @@ export class CallerOutages {
   private readonly searches = new Map<FaultModel, Map<number, Lasting>>();
   private readonly withoutFaults = once((): UnservedCallers => new UnservedCallers(this.engine, null));
   private readonly byCallee = once(() => groupBy(listCallers(this.engine.system), ({ callee }) => callee));
+  private readonly needed = once(() => new Set(this.engine.graph.components.flatMap(({ needs }) => leavesOf(needs).nodes)));
 
   constructor(private readonly engine: Engine) {}
 
@@ -96,8 +98,12 @@ export class CallerOutages {
     const { engine } = this;
     const byTime = getOrInsert(this.searches, model, () => new Map<number, Lasting>());
     const { unserved, lost } = getOrInsert(byTime, least, (): Lasting => {
-      const { budgets } = outlasting(engine.system, model, least);
-      const lasting = { ...model, budgets: budgets.filter(({ kind }) => kind !== 'partition') };
+      const budgets = model.budgets.flatMap((budget): Budget | [] => {
+        // A paused relay still forwards, as in runs.
+        if (budget.kind === 'timing') return { ...budget, nodes: budget.nodes.filter((node) => this.needed().has(node)) };
+        return budget.kind === 'partition' ? [] : budget;
+      });
+      const lasting = outlasting(engine.system, { ...model, budgets }, least);
       return { unserved: new UnservedCallers(engine, lasting), lost: new LostCalls(engine.system, lasting, least) };
     });
     return unserved.findUnserved(caller) ?? lost.find(caller, engine.survivals.work);

@@ -3,7 +3,7 @@ import { WeakMemo } from '../../base/memo.ts';
 import { once } from '../../base/once.ts';
 import { type OutcomeName, outcomeNames, predicateOf } from '../../base/outcomes.ts';
 import { type Tone, tones } from '../../base/tone.ts';
-import { formatNumber, formatPause, formatRate } from '../../base/units.ts';
+import { formatNumber, formatPause, formatRate, listed } from '../../base/units.ts';
 import { mark } from '../../theory/node-marks.ts';
 import type { DuctedGraph } from '../../theory/paths/ducted-graph.ts';
 import { type Condition, componentAt, type Failures, hasWorkingSite, isMet, neededBy, type ServiceGraph } from './graph.ts';
@@ -13,6 +13,7 @@ import { fixedPauses, lastingIncident } from './timeline/incident.ts';
 import { wholeScopeOf } from './timeline/scope.ts';
 import { downtimeOf, type Timeline, timelineOf } from './timeline/timeline.ts';
 import { type ComponentState, Outage, type Shortfall, statesAcross } from './what-if.ts';
+import { listUnservedWorkloads } from './what-if-callers.ts';
 import type { AssessedOutage, MapRow, Rule, WhatIfMap } from './what-if-map.ts';
 
 export { type Tone, tones };
@@ -130,7 +131,7 @@ class Evaluation {
   }
 
   answerOf(row: MapRow): Answer {
-    const answer = this.withoutCopies(row);
+    const answer = this.withCallers(row, this.withoutCopies(row));
     const { graph } = this.map;
     const goal = this.goalOf(row.component);
     const mayRecover = graph.copies && !this.outage.isUp(row.component) && !this.selection.isByzantine && this.map.network === null;
@@ -145,6 +146,14 @@ class Evaluation {
       return { ...answer, tone: 'risk', text: `${text}, accepted loss` };
     const isGreener = verdict === 'open' && tones.indexOf(tone) > tones.indexOf('unknown');
     return isGreener ? { ...answer, tone: 'unknown', text: `${text}, goal not checked` } : { ...answer, tone, text };
+  }
+
+  private withCallers({ component }: MapRow, answer: Answer): Answer {
+    if (answer.tone === 'stops' || answer.tone === 'unsafe') return answer;
+    const failed = { nodes: this.failed, domains: this.failures.domains };
+    const names = listUnservedWorkloads(this.map, component, failed, this.outage.isNodeUp);
+    if (names.length === 0) return answer;
+    return { ...answer, tone: 'risk', text: `${answer.text}, but no answer for ${listed(names, 2)}`, isCause: true };
   }
 
   /** More failures can bring a faster standby into play, so the rules only judge a row that stays up. */

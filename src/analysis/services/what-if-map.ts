@@ -12,6 +12,12 @@ export interface WhatIfMap {
   readonly network: Omit<DuctedGraph, 'hosts'> | null;
   /** The nodes that pass nothing on for any row. */
   readonly hosts?: readonly number[];
+  /** The `call` lines whose clients can be left without a target, and the network on which they call. */
+  readonly callers?: {
+    readonly lines: readonly MapCalls[];
+    readonly network: Omit<DuctedGraph, 'hosts'>;
+    readonly hosts: readonly number[];
+  };
   /** Every component once, below the first one that needs it. */
   readonly rows: readonly MapRow[];
   /** The failure domains that are drawn as columns. They don't overlap. */
@@ -28,6 +34,14 @@ export interface WhatIfMap {
   readonly alreadyDown: readonly number[];
   /** For each kind of failure domain, the nodes that may be in any one of them. */
   readonly unplaced: Readonly<Record<string, readonly number[]>>;
+}
+
+/** Each client needs one of the targets. */
+export interface MapCalls {
+  readonly workload: string;
+  readonly callee: number;
+  readonly clients: readonly number[];
+  readonly targets: readonly number[];
 }
 
 export interface MapRow {

@@ -14,8 +14,8 @@ const harmNumbers: readonly string[] = [
  * Whether the finding names only one example of the failures that cause it. Its words depend on the order of the declarations, and
  * survival.ts compares all of these failures instead.
  */
-function isAboutFailures({ code, witness }: Finding): boolean {
-  return code === 'DS3901' || code === 'DS3905' || (code === 'DS3004' && witness?.kind === 'fault-set');
+function isAboutFailures({ code, caller, witness }: Finding): boolean {
+  return caller !== undefined || code === 'DS3901' || code === 'DS3905' || (code === 'DS3004' && witness?.kind === 'fault-set');
 }
 
 /**

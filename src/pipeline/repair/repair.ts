@@ -6,6 +6,7 @@ import type { Workspace } from '../../language/frontend/workspace.ts';
 import { getDeclaredName } from '../../language/model/alternative.ts';
 import type { RunReport, RunRequest } from '../api.ts';
 import { errorsIn } from '../check.ts';
+import { serveCallers } from './callers.ts';
 import type { RepairSteps } from './confirm.ts';
 import { findSharedConstants } from './importers.ts';
 import { addLinks } from './links.ts';
@@ -121,7 +122,7 @@ function describeInterrupted(system: string, problems: readonly Finding[]): Syst
 }
 
 function* repairProblems(subject: Subject, start: Version, shared: ReadonlySet<string>): RepairSteps<Repaired> {
-  const linked = yield* addLinks(subject, start);
+  const linked = (yield* serveCallers(subject, start)) ?? (yield* addLinks(subject, start));
   if (linked) {
     const rest = yield* repairSystem({ ...subject, text: linked.text }, shared);
     return { ...rest, repairs: [...linked.repairs, ...rest.repairs] };

@@ -4,7 +4,7 @@ import { endsOf } from '../../../language/model/network/link-id.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { graphOf } from '../../../theory/graphs/graph.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
-import type { Caller, CallingNode } from '../../needs/callers.ts';
+import { type Caller, type CallingNode, reachesAllMembers } from '../../needs/callers.ts';
 import { addCallers, callingNodes, mayLoseRelays } from '../../needs/needed-nodes.ts';
 import { componentAt, leavesOf } from '../../services/graph.ts';
 import type { CallerOutage } from '../caller-outages.ts';
@@ -26,8 +26,9 @@ export class UnservedCallers {
   ) {}
 
   /** For a callee that survives the faults. A node that is never served is left out, so that it hides no other. */
-  findUnserved({ callee, calls }: Caller): CallerOutage | null {
-    if (callee === null) return null;
+  findUnserved(caller: Caller): CallerOutage | null {
+    const { callee, calls } = caller;
+    if (callee === null || reachesAllMembers(this.engine.system, caller)) return null;
     for (const call of calls) {
       const breach = this.search(callee, call, true);
       if (breach && (hasFaults(breach.faults) || breach.cut))
@@ -46,8 +47,6 @@ export class UnservedCallers {
     const { engine, model } = this;
     const { system, graph } = engine;
     const { kind, members } = componentAt(graph, callee);
-    // Whichever members are left, it reaches them.
-    if (system.network.complete && members.length <= targets.length) return null;
     const { out, in: into } = graphOf(system.network, system.nodes.length);
     const key = `${callee} ${targets} ${callingNodes(graph).has(from) || members.includes(from) ? from : this.places()[from]} ${out[from]} ${into[from]}`;
     if (this.served.has(key)) return null;

@@ -34,7 +34,7 @@ export function describeOutage(system: System, caller: Caller, model: FaultModel
     faultModel: model.name,
     ...orAccept(advise(system, caller, outage, limit), acceptHead('stops', name, narrowest(system, model))),
     ...(hasFaults(outage.faults) && { witness: faultSetWitness(system, outage.faults) }),
-    ...(outage.time < Infinity && { figures: [outage.time] }),
+    ...(outage.time < Infinity && { numbers: { downtime: outage.time } }),
     replay: replayOutage(system, caller, model, outage, limit),
     sharedCause: `${system.name} ${caller.workload === null ? 'traffic' : 'callers'} ${goal?.name} ${outage.time} ${JSON.stringify(told.trigger.faults)}`,
   };

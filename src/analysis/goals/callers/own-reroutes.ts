@@ -45,7 +45,9 @@ export const ownRerouteGoal: GoalKind<Service, RerouteScore> = {
         report.remedies.push((trials) => {
           const isFixed = (tried: System): boolean =>
             judge(new Engine(tried), service.index, tried.faultModels[system.faultModels.indexOf(faults)]!).kind === 'holds';
-          const fixes = trials.withBudget('callers').find([{ candidates: shortenReroutes(trials.code, maxBriefStop), monotone: false }], isFixed);
+          const fixes = trials
+            .withBudget('callers')
+            .find([{ candidates: shortenReroutes(trials.code, maxBriefStop), monotone: false }], isFixed);
           if (fixes.length > 0) report.amend(finding, { fixes });
         });
       }
@@ -79,7 +81,7 @@ function describeReroute(system: System, { name, index, nameSpan }: Service, mod
     outcomes: ['stops'],
     faultModel: model.name,
     ...orAccept(`Lower \`reroute\` below ${formatTime(maxBriefStop)}`, acceptHead('stops', name, narrowest(system, model))),
-    figures: [course.time],
+    numbers: { downtime: course.time },
     replay: stopReplay(system, subjectAt(system, index), model, course, course.time),
     sharedCause: `${system.name} reroute ${course.time} ${JSON.stringify(trigger.faults)}`,
   };

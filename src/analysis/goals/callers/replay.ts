@@ -10,7 +10,11 @@ import type { OutageLimit } from './scores.ts';
 
 /** It measures the calls of the one node that is out. Runs send no `traffic`, but they know whether its route works. */
 export function replayOutage(system: System, caller: Caller, model: FaultModel, outage: CallerOutage, limit: OutageLimit): Replay {
-  const faults = new WitnessFaults(system, model).of(outage, outage.time < Infinity ? 'mttr' : 'late', 'silence');
+  // In a run, a silent attacker still forwards the messages of others.
+  const { byzantine, omitting } = outage.faults;
+  const relays = byzantine.filter((node) => !outage.targets.includes(node));
+  const dropping = { ...outage.faults, byzantine: byzantine.filter((node) => !relays.includes(node)), omitting: [...omitting, ...relays] };
+  const faults = new WitnessFaults(system, model).of({ ...outage, faults: dropping }, outage.time < Infinity ? 'mttr' : 'late', 'silence');
   return { faults, measure: measureCaller(system, caller, outage, limit), faultModel: model.name };
 }
 

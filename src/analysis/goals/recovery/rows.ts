@@ -23,7 +23,7 @@ export function listRecoveryRows({ system, engine }: Scorecard, { index }: Servi
 function addWaitOfCallers(row: RecoveryRow, { goal, slowest }: Recovery, wait: number): RecoveryRow {
   if (goal === null || wait <= slowest.time) return row;
   const meetsGoal = wait <= (goal.rto ?? Infinity) && row.downtime.meetsGoal;
-  return { ...row, downtime: { ...timeFigure(wait, meetsGoal === 'undecided'), meetsGoal }, how: 'some callers get no answer' };
+  return { ...row, downtime: { ...timeFigure(wait, meetsGoal === 'undecided'), meetsGoal }, how: 'its callers wait' };
 }
 
 export function recoveryRow(graph: ServiceGraph, model: FaultModel, recovery: Recovery): RecoveryRow {

@@ -10,6 +10,7 @@ import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Score } from '../../scorecard/scorecard.ts';
 import type { Sheet } from '../../scorecard/sheet.ts';
 import { longerFailover } from '../../wording/recovery-words.ts';
+import { ownRerouteGoal } from '../callers/own-reroutes.ts';
 import { findBriefStop, isJudgedByRecovery, listCases, listRiskyNeeds, stopVerdict } from './cases.ts';
 import { Stops } from './stops.ts';
 import { apartFrom, describeStopGap } from './words.ts';
@@ -33,7 +34,10 @@ export const stayingUpGoal: GoalKind<Service, StopScore> = {
   explain(sheet, service, scores) {
     const { card, remarks } = sheet;
     for (const { assessment } of scores) explainCase(sheet, service, assessment);
-    const survived = scores.flatMap(({ faults, verdict }) => (faults && verdict.kind === 'holds' ? faults.name : []));
+    const rerouted = card.get(ownRerouteGoal, service).flatMap(({ faults, verdict }) => (verdict.kind === 'holds' ? [] : faults));
+    const survived = scores.flatMap(({ faults, verdict }) =>
+      faults && verdict.kind === 'holds' && !rerouted.includes(faults) ? faults.name : [],
+    );
     if (survived.length === 0) return;
     remarks.claims.push(`stays up under ${listed(survived)}${apartFrom(listRiskyNeeds(card, service), findBriefStop(card, service))}`);
   },

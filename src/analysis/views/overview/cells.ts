@@ -2,11 +2,14 @@ import type { Finding } from '../../../base/finding.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { isLoss, type OutcomeName, outcomeNames, outcomes as outcomeTable, worstOutcomesFirst } from '../../../base/outcomes.ts';
 import { formatSpacedHours, formatSpacedTime } from '../../../base/units.ts';
+import { harmsOf } from '../../../base/verdict.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
 import { type Course, Engine, type FaultWitness, type Harm, type LostData, type Recovery, witnessOf } from '../../engine/index.ts';
 import { mentioned } from '../../facts/mentions.ts';
+import { callerGoal } from '../../goals/callers/index.ts';
+import { judgeCaller } from '../../goals/callers/scores.ts';
 import { goalKinds } from '../../goals/index.ts';
 import { describeGoal, isGoalCase } from '../../goals/network/cells.ts';
 import { recoveryRow } from '../../goals/recovery/rows.ts';
@@ -64,7 +67,24 @@ export class Cells {
     const deployment = deploymentAt(this.engine.system, component);
     if (deployment?.goal) return this.goalCell(component, deployment, cases);
     const cell = this.recoveryCell(component, cases) ?? this.harmCell(component, cases, isPlain);
-    return cases.flatMap((faults) => this.listMissedCells(component, faults, cell)).reduce(worseCell, cell);
+    const worst = cases.flatMap((faults) => this.listMissedCells(component, faults, cell)).reduce(worseCell, cell);
+    return this.withCallers(component, cases, worst);
+  }
+
+  /** Names the first caller that these faults put out. That is the row's own problem only if it misses a goal. */
+  private withCallers(component: number, cases: readonly FaultCase[], cell: OverviewCell): OverviewCell {
+    if (cell.outcomes.includes('stops') || cell.status === 'unsafe') return cell;
+    for (const { caller, faults: declared, limit, verdict } of this.card.get(callerGoal, this.engine.system)) {
+      if (caller.callee !== component || declared === null || verdict.kind !== 'breaks') continue;
+      for (const faults of cases.filter((each) => each.declared === declared)) {
+        const [outage] = harmsOf(judgeCaller(this.engine, caller, faults.model, limit));
+        if (!outage) continue;
+        const text = `${cell.text}, but \`${caller.workload}\` is down${outage.time < Infinity ? ` ${formatSpacedTime(outage.time)}` : ''}`;
+        const { isAccepted } = acceptanceOf(this.card.acceptances, caller.workload!, ['stops'], [declared.name]);
+        return { ...cell, text, failure: this.failureOf(component, faults, outage), ...(limit.goal && { status: 'stops', isAccepted }) };
+      }
+    }
+    return cell;
   }
 
   /** What a cell turns into for each goal that its faults miss. */

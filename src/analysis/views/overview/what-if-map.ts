@@ -1,4 +1,5 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import { type OutcomeName, outcomeNames } from '../../../base/outcomes.ts';
 import { isDomain } from '../../../language/model/domains.ts';
 import { networkOf } from '../../../language/model/network/carriers.ts';
@@ -12,6 +13,7 @@ import { pauseSignatures, unknownPauses } from '../../facts/pause-times.ts';
 import { isOnlyAcceptedLoss } from '../../goals/recovery/rows.ts';
 import { findDemand } from '../../goals/staying-up/cases.ts';
 import { unmodelledText } from '../../harms/gap-words.ts';
+import { listCallers, reachesAllMembers } from '../../needs/callers.ts';
 import { addCallers, isShaped, nodesOf } from '../../needs/needed-nodes.ts';
 import { serviceGraphOf } from '../../needs/service-graph.ts';
 import { pausesAfter } from '../../needs/what-if.ts';
@@ -21,7 +23,7 @@ import { componentAt, leavesOf, type ServiceGraph } from '../../services/graph.t
 import { uncheckedGoal } from '../../services/unchecked-goal.ts';
 import { Outage } from '../../services/what-if.ts';
 import type { AssessedOutage, GoalFigure } from '../../services/what-if-map.ts';
-import { type MapRow, maxColumns, type Pauses, uncheckedRule, type WhatIfMap } from '../../services/what-if-map.ts';
+import { type MapCalls, type MapRow, maxColumns, type Pauses, uncheckedRule, type WhatIfMap } from '../../services/what-if-map.ts';
 import type { ServiceSummary } from '../summary/service-summary.ts';
 import type { CheckResults, Problem } from './cells.ts';
 import { Cells } from './cells.ts';
@@ -58,7 +60,7 @@ export function whatIfMapOf(input: CheckResults, overviewRows: readonly Overview
       ? { ...judged, byzantineRules: [...byzantineRules, uncheckedRule('unsafe', row.nodes)] }
       : judged;
   });
-  return { ...outline, ...(isShaped(system) && describeNetwork(addCallers(system, graph))), rows };
+  return { ...outline, ...(isShaped(system) && describeNetwork(addCallers(system, graph))), ...describeCallers(system), rows };
 }
 
 /** A map that has all parts in their places, and says of each that it is not checked. Throws OutOfWork. */
@@ -140,6 +142,18 @@ function findOwnHosts(system: System, deployment: Deployment | undefined): Pick<
 function describeNetwork(system: System): Pick<WhatIfMap, 'network' | 'hosts'> {
   const { hosts, ...network } = buildDuctedGraph(system);
   return { network, ...(hosts && { hosts: marked(hosts) }) };
+}
+
+function describeCallers(system: System): Pick<WhatIfMap, 'callers'> {
+  const lines = listCallers(system).flatMap((caller): MapCalls[] => {
+    const { workload, callee } = caller;
+    if (workload === null || callee === null || reachesAllMembers(system, caller)) return [];
+    const alike = [...groupBy(caller.calls, ({ targets }) => `${targets}`).values()];
+    return alike.map((calls) => ({ workload, callee, clients: calls.map(({ from }) => from), targets: calls[0]!.targets }));
+  });
+  if (lines.length === 0) return {};
+  const { hosts, ...network } = buildDuctedGraph(system);
+  return { callers: { lines, network, hosts: hosts ? marked(hosts) : [] } };
 }
 
 /** With more zones, or more classes of nodes, the rules answer for each of them. */
