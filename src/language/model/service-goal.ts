@@ -1,11 +1,16 @@
 import type { Span } from '../../base/source.ts';
 import type { Statistic } from './builtins/metrics.ts';
 import { statistics } from './builtins/metrics.ts';
+import type { Expression } from './code.ts';
+import type { Metric } from './metric.ts';
 
 /** A statistic is of the latency. `requires success >= …` limits the share of `failures`. */
 export type LoadMetric = Statistic | 'utilization' | 'failures';
 
-/** A `requires` line that `check` calculates for a service. Times are in ns. */
+/** Some calls to a service or deployment, as the metric that runs measure for their downtime. */
+export type Calls = Extract<Metric, { service: number } | { operation: string }>;
+
+/** A `requires` line that `check` calculates for a service or deployment. Times are in ns. */
 export interface Goal<Limit = number> {
   readonly measure: 'availability' | 'downtime' | LoadMetric;
   /** The last value that meets the goal, which after `<` or `>` is just short of the written one. */
@@ -14,6 +19,8 @@ export interface Goal<Limit = number> {
   readonly isStrict?: true;
   /** The names after `under`. Without them, it covers each fault model that the service must survive. */
   readonly faultModels?: readonly string[];
+  /** Set if the line names an operation, a workload or some nodes. The outages of those callers then count too. */
+  readonly calls?: Limit extends number ? Calls : Expression;
   /** The whole line. */
   readonly span: Span;
 }

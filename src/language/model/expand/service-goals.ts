@@ -2,18 +2,22 @@ import { checked } from '../attributes.ts';
 import { type Bounds, bounds } from '../bounds.ts';
 import { metricTable } from '../builtins/metrics.ts';
 import type { Expression } from '../code.ts';
-import { type Goal, isLatency } from '../service-goal.ts';
+import { type Calls, type Goal, isLatency } from '../service-goal.ts';
+import { chooseCallers } from './chosen-callers.ts';
 import type { ExpandContext } from './context.ts';
 
 /** By how much `<` and `>` exclude the limit: more than rounding errors, and less than anything that is printed. */
 const strictMargins = { share: 1e-12, ns: 0.25 };
 
-export function expandGoal(context: ExpandContext, code: Goal<Expression>): Goal | null {
+export function expandGoal(context: ExpandContext, { calls, ...code }: Goal<Expression>): Goal | null {
   const { measure, limit: written } = code;
   const limit = context.number(written);
   if (limit === undefined || !checked(context, nameMetric(measure), limit, findBounds(code), written.span, written.type)) return null;
   const stated = measure === 'failures' ? 1 - limit : limit;
-  return { ...code, limit: code.isStrict ? excludeLimit(measure, stated) : stated };
+  const goal = { ...code, limit: code.isStrict ? excludeLimit(measure, stated) : stated };
+  if (!calls) return goal;
+  const chosen = chooseCallers(context, calls, []);
+  return chosen?.kind === 'metric' ? { ...goal, calls: chosen.metric as Calls } : null;
 }
 
 function nameMetric(measure: Goal['measure']): string {
