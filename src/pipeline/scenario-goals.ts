@@ -1,6 +1,7 @@
 /* The goals that `check` calculates, as lines of the scenarios to which they apply. Times are in ns. */
 
 import { findDemand } from '../analysis/goals/staying-up/cases.ts';
+import { listOwners } from '../analysis/needs/goal-owners.ts';
 import { serviceGraphOf } from '../analysis/needs/service-graph.ts';
 import { findAllowedReroute } from '../analysis/rules/whole-network.ts';
 import { componentAt } from '../analysis/services/graph.ts';
@@ -17,8 +18,16 @@ import { excessOf } from '../language/model/fault-budget.ts';
 import type { Metric, NetworkMetric } from '../language/model/metric.ts';
 import { measuredNames, type NetworkGoalCode } from '../language/model/network-goal.ts';
 import type { Expectation, FaultAction, Scenario } from '../language/model/scenario.ts';
-import { listOwnServices, type Service } from '../language/model/service.ts';
-import { covers, findDowntimeGoal, isLatency, type LoadGoal, listLoadGoals } from '../language/model/service-goal.ts';
+import { type GoalOwner, goalUnder, listOwnServices, type Service } from '../language/model/service.ts';
+import {
+  type Calls,
+  covers,
+  findDowntimeGoal,
+  isLatency,
+  type LoadGoal,
+  listGoals,
+  listLoadGoals,
+} from '../language/model/service-goal.ts';
 import { spanKey } from '../language/model/span-key.ts';
 import type { FaultModel, System } from '../language/model/system.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
@@ -59,6 +68,7 @@ export function listScenarioGoals(code: SystemCode, system: System, scenario: Sc
   const judged: Case = { code, system, model };
   const goals = [
     ...(actions.some(delaysLinks) ? [] : listNetworkGoals(judged)),
+    ...listOwners(system).flatMap((owner) => listDowntimeGoals(judged, owner, scenario)),
     ...listOwnServices(system).flatMap((service) => listServiceGoals(judged, service, scenario)),
   ];
   const stated = new Set(expectations.flatMap(listMetricTexts));
@@ -115,18 +125,37 @@ function toMetrics({ requirement, nodes, nodesText, clauses: texts }: NetworkGoa
   });
 }
 
+/** One line for the service or deployment itself, and one for each choice of its calls. */
+function listDowntimeGoals(judged: Case, owner: GoalOwner, { workloads }: Scenario): Expectation[] {
+  const { system, model } = judged;
+  if (owner.goals.length === 0 && !owner.survives) return [];
+  if (findDemand(system, owner.index, model?.name).isExempt || mayStop(judged, owner)) return [];
+  const { index: service, name } = owner;
+  const own = { ...owner, goals: owner.goals.filter(({ calls }) => !calls) };
+  const stated = goalUnder(own, model?.name);
+  const downtime = findDowntimeGoal(own, model?.name);
+  const limit = stated?.rto ?? downtime?.limit;
+  const span = stated ? (stated.limitedBy ?? stated.rtoSpan) : downtime?.span;
+  const ofCalls = listGoals(owner, 'downtime').filter((goal) => goal.calls && covers(goal, model?.name) && workloads === 'all');
+  if (isExpected(judged, stated ? 'recovery' : 'downtime')) return [];
+  return [
+    ...(limit !== undefined && span ? [compare({ kind: 'downtime', service, name }, limit, span)] : []),
+    ...ofCalls.map((goal) => compare(goal.calls as Calls, goal.limit, goal.span)),
+  ];
+}
+
+function mayStop(judged: Case, owner: GoalOwner): boolean {
+  return isExpected(judged, 'stops') || isAccepted(judged, 'stops', listNeeded(judged.system, owner));
+}
+
 function listServiceGoals(judged: Case, service: Service, { workloads }: Scenario): Expectation[] {
   const { system, model } = judged;
-  const { stated, limit, isExempt } = findDemand(system, service.index, model?.name);
+  const { stated, isExempt } = findDemand(system, service.index, model?.name);
   const of = { service: service.index, name: service.name };
-  const mayStop = isExpected(judged, 'stops') || isAccepted(judged, 'stops', listNeeded(system, service));
   const goals: Expectation[] = [];
-  const downSpan = stated ? (stated.limitedBy ?? stated.rtoSpan) : findDowntimeGoal(service, model?.name)?.span;
-  if (limit !== null && downSpan && !mayStop && !isExpected(judged, stated ? 'recovery' : 'downtime'))
-    goals.push(compare({ ...of, kind: 'downtime' }, limit, downSpan));
   if (stated && !isExpected(judged, 'recovery') && !isAccepted(judged, 'lost_writes', [service.name]))
     goals.push(compare({ ...of, kind: 'lost_data' }, stated.rpo ?? 0, stated.span));
-  if (workloads !== 'all' || mayStop || isExpected(judged, 'load')) return goals;
+  if (workloads !== 'all' || mayStop(judged, service) || isExpected(judged, 'load')) return goals;
   const isLeftOut = isExempt || (service.survives !== undefined && stated === null);
   const applies = (goal: LoadGoal): boolean => !model || (goal.faultModels ? covers(goal, model.name) : !isLeftOut);
   const strictestFirst = listLoadGoals(service)
@@ -140,7 +169,7 @@ function listServiceGoals(judged: Case, service: Service, { workloads }: Scenari
 }
 
 /** The names of a service and of all that it relies on. */
-function listNeeded(system: System, { index, name }: Service): string[] {
+function listNeeded(system: System, { index, name }: GoalOwner): string[] {
   const graph = ifDecided(() => serviceGraphOf(system));
   return [name, ...(graph ? [...reliedOnBy(graph, [index])].map((component) => componentAt(graph, component).name) : [])];
 }

@@ -1,6 +1,7 @@
 import { groupBy } from '../../base/group-by.ts';
 import { covers, type Goal } from '../../language/model/service-goal.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
+import { callsText } from '../../language/model/text/metric-text.ts';
 import type { Figure } from '../scorecard/scorecard.ts';
 
 export interface GoalLimit<Measure extends Goal['measure'] = Goal['measure']> extends Figure {
@@ -22,6 +23,11 @@ export function listGoalLimits<Measure extends Goal['measure']>(
       return value === Infinity ? [] : { faults, part, value, isInherited: faults !== null && value === findLimit(null) };
     });
   });
+}
+
+/** " for `users on eu`". Empty for a goal about a whole service or deployment. */
+export function describeCalls({ calls }: Pick<Goal, 'calls'>): string {
+  return calls ? ` for \`${callsText(calls)}\`` : '';
 }
 
 export function describeFaults({ faults }: Figure): string {

@@ -3,6 +3,7 @@ import { isAmong } from '../../language/model/callers.ts';
 import { type Calls, covers, listGoals } from '../../language/model/service-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import { type Caller, listCallers } from './callers.ts';
+import { ownerAt } from './goal-owners.ts';
 import { componentOf, deploymentAt } from './service-graph.ts';
 
 /* Which callers a goal on an operation, a workload or some nodes is about. */
@@ -14,11 +15,19 @@ export function listChosenCallers(system: System, calls: Calls): Caller[] {
     .filter((caller) => caller.calls.length > 0);
 }
 
+/** False if the callers have direct links to every node of their callee, so that it serves them whenever it is up. */
+export function mayLoseCallee(system: System, calls: Calls): boolean {
+  return listChosenCallers(system, calls).some((caller) => {
+    const members = deploymentAt(system, caller.callee ?? -1)?.members;
+    if (!system.network.complete || system.faultModels.some(({ cuts }) => cuts) || !members) return true;
+    return caller.calls.some(({ targets }) => members.some((member) => !targets.includes(member)));
+  });
+}
+
 /** A caller without the nodes whose outages under this fault model such a goal for downtime judges. */
 export function dropLimitedCalls(system: System, caller: Caller, model: string | undefined): Caller {
   if (caller.callee === null) return caller;
-  const { goals = [] } = deploymentAt(system, caller.callee) ?? system.services[caller.callee] ?? {};
-  const limited = listGoals({ goals }, 'downtime').flatMap((goal) => (covers(goal, model) && goal.calls) || []);
+  const limited = listGoals(ownerAt(system, caller.callee), 'downtime').flatMap((goal) => (covers(goal, model) && goal.calls) || []);
   if (limited.length === 0) return caller;
   return { ...caller, calls: caller.calls.filter(({ from }) => !limited.some((calls) => isChosen(system, calls, caller, from))) };
 }

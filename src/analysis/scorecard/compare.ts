@@ -66,6 +66,10 @@ export class Comparison<Subject> {
     readonly survival: Trend | null = null,
   ) {}
 
+  about<Other>(subject: Versions<Other>): Comparison<Other> {
+    return new Comparison(this.cards, subject, this.models, this.survival);
+  }
+
   /** A score that is gone counts as open. */
   findWorseScores(kind: Scorer<Subject>): Counterparts<Score>[] {
     const pairs = this.pair((card, subject) => card.get(kind, subject).filter(({ isRedundant }) => !isRedundant));

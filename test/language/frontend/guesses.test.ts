@@ -91,6 +91,9 @@ const accepted = {
     'requires p99(latency(Submit)) <= 1s under F',
     'requires p99(latency(Api)) < 1s',
     'requires availability(Api) >= 99.9%',
+    'requires availability(db) >= 99.9%',
+    'requires availability(writers) >= 99.9%',
+    'requires downtime(Submit) <= 5s on app',
     'requires throughput(Submit) >= 1/s',
     'requires lost_writes(Submit) == 0',
     'requires stays_connected(server) under F',
@@ -121,7 +124,6 @@ const refused = [
   ['scenario', 'at 5s crash(server[0], recovers: true)', 'for: 10s'],
   ['scenario', 'at 5s restart(server[0])', 'crash(server[0], for: 10s)'],
   ['scenario', 'expect availability(Api) >= 99%', 'requires availability'],
-  ['system', 'requires availability(db) >= 99.9%', 'service Front'],
 ];
 
 function listErrors(place: string, guess: string) {

@@ -37,13 +37,17 @@ export class Clusters {
   private readonly data = new Map<number, ReadonlySet<number>>();
   private readonly services: readonly number[];
 
-  /** @param keepsWhole whether to leave each service in one piece, as under a partition, where its needs must meet on one side. */
+  /**
+   * @param keepsWhole whether to leave each service in one piece, as under a partition, where its needs must meet on one side.
+   * @param deployments if given, each takes the place of a service with that one need, and no other service counts.
+   */
   constructor(
     readonly graph: ServiceGraph,
     private readonly keepsWhole: boolean,
+    deployments?: readonly number[],
   ) {
     this.index = graphIndexOf(graph);
-    this.services = [...graph.components.keys()].filter((component) => this.isService(component));
+    this.services = deployments ?? [...graph.components.keys()].filter((component) => this.isService(component));
   }
 
   of(service: number): readonly Cluster[] {
@@ -122,7 +126,7 @@ export class Clusters {
     return getOrInsert(this.parts, service, () => {
       const { needs, prefers, startsAfter } = componentAt(this.graph, service);
       const staysWhole = this.keepsWhole || startsAfter.length > 0 || this.canFailLate(service) || this.cyclic().has(service);
-      if (staysWhole) return { needed: [this.wholeOf(service)], preferred: [] };
+      if (staysWhole || !this.isService(service)) return { needed: [this.wholeOf(service)], preferred: [] };
       const [hard, soft] = [needs.map((line) => this.partsIn(line)), prefers.map((line) => this.partsIn(line))];
       return {
         needed: [...new Set(hard.flatMap(({ needed }) => needed))],

@@ -3,12 +3,14 @@ import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
 import type { Replay } from '../../../base/replay.ts';
 import { formatRatio, formatSpacedTime, formatUptime } from '../../../base/units.ts';
-import type { Service } from '../../../language/model/service.ts';
+import type { GoalOwner } from '../../../language/model/service.ts';
 import type { Goal } from '../../../language/model/service-goal.ts';
 import { tell } from '../../../output/words/findings.ts';
 import { listNames } from '../../../output/words/grammar.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
 import type { Engine } from '../../engine/index.ts';
+import { nameComponent } from '../../harms/breach.ts';
+import { identifyOwner } from '../../needs/goal-owners.ts';
 import { foldNodeNames } from '../../services/chain-facts.ts';
 import type { ServiceGraph } from '../../services/graph.ts';
 import { componentAt } from '../../services/graph.ts';
@@ -34,13 +36,14 @@ export function allowanceText(goal: number): string {
 
 /** DS3903: the service is down for longer than its availability goal allows. */
 export function availabilityFinding(
-  { graph }: Engine,
+  engine: Engine,
   causes: readonly YearlyCause[],
-  service: Service,
+  service: GoalOwner,
   { limit, span }: Goal,
   down: Interval,
   isComplete: boolean,
 ): Finding {
+  const { system, graph } = engine;
   const allowed = (1 - limit) * yearNs;
   const [external] = causes.flatMap(({ failures: { components = [], nodes = [] }, time }) =>
     components.length === 1 && nodes.length === 0 && time > allowed ? components : [],
@@ -66,13 +69,13 @@ export function availabilityFinding(
     severity: 'error',
     span,
     ...tell({
-      subject: { kind: 'service', name: service.name },
+      subject: nameComponent(engine, service.index),
       outcome: { kind: 'missed-goal', goals: ['availability'] },
       trigger: noTrigger,
       facts: reason ? [reason, total] : [total],
       asides: smaller,
     }),
-    service: service.name,
+    ...identifyOwner(system, service),
     why: 'Yearly downtime is the time during which a need is down, plus the failovers. Nodes and zones are assumed to fail independently.',
     help,
     replay: yearlyReplay,

@@ -2,7 +2,7 @@ import { type GapId, gapId } from '../../../base/gap-names.ts';
 import { formatRatio, listed } from '../../../base/units.ts';
 import { gapsOf } from '../../../base/verdict.ts';
 import { ifDecided } from '../../../base/work.ts';
-import type { Service } from '../../../language/model/service.ts';
+import type { GoalOwner } from '../../../language/model/service.ts';
 import { type Goal, listGoals } from '../../../language/model/service-goal.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
 import { YearlyDowntime } from '../../engine/index.ts';
@@ -14,6 +14,7 @@ import type { GapItem, Sheet } from '../../scorecard/sheet.ts';
 import { hasManyServices } from '../../scorecard/units/units.ts';
 import { nameOf } from '../../wording/service-words.ts';
 import { UncountedOutages } from '../downtime/uncounted-outages.ts';
+import { describeCalls } from '../limits.ts';
 import { listCases } from '../staying-up/cases.ts';
 import { Stops } from '../staying-up/stops.ts';
 import { riskedStopsOf } from '../staying-up/words.ts';
@@ -28,25 +29,17 @@ interface AvailabilityScore extends ScoreKey, Availability {
 const noun = 'availability goal';
 
 /** `requires availability >= …` */
-export const availabilityGoal: GoalKind<Service, AvailabilityScore> = {
+export const availabilityGoal: GoalKind<GoalOwner, AvailabilityScore> = {
   noun,
   listLimits,
 
   score(card, service) {
-    const judge = (goal: Goal): Availability => availabilityOf(card.engine, card.use(YearlyDowntime), service.index, goal.limit);
+    const judge = (goal: Goal): Availability => availabilityOf(card.engine, card.use(YearlyDowntime), service.index, goal);
     return listGoals(service, 'availability').map((goal) => ({ faults: null, part: '', goal, ...judge(goal) }));
   },
 
-  explain(sheet, service, [score]) {
-    if (score === undefined) return;
-    const { card, remarks } = sheet;
-    const { verdict, down, goal } = score;
-    const yearly = card.use(YearlyDowntime);
-    const missing = yearly.missingDomains(service.index);
-    remarks.perfectZones.push(...yearly.perfectDomains(service.index).filter((domain) => !missing.includes(domain)));
-    remarks.gaps.push(...gapsOf(verdict).map((gap) => describeGap(card, service, gap)));
-    if (verdict.kind === 'breaks') explainMiss(sheet, service, score);
-    if (verdict.kind === 'holds') remarks.claims.push(`is ${yearlyText(down, true)}, which meets its goal of ${formatRatio(goal.limit)}`);
+  explain(sheet, service, scores) {
+    for (const score of scores) explainScore(sheet, service, score);
   },
 
   measure(card, service) {
@@ -57,15 +50,29 @@ export const availabilityGoal: GoalKind<Service, AvailabilityScore> = {
 
   /** `diff` shows the yearly downtime of every service and deployment, with or without a goal. */
   describeChanges(comparison) {
-    return comparison.findLaxerLimits(listLimits).map((limit) => describeLimit(noun, limit, (down) => formatRatio(1 - down)));
+    return comparison
+      .findLaxerLimits(listLimits)
+      .map((limit) => describeLimit(`${noun}${limit.old.part}`, limit, (down) => formatRatio(1 - down)));
   },
 };
 
-function listLimits(_: Scorecard, service: Service): Figure[] {
-  return listGoals(service, 'availability').map(({ limit }) => ({ faults: null, part: '', value: 1 - limit }));
+function listLimits(_: Scorecard, service: GoalOwner): Figure[] {
+  return listGoals(service, 'availability').map((goal) => ({ faults: null, part: describeCalls(goal), value: 1 - goal.limit }));
 }
 
-function explainMiss({ card, report, remarks }: Sheet, service: Service, { goal, down, isComplete }: AvailabilityScore): void {
+function explainScore(sheet: Sheet, service: GoalOwner, score: AvailabilityScore): void {
+  const { card, remarks } = sheet;
+  const { verdict, down, goal } = score;
+  const yearly = card.use(YearlyDowntime);
+  const missing = yearly.missingDomains(service.index);
+  remarks.perfectZones.push(...yearly.perfectDomains(service.index).filter((domain) => !missing.includes(domain)));
+  remarks.gaps.push(...gapsOf(verdict).map((gap) => describeGap(card, service, gap)));
+  if (verdict.kind === 'breaks') explainMiss(sheet, service, score);
+  if (verdict.kind !== 'holds') return;
+  remarks.claims.push(`is ${yearlyText(down, true)}, which meets its goal of ${formatRatio(goal.limit)}${describeCalls(goal)}`);
+}
+
+function explainMiss({ card, report, remarks }: Sheet, service: GoalOwner, { goal, down, isComplete }: AvailabilityScore): void {
   const yearly = card.use(YearlyDowntime);
   const cause = listCases(card, service).find(({ stop }) => {
     if (stop?.cause.kind !== 'needs') return stop?.cause.kind === 'requirement' && down.low === 1;
@@ -78,7 +85,7 @@ function explainMiss({ card, report, remarks }: Sheet, service: Service, { goal,
   if (cause) report.use(Stops).addConsequence(service, cause.faults, finding);
 }
 
-function describeGap(card: Scorecard, { index }: Service, gap: AvailabilityGap): GapItem {
+function describeGap(card: Scorecard, { index }: GoalOwner, gap: AvailabilityGap): GapItem {
   const { system, graph } = card.engine;
   const ofGoal = { id: gapId('availability-goal'), lead: 'the availability goal of' };
   const affectedBy = (cause: string, id: GapId = gapId('availability-inputs')): GapItem => ({
@@ -89,6 +96,8 @@ function describeGap(card: Scorecard, { index }: Service, gap: AvailabilityGap):
   switch (gap.kind) {
     case 'imprecise':
       return { ...ofGoal, rest: ', because the exact figure would take too long to compute', isLimit: true };
+    case 'callers':
+      return { ...ofGoal, rest: `${describeCalls(gap)}, because the yearly downtime leaves out lost targets and routes` };
     case 'overruns':
       return { ...ofGoal, rest: ', which outages that outlast a `grace` can miss; lengthen it to several times their `mttr`' };
     case 'risked-stops': {

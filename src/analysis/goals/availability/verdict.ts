@@ -1,6 +1,8 @@
 import { outcomesOf } from '../../../base/outcomes.ts';
 import { type Verdict, verdictOn } from '../../../base/verdict.ts';
+import type { Calls, Goal } from '../../../language/model/service-goal.ts';
 import type { Engine, Omission, YearlyDowntime } from '../../engine/index.ts';
+import { mayLoseCallee } from '../../needs/caller-goals.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
 import { hasManyServices } from '../../scorecard/units/units.ts';
@@ -13,6 +15,8 @@ export type AvailabilityGap =
   | { readonly kind: 'risked-stops' }
   /** Crashes violate a requirement of this deployment, although enough of its members are left or come back. */
   | { readonly kind: 'untimed-stop'; readonly origin: number }
+  /** Some of these callers can lose their targets or routes while their callee is up. */
+  | { readonly kind: 'callers'; readonly calls: Calls }
   /** The goal is met only if no outage is much longer than its `mttr`, because those would outlast a `grace(…)`. */
   | { readonly kind: 'overruns' }
   /** The goal lies between the bounds that the work limit allowed. */
@@ -35,8 +39,8 @@ export function allowedDowntime(goal: number): number {
 }
 
 /** Compares the yearly downtime of a service with its goal. */
-export function availabilityOf(engine: Engine, yearly: YearlyDowntime, service: number, goal: number): Availability {
-  const allowed = allowedDowntime(goal);
+export function availabilityOf(engine: Engine, yearly: YearlyDowntime, service: number, { limit, calls }: Goal): Availability {
+  const allowed = allowedDowntime(limit);
   const isLarge = hasManyServices(engine.system);
   const stops = modelsOf(engine.system).some((model) => engine.assess(service, model).stop !== null);
   const figure = yearly.of(service, ({ low, high }) => isLarge && (high <= allowed || (stops && low > allowed)));
@@ -46,6 +50,7 @@ export function availabilityOf(engine: Engine, yearly: YearlyDowntime, service: 
   const omitted: AvailabilityGap[] = [
     ...(isBounded ? [] : yearly.omissions(service)),
     ...riskedStops(engine, service),
+    ...(calls && mayLoseCallee(engine.system, calls) ? [{ kind: 'callers', calls } as const] : []),
     ...(down.low > allowed ? [] : untimedStops(engine, service)),
   ];
   const isBetween = down.low <= allowed && down.high > allowed;

@@ -3,6 +3,7 @@ import { listRunning } from '../../../language/model/network-goal.ts';
 import { listGoals } from '../../../language/model/service-goal.ts';
 import type { System } from '../../../language/model/system.ts';
 import { pausesOf } from '../../facts/pauses.ts';
+import { listOwners } from '../../needs/goal-owners.ts';
 import type { CaveatReporter } from '../../scorecard/caveats.ts';
 import { awaitedBy, type ServiceGraph } from '../../services/graph.ts';
 import { joined } from '../../wording/words.ts';
@@ -14,7 +15,7 @@ export function reportGoalAssumptions(system: System, graph: ServiceGraph, perfe
     const names = perfect.toSorted((a, b) => a - b).map((domain) => graph.domains[domain]?.name ?? '');
     assumed(`${listed(names)} never ${fail} as a whole, because ${they} no \`mtbf\` and \`mttr\``);
   }
-  const limited = system.services.filter((service) => listGoals(service, 'downtime').length > 0);
+  const limited = listOwners(system).filter((service) => listGoals(service, 'downtime').length > 0);
   if (listRunning(system).length > 0 && limited.length > 0) {
     assumed('each failover ends before the next failure or restart');
     const rotating = listRunning(system)

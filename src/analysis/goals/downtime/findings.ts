@@ -2,7 +2,7 @@ import type { Explanation } from '../../../base/explanation/explanation.ts';
 import type { Trigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
 import { listed } from '../../../base/units.ts';
-import type { Service } from '../../../language/model/service.ts';
+import type { GoalOwner } from '../../../language/model/service.ts';
 import type { Goal } from '../../../language/model/service-goal.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
@@ -14,6 +14,7 @@ import { explainBreach, nameComponent } from '../../harms/breach.ts';
 import { explainPath } from '../../harms/course.ts';
 import { explainHarm } from '../../harms/harm.ts';
 import { createTrigger, explainSequenceTrigger, explainTrigger } from '../../harms/trigger.ts';
+import { identifyOwner } from '../../needs/goal-owners.ts';
 import { failuresIn } from '../../needs/what-if.ts';
 import { replayNote } from '../../replay/replays.ts';
 import { componentAt } from '../../services/graph.ts';
@@ -27,14 +28,14 @@ import { sequenceWitness } from '../staying-up/sequence-findings.ts';
 type Account = Pick<Explanation, 'trigger' | 'facts' | 'asides'> & Pick<Finding, 'why' | 'help' | 'notes' | 'witness' | 'sharedCause'>;
 
 /** DS3904: one outage can last longer than the downtime goal. */
-export function downtimeFinding(engine: Engine, service: Service, goal: Goal, model: FaultModel | null, outage: Overrun): Finding {
+export function downtimeFinding(engine: Engine, service: GoalOwner, goal: Goal, model: FaultModel | null, outage: Overrun): Finding {
   const { trigger, facts, asides, ...details } = explain(engine, service.index, goal.limit, model, outage);
   const takes = outage.length < openEnded ? outage.length : Infinity;
   return {
     code: 'DS3904',
     severity: 'error',
     span: goal.span,
-    service: service.name,
+    ...identifyOwner(engine.system, service),
     ...(model && { faultModel: model.name }),
     numbers: finiteOnes({ downtime: outage.length, goal: goal.limit }),
     ...details,

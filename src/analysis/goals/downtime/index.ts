@@ -1,17 +1,18 @@
+import { groupBy } from '../../../base/group-by.ts';
 import { formatDuration, listed } from '../../../base/units.ts';
 import { addGaps, gapsOf, harmsOf } from '../../../base/verdict.ts';
 import { zonesPhrase } from '../../../language/model/domains.ts';
-import type { Service } from '../../../language/model/service.ts';
+import type { GoalOwner } from '../../../language/model/service.ts';
 import { covers, type Goal, listGoals } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { type Assessment, type Overrun, witnessOf } from '../../engine/index.ts';
 import { leastDifference } from '../../scorecard/compare.ts';
 import { describeLimit, type GoalKind } from '../../scorecard/goal-kind.ts';
-import { combineScores, type Score, type Scorecard } from '../../scorecard/scorecard.ts';
+import { combineScores, type Figure, type Score, type Scorecard } from '../../scorecard/scorecard.ts';
 import type { Sheet } from '../../scorecard/sheet.ts';
 import { awaitedBy } from '../../services/graph.ts';
 import { downText, pauseText } from '../../wording/recovery-words.ts';
-import { describeFaults, type GoalLimit, listGoalLimits } from '../limits.ts';
+import { describeCalls, describeFaults, type GoalLimit, listGoalLimits } from '../limits.ts';
 import { recoveryGoal } from '../recovery/index.ts';
 import { restartGoal } from '../restart/index.ts';
 import { findBriefStop, listCasesOf } from '../staying-up/cases.ts';
@@ -39,10 +40,14 @@ interface TotalScore extends Score {
   readonly isNearlyMet: boolean;
 }
 
+interface DowntimeLimit extends Figure, Pick<GoalLimit, 'isInherited'> {
+  readonly calls: string;
+}
+
 const noun = 'downtime goal';
 
 /** `requires downtime <= …`. If the service has `survives` lines, it limits their `rto`. */
-export const downtimeGoal: GoalKind<Service, OutageScore | TotalScore> = {
+export const downtimeGoal: GoalKind<GoalOwner, OutageScore | TotalScore> = {
   noun,
   listLimits,
 
@@ -69,7 +74,7 @@ export const downtimeGoal: GoalKind<Service, OutageScore | TotalScore> = {
 
   describeChanges(comparison) {
     const laxer = comparison.findLaxerLimits(listLimits).filter(({ old }) => !old.isInherited);
-    return laxer.map((limit) => describeLimit(`${noun}${describeFaults(limit.old)}`, limit, formatDuration));
+    return laxer.map((limit) => describeLimit(`${noun}${limit.old.calls}${describeFaults(limit.old)}`, limit, formatDuration));
   },
 
   findMissedCell(card, service, model, part) {
@@ -96,7 +101,7 @@ export const downtimeGoal: GoalKind<Service, OutageScore | TotalScore> = {
   },
 };
 
-function scoreGoal(card: Scorecard, service: Service, goal: Goal): (OutageScore | TotalScore)[] {
+function scoreGoal(card: Scorecard, service: GoalOwner, goal: Goal): (OutageScore | TotalScore)[] {
   const goals = card.use(DowntimeGoals);
   const cases = listCasesOf(card, service, goal);
   const isCovered = ({ faults }: Score): boolean => faults === null || covers(goal, faults.name);
@@ -111,24 +116,29 @@ function scoreGoal(card: Scorecard, service: Service, goal: Goal): (OutageScore 
   return [...outages, { faults: null, part: 'total', goal, verdict: addGaps(inModels, beyond), beyond, isNearlyMet }];
 }
 
-function listMisses(card: Scorecard, service: Service): { model: FaultModel | null; outage: Overrun; limit: number }[] {
+function listMisses(card: Scorecard, service: GoalOwner): { model: FaultModel | null; outage: Overrun; limit: number }[] {
   return card
     .get(downtimeGoal, service)
     .flatMap((score) => (score.part === 'outages' ? harmsOf(score.verdict).map((miss) => ({ ...miss, limit: score.goal.limit })) : []));
 }
 
-function listLimits({ system }: Scorecard, service: Service): GoalLimit[] {
-  return listGoalLimits(system, listGoals(service, 'downtime'));
+/** The limits for some calls have parts of their own, such as "downtime for `Submit`". */
+function listLimits({ system }: Scorecard, service: GoalOwner): DowntimeLimit[] {
+  return [...groupBy(listGoals(service, 'downtime'), describeCalls)].flatMap(([calls, goals]) =>
+    listGoalLimits(system, goals).map((limit) => ({ ...limit, part: `${limit.part}${calls}`, calls })),
+  );
 }
 
 /** The part of each `survives` line that is about time. */
-function listRecoveryTimes(card: Scorecard, service: Service): Score[] {
+function listRecoveryTimes(card: Scorecard, { index }: GoalOwner): Score[] {
+  const service = card.system.services[index];
+  if (service === undefined) return [];
   return card
     .get(recoveryGoal, service)
     .filter(({ part, assessment }) => part === (assessment.recovery?.loss.kind === 'holds' ? 'line' : 'rto'));
 }
 
-function explainOutages({ card, report, remarks, assumed }: Sheet, service: Service, score: OutageScore): void {
+function explainOutages({ card, report, remarks, assumed }: Sheet, service: GoalOwner, score: OutageScore): void {
   const { goal } = score;
   const stops = report.use(Stops);
   for (const { model, outage } of harmsOf(score.verdict)) {
@@ -139,12 +149,12 @@ function explainOutages({ card, report, remarks, assumed }: Sheet, service: Serv
     stops.addConsequence(service, model, finding);
   }
   if (score.verdict.kind !== 'holds') return;
-  const stop = stops.find(service, score.faults);
+  const stop = service.index < card.system.services.length ? stops.find(service, score.faults) : score.assessment.stop;
   if (stop) assumed('every failure that stops a service is repaired within its `for` or `mttr`');
   if (stop || findBriefStop(card, service) !== undefined) assumed('no further failure prolongs an outage');
 }
 
-function describeClaim(card: Scorecard, service: Service, { goal, beyond: gaps }: TotalScore): string {
+function describeClaim(card: Scorecard, service: GoalOwner, { goal, beyond: gaps }: TotalScore): string {
   const { limit, faultModels } = goal;
   const { system, graph } = card.engine;
   const slow = system.services.filter(({ external }) => external !== null && (external.mttr ?? Infinity) > limit);
@@ -158,5 +168,5 @@ function describeClaim(card: Scorecard, service: Service, { goal, beyond: gaps }
   const required = listCasesOf(card, service, goal).flatMap(({ faults }) => faults?.name ?? []);
   const scope = required.length < system.faultModels.length ? ` under ${listed(required)}` : '';
   const except = exceptions.length > 0 ? ` (except from ${exceptions.join(', and from ')})` : '';
-  return `recovers within its goal of ${formatDuration(limit)}${scope}${except}`;
+  return `recovers within its goal of ${formatDuration(limit)}${describeCalls(goal)}${scope}${except}`;
 }

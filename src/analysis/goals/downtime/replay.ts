@@ -1,13 +1,13 @@
 import type { Replay, ReplayFault } from '../../../base/replay.ts';
-import type { Service } from '../../../language/model/service.ts';
+import type { GoalOwner } from '../../../language/model/service.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { Overrun } from '../../engine/index.ts';
-import { describeJams, measureDowntime, replayOfCause } from '../../replay/replays.ts';
+import { describeJams, measureDowntime, replayOfCause, subjectAt } from '../../replay/replays.ts';
 import { WitnessFaults } from '../../replay/witness-faults.ts';
 
-export function outageReplay(system: System, service: Service, model: FaultModel | null, outage: Overrun, limit: number): Replay {
+export function outageReplay(system: System, service: GoalOwner, model: FaultModel | null, outage: Overrun, limit: number): Replay {
   const measure = {
-    ...measureDowntime({ kind: 'service', name: service.name }, outage.length, limit),
+    ...measureDowntime(subjectAt(system, service.index), outage.length, limit),
     ...describeJams(system, service.index, 'course' in outage.cause ? outage.cause.course : null),
   };
   return { faults: faultsOfOutage(system, service.index, model, outage), measure, faultModel: model?.name ?? null };

@@ -4,13 +4,15 @@ import type { Finding } from '../../../base/finding.ts';
 import { withAsides } from '../../../base/finding.ts';
 import type { Replay } from '../../../base/replay.ts';
 import type { Span } from '../../../base/source.ts';
-import type { Service } from '../../../language/model/service.ts';
+import type { GoalOwner } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
 import { tell } from '../../../output/words/findings.ts';
 import type { Engine } from '../../engine/index.ts';
 import { listFaults } from '../../facts/named-faults.ts';
+import { nameComponent } from '../../harms/breach.ts';
 import { createTrigger, explainSequenceTrigger } from '../../harms/trigger.ts';
-import { measureDowntime, replayNote } from '../../replay/replays.ts';
+import { identifyOwner } from '../../needs/goal-owners.ts';
+import { measureDowntime, replayNote, subjectAt } from '../../replay/replays.ts';
 import { WitnessFaults } from '../../replay/witness-faults.ts';
 import type { ServiceGraph } from '../../services/graph.ts';
 import { type Component, componentAt, directNeedsOf, type Failures } from '../../services/graph.ts';
@@ -20,7 +22,7 @@ import { sequenceWitness } from '../staying-up/sequence-findings.ts';
 import type { ColdStart, Stranded } from './verdict.ts';
 
 /** DS3905 as an error: a fault model allows faults after which the service stays down, at once or one after another. */
-export function strandedFinding(engine: Engine, service: Service, stranded: Stranded): Finding {
+export function strandedFinding(engine: Engine, service: GoalOwner, stranded: Stranded): Finding {
   const { model, cause, failures } = stranded;
   const { system } = engine;
   const trigger =
@@ -34,12 +36,13 @@ export function strandedFinding(engine: Engine, service: Service, stranded: Stra
 }
 
 /** DS3905 as a warning: no fault model closes the cycle, but more failures do. */
-export function coldStartFinding(engine: Engine, service: Service, { failures, isEverything }: ColdStart): Finding {
+export function coldStartFinding(engine: Engine, service: GoalOwner, { failures, isEverything }: ColdStart): Finding {
   const faults: Fault[] = isEverything ? [] : [{ kind: 'outage', ...nameFailures(engine.graph, failures) }];
   return withAsides(restartFinding(engine, service, failures, { faults, model: null }), [{ kind: 'unmodelled' }]);
 }
 
-function restartFinding({ system, graph, outageOf }: Engine, service: Service, failures: Failures, trigger: Trigger): Finding {
+function restartFinding(engine: Engine, service: GoalOwner, failures: Failures, trigger: Trigger): Finding {
+  const { system, graph, outageOf } = engine;
   const outage = outageOf(failures);
   const cycle = outage.cycleOf(service.index);
   const path = outage.waitsOf(service.index);
@@ -50,7 +53,7 @@ function restartFinding({ system, graph, outageOf }: Engine, service: Service, f
   // That is where the cycle can be broken.
   const start = edges.filter(({ kind }) => kind === 'waits').slice(0, 1);
   const explanation: Explanation = {
-    subject: { kind: 'service', name: service.name },
+    subject: nameComponent(engine, service.index),
     outcome: { kind: 'stranded', afterFullRestart: trigger.faults.length === 0 },
     trigger,
     facts: [...needs, ...start, { kind: 'cycle', names: nameAll(cycle) }],
@@ -64,7 +67,7 @@ function restartFinding({ system, graph, outageOf }: Engine, service: Service, f
     severity: 'warning',
     span: service.nameSpan,
     ...tell(explanation),
-    service: service.name,
+    ...identifyOwner(system, service),
     why: 'Each part of the cycle waits for the next one, so repairing the nodes is not enough. A person has to break the cycle.',
     help: areOnlyCalls
       ? 'If these services only call each other, and start in any order, write them as one service. Otherwise, let one of them start without the next one.'
@@ -92,8 +95,8 @@ function placeOf({ services, deployments, groups }: System, { kind, index }: Com
 }
 
 /** The service stays down although every fault is repaired. */
-function strandedReplay(system: System, { name }: Service, { model, cause }: Stranded): Replay {
+function strandedReplay(system: System, { index }: GoalOwner, { model, cause }: Stranded): Replay {
   const witness = new WitnessFaults(system, model);
   const faults = cause.kind === 'needs' ? witness.of(cause.breach, 'soon', 'silence') : witness.ofSequence(cause.sequence, 'soon');
-  return { faults, measure: measureDowntime({ kind: 'service', name }, Infinity), faultModel: model.name };
+  return { faults, measure: measureDowntime(subjectAt(system, index), Infinity), faultModel: model.name };
 }

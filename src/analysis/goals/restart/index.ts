@@ -1,6 +1,6 @@
 import { gapId } from '../../../base/gap-names.ts';
 import { gapsOf, harmsOf } from '../../../base/verdict.ts';
-import type { Service } from '../../../language/model/service.ts';
+import type { GoalOwner } from '../../../language/model/service.ts';
 import { failuresIn } from '../../needs/what-if.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { ScoreKey } from '../../scorecard/scorecard.ts';
@@ -12,7 +12,7 @@ import { coldStartFinding, strandedFinding } from './findings.ts';
 import { judgeRestart, type Restart, type Stranded } from './verdict.ts';
 
 /** A service comes back by itself once every fault has been repaired. */
-export const restartGoal: GoalKind<Service, ScoreKey & Restart> = {
+export const restartGoal: GoalKind<GoalOwner, ScoreKey & Restart> = {
   noun: 'goal of coming back by itself',
   isImplied: true,
   isCheckedInPhases: true,
@@ -41,7 +41,7 @@ const neverStarts: GapItem = {
 };
 
 /** The cycle is the worse news, so it leads the report of the stop that closes it. */
-function explainCycle({ card: { engine, system }, report, remarks }: Sheet, service: Service, stranded: Stranded): void {
+function explainCycle({ card: { engine, system }, report, remarks }: Sheet, service: GoalOwner, stranded: Stranded): void {
   const finding = strandedFinding(engine, service, stranded);
   remarks.findings.push({ ...finding, sharedRank: 1_000 + (finding.sharedRank ?? 0) });
   const stop = report.use(Stops).find(service, stranded.model);

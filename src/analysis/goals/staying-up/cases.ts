@@ -1,27 +1,31 @@
 import { asAnswer, type Verdict, verdictOn } from '../../../base/verdict.ts';
-import { goalUnder, type RecoveryGoal, type Service } from '../../../language/model/service.ts';
-import { findDowntimeLimit, type Goal, listGoals } from '../../../language/model/service-goal.ts';
+import { type GoalOwner, goalUnder, type RecoveryGoal } from '../../../language/model/service.ts';
+import { covers, findDowntimeLimit, type Goal, listGoals } from '../../../language/model/service-goal.ts';
 import type { System } from '../../../language/model/system.ts';
 import { type Assessment, type Gap, type Harm, isWorkLimit } from '../../engine/index.ts';
+import { listOwners } from '../../needs/goal-owners.ts';
 import { judgedByGoals } from '../../needs/judged-by-goals.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
 import type { Scorecard } from '../../scorecard/scorecard.ts';
 import { UncountedOutages } from '../downtime/uncounted-outages.ts';
 
 /** Whether `survives` lines say what a service must get through. One that is down even without faults is simply stopped. */
-export function isJudgedByRecovery({ system, engine }: Scorecard, { name, index }: Service): boolean {
-  return judgedByGoals(system).has(name) && engine.outageOf({}).isUp(index);
+export function isJudgedByRecovery({ system, engine }: Scorecard, { name, index }: GoalOwner): boolean {
+  return index < system.services.length && judgedByGoals(system).has(name) && engine.outageOf({}).isUp(index);
 }
 
-/** A service under each fault model that it must survive. */
-export function listCases(card: Scorecard, service: Service): Assessment[] {
+/** A service under each fault model that it must survive, or a deployment under those of its goals. */
+export function listCases(card: Scorecard, service: GoalOwner): Assessment[] {
   const isJudged = isJudgedByRecovery(card, service);
-  const models = modelsOf(card.system).filter((model) => !isJudged || goalUnder(service, model?.name) !== null);
-  return models.map((model) => card.engine.assess(service.index, model));
+  const applies = (model: string | undefined): boolean => {
+    if (service.index >= card.system.services.length) return service.goals.some((goal) => covers(goal, model));
+    return !isJudged || goalUnder(service, model) !== null;
+  };
+  return modelsOf(card.system).flatMap((model) => (applies(model?.name) ? card.engine.assess(service.index, model) : []));
 }
 
 /** A service under each fault model that a goal covers. */
-export function listCasesOf(card: Scorecard, service: Service, { faultModels }: Goal): Assessment[] {
+export function listCasesOf(card: Scorecard, service: GoalOwner, { faultModels }: Goal): Assessment[] {
   if (!faultModels) return listCases(card, service);
   const named = card.system.faultModels.filter(({ name }) => faultModels.includes(name));
   return named.map((model) => card.engine.assess(service.index, model));
@@ -38,16 +42,17 @@ export interface Demand {
 
 /** @param model undefined for faults that belong to no fault model. */
 export function findDemand(system: System, component: number, model: string | undefined): Demand {
-  const service = system.services[component];
+  const service = listOwners(system)[component];
   if (service === undefined) return { stated: null, limit: null, isExempt: false };
   const stated = goalUnder(service, model);
   const isNamed = listGoals(service, 'downtime').some(({ faultModels }) => model !== undefined && faultModels?.includes(model));
-  const isExempt = model !== undefined && stated === null && !isNamed && judgedByGoals(system).has(service.name);
+  const isJudged = component < system.services.length && judgedByGoals(system).has(service.name);
+  const isExempt = model !== undefined && stated === null && !isNamed && isJudged;
   return { stated, limit: isExempt ? null : (stated?.rto ?? findDowntimeLimit(service, model)), isExempt };
 }
 
 /** The deployments behind a service that declare a risk of stopping under a fault model that it survives otherwise. */
-export function listRiskyNeeds(card: Scorecard, service: Service): string[] {
+export function listRiskyNeeds(card: Scorecard, service: GoalOwner): string[] {
   const survived = listCases(card, service).filter((each) => staysUp(each) === true);
   return card.use(UncountedOutages).riskyBehind(
     service.index,
@@ -56,7 +61,7 @@ export function listRiskyNeeds(card: Scorecard, service: Service): string[] {
 }
 
 /** The longest stop during a partition or pause that is short enough to count as survived, in ns. */
-export function findBriefStop(card: Scorecard, service: Service): number | undefined {
+export function findBriefStop(card: Scorecard, service: GoalOwner): number | undefined {
   const stops = isJudgedByRecovery(card, service) ? [] : listCases(card, service).flatMap(({ briefStop }) => briefStop ?? []);
   return stops.length === 0 ? undefined : Math.max(...stops.map(({ disruption }) => disruption.length ?? 0));
 }

@@ -2,7 +2,7 @@ import type { Finding } from '../../../base/finding.ts';
 import { withAsides } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { groupBy } from '../../../base/group-by.ts';
-import type { Service } from '../../../language/model/service.ts';
+import type { GoalOwner, Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Harm } from '../../engine/index.ts';
 import type { FixTrials } from '../../fixes/fixes.ts';
@@ -53,12 +53,12 @@ export class Stops {
   }
 
   /** The report of a stop that doesn't end by itself. */
-  find(service: Service, model: FaultModel | null): StopReport | undefined {
+  find(service: GoalOwner, model: FaultModel | null): StopReport | undefined {
     return this.firsts.get(`${service.index} ${model?.name}`);
   }
 
   /** Reports a missed goal as an aside of the stop that causes it. If the stop is accepted, the goal keeps its own finding. */
-  addConsequence(service: Service, model: FaultModel | null, missed: Finding): void {
+  addConsequence(service: GoalOwner, model: FaultModel | null, missed: Finding): void {
     const { report } = this;
     const cause = this.find(service, model)?.finding;
     if (!cause || report.isAccepted(cause)) return;

@@ -27,8 +27,9 @@ const known = new WeakMemo<System, ReadonlyMap<number, () => Unit>>();
 
 /** The unit of a service or deployment. Null if it has to be judged in the whole system. */
 export function findUnit(system: System, component: number): Unit | null {
-  // The sides of a partition are about all nodes.
-  if (!hasManyServices(system) || system.services[component]?.partitionGoals?.length) return null;
+  // The sides of a partition are about all nodes, and a unit has no callers.
+  const { partitionGoals = [], goals = [] } = system.services[component] ?? {};
+  if (!hasManyServices(system) || partitionGoals.length > 0 || goals.some(({ calls }) => calls)) return null;
   return known.get(system, divide).get(component)?.() ?? null;
 }
 

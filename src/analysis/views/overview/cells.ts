@@ -10,11 +10,13 @@ import { mentioned } from '../../facts/mentions.ts';
 import { goalKinds } from '../../goals/index.ts';
 import { describeGoal, isGoalCase } from '../../goals/network/cells.ts';
 import { recoveryRow } from '../../goals/recovery/rows.ts';
+import { listOwners } from '../../needs/goal-owners.ts';
 import { isExcused, judgedByGoals } from '../../needs/judged-by-goals.ts';
 import { deploymentAt, hasOtherPartitions } from '../../needs/service-graph.ts';
 import { failuresIn } from '../../needs/what-if.ts';
 import { acceptanceOf } from '../../rules/accept.ts';
 import { isCertainStop } from '../../rules/breaking-faults.ts';
+import type { GoalKind, MissedCell } from '../../scorecard/goal-kind.ts';
 import { Scorecard } from '../../scorecard/scorecard.ts';
 import { componentAt, type ServiceGraph } from '../../services/graph.ts';
 import { down } from '../../services/status-words.ts';
@@ -70,11 +72,15 @@ export class Cells {
   /** What a cell turns into for each goal that its faults miss. */
   private listMissedCells(component: number, faults: FaultCase, cell: OverviewCell): OverviewCell[] {
     const { declared, model } = faults;
-    const service = this.engine.system.services[component];
+    const owner = listOwners(this.engine.system)[component];
     const isBroken = severityOf(cell) >= severityOf({ status: 'stops', isAccepted: false });
-    if (isBroken || !service || !declared || this.verdicts.get(component)?.holds !== false) return [];
-    const findings = (this.findings.get(service.name) ?? []).filter(({ faultModel = declared.name }) => faultModel === declared.name);
-    const misses = goalKinds.service.flatMap((kind) => kind.findMissedCell?.(this.card, service, declared, model) ?? []);
+    if (isBroken || !owner || !declared) return [];
+    const findings = (this.findings.get(owner.name) ?? []).filter(({ faultModel = declared.name }) => faultModel === declared.name);
+    const findMisses = <Subject>(kinds: readonly GoalKind<Subject>[], subject: Subject | undefined): MissedCell[] =>
+      subject ? kinds.flatMap((kind) => kind.findMissedCell?.(this.card, subject, declared, model) ?? []) : [];
+    const failing = this.verdicts.get(component)?.holds === false ? this.engine.system.services[component] : undefined;
+    const deployment = findings.length > 0 ? deploymentAt(this.engine.system, component) : undefined;
+    const misses = [...findMisses(goalKinds.service, failing), ...findMisses(goalKinds.deployment, deployment)];
     return misses.map(({ text, witness, code }) => ({
       status: 'stops',
       text,

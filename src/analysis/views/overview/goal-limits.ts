@@ -2,13 +2,15 @@ import type { System } from '../../../language/model/system.ts';
 import { Engine } from '../../engine/index.ts';
 import { downtimeGoal } from '../../goals/downtime/index.ts';
 import { recoveryGoal } from '../../goals/recovery/index.ts';
+import { listOwners } from '../../needs/goal-owners.ts';
 import { Scorecard } from '../../scorecard/scorecard.ts';
 
-/** The limits that the goals of a service set for a metric, in ns. */
+/** The limits that the goals of a service or deployment set for a metric, in ns. */
 export function listGoalLimits(system: System, index: number, metric: 'downtime' | 'lost_data'): number[] {
+  const owner = listOwners(system)[index];
+  if (!owner) return [];
   const service = system.services[index];
-  if (!service) return [];
   const card = new Scorecard(new Engine(system), []);
-  const limits = [downtimeGoal, recoveryGoal].flatMap((goal) => goal.listLimits?.(card, service) ?? []);
+  const limits = [...(downtimeGoal.listLimits?.(card, owner) ?? []), ...((service && recoveryGoal.listLimits?.(card, service)) ?? [])];
   return limits.filter(({ part }) => (part === 'rpo') === (metric === 'lost_data')).map(({ value }) => value);
 }

@@ -30,8 +30,8 @@ interface Candidate {
   readonly subject: Subject;
 }
 
-/** Runs measure these for a deployment itself, and its other metrics for its calls. */
-const ofStores: readonly string[] = ['downtime', 'lost_data'];
+/** These are about a deployment itself, and its other metrics about its calls. */
+const ofStores: readonly string[] = ['downtime', 'availability', 'lost_data'];
 
 const subjectNames: Readonly<Partial<Record<SubjectKind, string>>> = {
   service: 'a service',
@@ -135,10 +135,10 @@ function isOperation({ name }: Qualifier, system: SystemContext): boolean {
   return system.offered('operations', name).length > 0;
 }
 
-/** An operation of the same name hides a service, except in the metrics that only services have, and in `downtime`. */
+/** An operation of the same name hides a service, except in the metrics that only services have, and in those of outages. */
 function meansService(node: NameUse, named: Qualifier, system: SystemContext): boolean {
   if (!allows(node, 'service') || !system.services.has(named.name) || meansDeployment(node, named, system)) return false;
-  return node.name === 'downtime' || !allows(node, 'operation') || !isOperation(named, system);
+  return ofStores.includes(node.name) || !allows(node, 'operation') || !isOperation(named, system);
 }
 
 /** A service or operation of the same name hides a deployment, except after `deployment:`. */

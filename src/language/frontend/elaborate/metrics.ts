@@ -139,7 +139,7 @@ export function expectationScope(system: SystemContext, defaults: MetricDefaults
 }
 
 /** Limits a metric of calls or events to the nodes after `on`. */
-function chooseNodes(measured: Expression, { nodes }: MetricDefaults, system: SystemContext): Expression {
+export function chooseNodes(measured: Expression, { nodes }: MetricDefaults, system: SystemContext): Expression {
   if (!nodes || measured.kind !== 'metric') return measured;
   const callers: Callers = { ...callersOf(measured.metric), on: textOf(nodes).replace(/\s+/g, ' ') };
   return { ...measured, metric: { ...measured.metric, callers } as Metric, nodes: elaborateNodes(nodes, system) };
@@ -162,9 +162,9 @@ function nodesMetricOf(
 function rejectYearly({ node, context }: UseSite, defaults: MetricDefaults, system: SystemContext): Expression {
   const span = spanOf(node);
   if (resolveSubject(node, defaults.service, system) === null) return errorExpression(span);
-  return context.invalid('DS1260', span, '`availability` needs a `requires` line of its own, about a service of the system', {
+  return context.invalid('DS1260', span, '`availability` needs a `requires` line of its own, about a part of the system', {
     why: 'It is calculated for a whole year, so no run can measure it.',
-    help: 'Write `requires availability >= 99.9%` in the service. In a scenario, use `success` or `downtime`.',
+    help: 'Write `requires availability >= 99.9%` in the service or system. In a scenario, use `success` or `downtime`.',
   });
 }
 
@@ -268,7 +268,7 @@ function durationOf(
 }
 
 /** `word` names the built-in whose signature gives the result type. */
-function metricExpression(metric: Metric | null, word: string, span: Span): Expression {
+export function metricExpression(metric: Metric | null, word: string, span: Span): Expression {
   const type = simpleType(signaturePattern(words[word]!.signature).result.name)!;
   return metric ? { kind: 'metric', metric, type, span } : errorExpression(span);
 }

@@ -129,10 +129,12 @@ export const serviceMetrics = {
 export const yearlyMetrics = {
   availability: {
     signature: 'availability(service: Service): Real',
-    summary: 'The share of a year for which the service is up (its SLO), from `mtbf` and `mttr`. Failovers count as downtime.',
+    summary:
+      'The share of a year for which a service, deployment or operation is up (its SLO), from `mtbf` and `mttr`. Failovers count as downtime.',
     example: 'requires availability >= 99.99%',
     unit: 'ratio',
-    subjects: ['service'],
+    subjects: anySubject,
+    on: 'callers',
     limit: 'lower',
   },
 } as const satisfies Metrics;

@@ -3,11 +3,19 @@ import { type Bounds, bounds } from '../bounds.ts';
 import { metricTable } from '../builtins/metrics.ts';
 import type { Expression } from '../code.ts';
 import { type Calls, type Goal, isLatency } from '../service-goal.ts';
+import type { Deployment } from '../system.ts';
 import { chooseCallers } from './chosen-callers.ts';
 import type { ExpandContext } from './context.ts';
 
 /** By how much `<` and `>` exclude the limit: more than rounding errors, and less than anything that is printed. */
 const strictMargins = { share: 1e-12, ns: 0.25 };
+
+export function withGoals(context: ExpandContext, deployments: readonly Deployment[]): Deployment[] {
+  return deployments.map((deployment) => {
+    const stated = context.code.deploymentGoals?.find(({ run }) => run === deployment.index);
+    return stated ? { ...deployment, goals: stated.goals.flatMap((goal) => expandGoal(context, goal) ?? []) } : deployment;
+  });
+}
 
 export function expandGoal(context: ExpandContext, { calls, ...code }: Goal<Expression>): Goal | null {
   const { measure, limit: written } = code;

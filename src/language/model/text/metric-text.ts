@@ -1,5 +1,6 @@
 import { callersOf } from '../callers.ts';
 import type { Metric } from '../metric.ts';
+import type { Calls } from '../service-goal.ts';
 
 /** A metric as the language writes it: `p99(latency(Submit))`, `count(east.Committed)`, `success(Submit) on eu`. */
 export function metricText(metric: Metric): string {
@@ -13,6 +14,11 @@ export function metricText(metric: Metric): string {
 export function subjectText(metric: Extract<Metric, { service: number } | { deployment: number }>): string {
   if (metric.callers?.subject !== undefined) return metric.callers.subject;
   return 'service' in metric ? metric.name : `${metric.of === undefined ? '' : `${metric.of}.`}${argumentsText(metric)}`;
+}
+
+/** `Submit`, or `users on eu`. */
+export function callsText(calls: Calls): string {
+  return `${subjectText(calls)}${onText(calls)}`;
 }
 
 function onText(metric: Metric): string {

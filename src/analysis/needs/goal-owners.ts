@@ -1,0 +1,28 @@
+import { WeakMemo } from '../../base/memo.ts';
+import type { GoalOwner } from '../../language/model/service.ts';
+import type { System } from '../../language/model/system.ts';
+import { componentOf } from './service-graph.ts';
+
+const known = new WeakMemo<System, readonly GoalOwner[]>();
+
+/** The services and deployments, by their components. */
+export function listOwners(system: System): readonly GoalOwner[] {
+  return known.get(system, () => [
+    ...system.services,
+    ...system.deployments.map(({ index, called, nameSpan, goals = [] }) => ({
+      index: componentOf(system, { index }),
+      name: called,
+      nameSpan,
+      goals,
+    })),
+  ]);
+}
+
+export function ownerAt(system: System, component: number): GoalOwner {
+  return listOwners(system)[component] as GoalOwner;
+}
+
+/** The field by which a finding names its service or deployment. */
+export function identifyOwner(system: System, { index, name }: GoalOwner): { service: string } | { deployment: string } {
+  return index < system.services.length ? { service: name } : { deployment: name };
+}
