@@ -164,6 +164,8 @@ export interface LostData {
   readonly amount: number | Harm;
   /** The backup and the standbys that have the rest, in the order of their use. */
   readonly copies?: readonly Copy[];
+  /** The part of the amount for which a partition has kept the writes from the copies, in ns. */
+  readonly cutOff?: number;
   /** Set if a harm loses no more than the deployment's replicas lag: the ns that a promotion loses on top of that. */
   readonly besidesLag?: number;
   readonly isAccepted: boolean;

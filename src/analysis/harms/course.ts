@@ -122,10 +122,12 @@ function explainStuck(timeline: Timeline, service: number): Fact[] {
 
 /** Why a service loses so much of one store. */
 export function explainLoss({ system, graph }: Engine, service: number, course: Course, loss: LostData, explainPart: ExplainPart): Account {
-  const { store, amount, copies = [] } = loss;
+  const { store, amount, copies = [], cutOff } = loss;
   const { name } = componentAt(graph, store);
   if (typeof amount !== 'number') return { outcome: { kind: 'loss', store: name, amount: null }, facts: explainPart(amount) };
   const outcome: Outcome = { kind: 'loss', store: name, amount };
+  const stale: Fact[] = cutOff ? [{ kind: 'cut-off-copy', names: copies.map((copy) => copy.name), lasts: cutOff }] : [];
+  if (cutOff === Infinity) return { outcome, facts: stale };
   if (amount === Infinity) {
     const useless = explainUselessCopies(course, service, store);
     return {
@@ -136,5 +138,5 @@ export function explainLoss({ system, graph }: Engine, service: number, course: 
   const lags = copies.map(
     (copy): Fact => ({ kind: 'lag', name: copy.name, isBackup: copy.kind === 'backup', lag: copy.loss, span: findCopyLine(system, copy) }),
   );
-  return { outcome, facts: lags.length > 0 ? lags : [{ kind: 'lag', name: null, isBackup: false, lag: amount }] };
+  return { outcome, facts: lags.length > 0 ? [...lags, ...stale] : [{ kind: 'lag', name: null, isBackup: false, lag: amount }] };
 }

@@ -17,7 +17,7 @@ import { interpolated } from './clauses.ts';
 import { explainLoss, explainOutage } from './course.ts';
 import { explainSequence } from './sequence.ts';
 import type { Damage } from './trigger.ts';
-import { explainTrigger } from './trigger.ts';
+import { explainTrigger, withEarlierPartition } from './trigger.ts';
 import { explainViolation, listViolationFacts, nameQuorum } from './violation.ts';
 
 /** The account of a harm that the engine has found. The nodes that a plan takes away aren't part of its trigger. */
@@ -50,7 +50,8 @@ export function explainHarm(engine: Engine, component: number, model: PlannedFau
       return { subject, trigger: triggerOf(breachOf(cause.course)), ...explainOutage(engine, component, cause.course, explainPart) };
     case 'rpo': {
       const loss = cause.course.losses.find((each) => exceeds(each, cause.goal)) as LostData;
-      return { subject, trigger: triggerOf(breachOf(cause.course)), ...explainLoss(engine, component, cause.course, loss, explainPart) };
+      const trigger = withEarlierPartition(system, model, triggerOf(breachOf(cause.course)), loss.cutOff);
+      return { subject, trigger, ...explainLoss(engine, component, cause.course, loss, explainPart) };
     }
     case 'no-quorum': {
       const deployment = deploymentAt(system, origin);

@@ -30,6 +30,13 @@ export function explainTrigger(system: System, model: FaultModel | null, { fault
   ]);
 }
 
+/** @param lasts how long a partition precedes the faults, in ns. Undefined if none does. */
+export function withEarlierPartition(system: System, model: FaultModel | null, trigger: Trigger, lasts: number | undefined): Trigger {
+  if (lasts === undefined) return trigger;
+  const others = trigger.faults.filter(({ kind }) => kind !== 'partition');
+  return { ...createTrigger(system, model, [{ ...partitionFault, ...(lasts < Infinity && { lasts }) }, ...others]), isOrdered: true };
+}
+
 /** Adds the lines of the model that allow the faults. */
 export function createTrigger(system: System, model: FaultModel | null, faults: readonly Fault[]): Trigger {
   if (model === null) return { faults, model };

@@ -19,6 +19,7 @@ import { openEnded } from '../services/timeline/incident.ts';
 import { takesRequests } from '../services/timeline/timeline.ts';
 import { hasPromise, withAttack } from './attacks.ts';
 import { backlogReplay } from './backlog-replay.ts';
+import { withStaleCopies } from './stale-copies.ts';
 import { type SearchedWitness, WitnessFaults } from './witness-faults.ts';
 
 /* Builds the `replay` of a finding: which faults to inject, what to measure, and which value the checks predict. */
@@ -57,7 +58,8 @@ export function replayOfCause(system: System, component: number, model: FaultMod
       return courseReplay(system, component, model, cause.course, null);
     case 'rpo': {
       const loss = cause.course.losses.find((each) => exceeds(each, cause.goal)) ?? cause.course.losses[0];
-      return replay(faults.ofCourse(cause.course), lossMeasure(system, subject, loss, cause.goal.rpo, cause.course.time));
+      const measure = lossMeasure(system, subject, loss, cause.goal.rpo, cause.course.time);
+      return withStaleCopies(system, replay(faults.ofCourse(cause.course), measure), loss);
     }
     case 'corruption': {
       const predicted = outcomes.includes('data_loss') ? 'unbounded' : null;

@@ -26,6 +26,7 @@ export type RecoveryFact =
       readonly takes?: number | undefined;
     }
   /** The copy is behind by this much. Without a name, it is the replica that a deployment fails over to. */
+  | { readonly kind: 'cut-off-copy'; readonly names: readonly string[]; readonly lasts: number }
   | { readonly kind: 'lag'; readonly name: string | null; readonly isBackup: boolean; readonly lag: number }
   | {
       readonly kind: 'useless-copy';

@@ -43,6 +43,10 @@ const yearlyCauses = {
 
 export const recoveryFacts: FactTable<RecoveryFact> = {
   step: { sentence: describeStep },
+  'cut-off-copy': {
+    sentence: ({ names, lasts }) =>
+      `the partition keeps all writes from ${listNames(names)} for ${lasts < Infinity ? formatTime(lasts) : 'any length of time'}`,
+  },
   lag: {
     sentence({ name, isBackup, lag }) {
       if (name === null) return `it fails over to a replica that is ${formatTime(lag)} behind`;

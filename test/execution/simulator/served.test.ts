@@ -100,7 +100,7 @@ describe("`downtime` is also each caller's", () => {
   test('a goal is not weakened by such a line', () => {
     const text = echo(any, 'at 2s isolate(user, for: 10s)  expect success(Ask) >= 1%').replace(
       'scenario S',
-      'requires downtime(Ask) <= 1s  $&',
+      'faults Split { partition }  requires downtime(Ask) <= 1s  $& under Split',
     );
     expect(figuresOf(text)[1]).toBeCloseTo(10e9, -9.5);
   });

@@ -145,7 +145,7 @@ test.each([
   ['requires success(Site) <= 99%', 'a goal for `success` is written with `>=`'],
   ['requires latency(Site) <= 1s', '`latency` is one duration for each call, not a single one'],
   ['requires availability(Site) >= 99% under Web', "availability follows from failure rates, so it can't have a fault model"],
-  ['requires availability(Site) == 100%', '`availability` needs a `requires` line of its own, about a service of the system'],
+  ['requires availability(Site) == 100%', '`availability` needs a `requires` line of its own, about a part of the system'],
   ['requires downtime(Site) <= 1s  requires downtime(Site) <= 2s', '`Site` already has this goal'],
   ['requires downtime(Site) <= 1s under Wep', "fault model `Wep` isn't declared"],
   ['requires rto <= 1s', 'goals for recovery go in a `survives` line'],

@@ -109,6 +109,10 @@ export function factSamples(count: number): Fact[] {
       { step: 'backup', names: [name], source: 'nightly', takes: 240 * minute },
       { step: 'repair', names: ['east'], noun: 'zone' },
     ],
+    'cut-off-copy': [
+      { names: ['dr'], lasts: 600e9 },
+      { names: ['nightly', 'dr'], lasts: Infinity },
+    ],
     lag: [
       { name: 'nightly', isBackup: true, lag: 1440 * minute },
       { name: 'spare', isBackup: false, lag: 30e9 },

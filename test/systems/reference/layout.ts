@@ -137,6 +137,11 @@ export class Layout {
     ];
   }
 
+  /** What a copy lacks of a store that is gone. A partition can have kept the writes from it, unless it has no lag. */
+  ageOf(loses: number, faults: readonly { origin: string; end: number }[]): number {
+    return loses > 0 ? loses + Math.max(0, ...faults.flatMap(({ origin, end }) => (origin === 'partition' ? end : []))) : 0;
+  }
+
   /** The declared dependencies of a store, of its node group and of the deployments that it uses. */
   declaredNeeds(store: string, edges: readonly Edge[]): readonly Need[] {
     const key = `${store} ${edges}`;

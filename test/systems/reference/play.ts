@@ -76,7 +76,8 @@ export class Play {
     const { design } = this.layout;
     const route = this.takeovers.get(store) ?? this.abandoned.get(store);
     // A standby that had to be replaced itself passes its own loss on.
-    if (route) return route.loses + (route.kind === 'promote' && this.takeovers.has(route.standby) ? this.lossOf(route.standby) : 0);
+    const passedOn = route?.kind === 'promote' && this.takeovers.has(route.standby) ? this.lossOf(route.standby) : 0;
+    if (route) return this.aged(store, route.loses + passedOn);
     if (this.corrupted.has(store)) return named(design.standbys, store) ? this.either(0, Infinity) : Infinity;
     const deployment = named(design.deployments, store);
     const isStandby = named(design.standbys, store) !== undefined;
@@ -93,7 +94,11 @@ export class Play {
   /** What the best standby that survives lacks. */
   private leastLag(store: string): number {
     const kept = (this.layout.routes.get(store) ?? []).filter((route) => route.kind === 'promote' && !this.isDestroyed(route.standby));
-    return Math.min(...kept.map(({ loses }) => loses));
+    return this.aged(store, Math.min(...kept.map(({ loses }) => loses)));
+  }
+
+  private aged(store: string, loses: number): number {
+    return this.corrupted.has(store) || this.isDestroyed(store) ? this.layout.ageOf(loses, this.faults) : loses;
   }
 
   private either<Value>(hopeful: Value, wary: Value): Value {

@@ -14,7 +14,7 @@ import type { State } from '../../services/timeline/state.ts';
 import type { LostData } from '../assessment.ts';
 import { Engine } from '../engine.ts';
 import { Clusters } from './clusters.ts';
-import { Damage } from './damage.ts';
+import { type CutOffTime, Damage, type RulesOf } from './damage.ts';
 import type { CountedBudget, Disaster, Split } from './disasters.ts';
 import { isLossAccepted } from './goals.ts';
 import { type Loss, lossesOfStore, storesWithData } from './losses.ts';
@@ -74,6 +74,7 @@ export class InjectedDisaster {
     private readonly operators: Operators,
     faults: readonly InjectedFault[],
     split: Split | null,
+    timeCutOff: CutOffTime,
   ) {
     const { system, model, pauses } = operators;
     const alike = [...groupBy(faults, ({ kind, lasts, loses }) => `${kind} ${lasts} ${loses}`).values()];
@@ -85,7 +86,8 @@ export class InjectedDisaster {
     const engine = new Engine(system);
     const clusters = operators.clustersFor(split !== null);
     this.disaster = { spending, split };
-    this.planner = new Planner(system, exact, (deployment, under) => engine.rulesOf(deployment, under), clusters, pauses, mostPlans);
+    const rulesOf: RulesOf = (deployment, under) => engine.rulesOf(deployment, under);
+    this.planner = new Planner(system, exact, rulesOf, clusters, pauses, mostPlans, false, timeCutOff);
   }
 
   readonly damage: () => Damage = once(() => new Damage(this.planner, this.operators.scope, this.disaster));

@@ -3,6 +3,7 @@ import { uniqueBy } from '../../../base/group-by.ts';
 import { numbered } from '../../../base/numbered.ts';
 import { goalUnder, type Service } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
+import { longestPartition } from '../../facts/longest-partition.ts';
 import { judgedByGoals } from '../../needs/judged-by-goals.ts';
 import type { PlannedFaults } from '../../rules/fault-models.ts';
 import { copiesAlong, type Route } from '../../services/stores.ts';
@@ -13,7 +14,7 @@ import type { Log } from '../../services/timeline/stepper.ts';
 import type { Conflict } from '../assessment.ts';
 import { isTooClose } from './catch-up.ts';
 import type { Cluster, Clusters } from './clusters.ts';
-import { Damage, type RulesOf, type Setting } from './damage.ts';
+import { type CutOffTime, Damage, type RulesOf, type Setting } from './damage.ts';
 import { allows, type CountedBudget, type Disaster, faultsOfDisaster, modelOfDisaster } from './disasters.ts';
 import { highest, isLossAccepted, type Limits, missesData, missesTime, sizeOfLoss } from './goals.ts';
 import { Outcome } from './outcome.ts';
@@ -64,6 +65,7 @@ export class Planner implements Setting {
     private readonly pauses: StatedPauses,
     private readonly mostPlans: number,
     readonly waitsForRepairs: boolean = false,
+    readonly timeCutOff: CutOffTime = () => longestPartition({ model }) ?? Infinity,
   ) {}
 
   readonly exactModelOf = (disaster: Disaster): PlannedFaults =>

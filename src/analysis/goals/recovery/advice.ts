@@ -128,11 +128,14 @@ function timeHelp(engine: Engine, course: Course, { rto }: RecoveryGoal, statele
   return `${isCorrupt ? 'Restore' : 'Add a `standby` in a place that survives this, restore'} faster, or raise the \`rto\`.`;
 }
 
-function lossHelp(graph: ServiceGraph, { store, amount, copies = [] }: LostData, { rpo }: RecoveryGoal): string {
+function lossHelp(graph: ServiceGraph, { store, amount, copies = [], cutOff }: LostData, { rpo }: RecoveryGoal): string {
   const { name, kind } = componentAt(graph, store);
   const isAll = typeof amount === 'number' ? amount === Infinity : amount.outcomes.includes('data_loss');
   const accept = `\`${acceptHead(isAll ? 'data_loss' : 'lost_writes', name)} because "…"\``;
   if (typeof amount !== 'number') return `Change the settings or the placement of \`${name}\`, or write ${accept}.`;
+  const apart = 'If these faults never come together, move the `partition` to a fault model of its own.';
+  if (cutOff === Infinity) return `Say how long a partition lasts, as in \`partition with (for: 1min)\`. ${apart}`;
+  if (cutOff && rpo !== null) return `End partitions sooner (\`for\`), or raise the \`rpo\` to ${durationLiteral(amount)}. ${apart}`;
   if (amount < Infinity) {
     if (rpo === null)
       return `Without an \`rpo\`, no write may be lost. If this loss is acceptable, add \`rpo: ${durationLiteral(amount)}\`.`;

@@ -118,10 +118,10 @@ class ObstacleFinder {
     return areEachInTime && left > 0 && ofSingles.length === 0 ? copies.map((copy) => this.describeCopy(copy, left / total)) : ofSingles;
   }
 
-  explainLoss({ store, amount }: LostData, course: Course): Obstacle[] {
+  explainLoss({ store, amount, cutOff }: LostData, course: Course): Obstacle[] {
     const { graph, goal } = this;
     const isAll = typeof amount === 'number' ? amount === Infinity : amount.outcomes.includes('data_loss');
-    if ((typeof amount !== 'number' && !isAll) || !this.isGone(store, course)) return [];
+    if (cutOff || (typeof amount !== 'number' && !isAll) || !this.isGone(store, course)) return [];
     const { name } = componentAt(graph, store);
     const routes = this.listRoutes(store, course);
     if (routes.length === 0 && !findIndispensable(graph, [this.service.index]).has(store))

@@ -1,14 +1,18 @@
 import { type Loss, sizeOfLoss } from '../../../analysis/engine/index.ts';
 import { componentAt, type ServiceGraph } from '../../../analysis/services/graph.ts';
+import type { Route } from '../../../analysis/services/stores.ts';
 import { stepText } from '../../../analysis/wording/recovery-words.ts';
 import { nameOf } from '../../../analysis/wording/service-words.ts';
-import { enumerated } from '../../../base/units.ts';
+import { enumerated, formatTime } from '../../../base/units.ts';
 import type { MadeCall } from '../clients/calls.ts';
 import type { Estimate } from '../verdicts/metrics.ts';
 import type { Playback } from './playback.ts';
 import type { Situation } from './situations.ts';
 
-/* What takeovers and destroyed stores lose. A standby lags by its whole `lag`, and the last backup is as old as its `every` allows. */
+/*
+ * What takeovers and destroyed stores lose. A standby lags by its whole `lag`, and the last backup is as old as its `every` allows. Both are
+ * older by the time for which a split has cut them off when their original is destroyed.
+ */
 
 /** `lost_data(Service)`: the longest span of writes that one of its stores has lost, apart from accepted losses. */
 export function lostDataOf(graph: ServiceGraph, service: number, situations: readonly Situation[], { home }: Playback): Estimate {
@@ -26,8 +30,10 @@ export function lostDataOf(graph: ServiceGraph, service: number, situations: rea
   return { value, doubt, ...besides, declared: { amount: value, reasons: reasonsOf(graph, worst) } };
 }
 
-function reasonsOf(graph: ServiceGraph, { store, copies = [] }: Loss): string[] {
-  return copies.length > 0 ? copies.map((copy) => stepText(graph, { kind: 'copy', copy })) : [`${nameOf(graph, store)} fails over`];
+function reasonsOf(graph: ServiceGraph, { store, copies = [], cutOff }: Loss): string[] {
+  if (copies.length === 0) return [`${nameOf(graph, store)} fails over`];
+  const steps = copies.map((copy) => stepText(graph, { kind: 'copy', copy }));
+  return cutOff ? [`a partition cuts ${nameOf(graph, store)} off for ${formatTime(cutOff)}`, ...steps] : steps;
 }
 
 /** The acknowledged calls whose writes no copy of a store had. Null if the store was neither replaced nor destroyed. */
@@ -37,11 +43,17 @@ export function writesLostWith(
   situations: readonly Situation[],
   { home, takeovers, outSince }: Playback,
 ): MadeCall[] | null {
+  const destruction = situations.find(({ destroyed }) => destroyed.has(store));
+  const findLastCopy = (since: number, route: Route): number => {
+    const cutOff = destruction?.disaster?.damage().findCutOff(store, route);
+    return (destruction && cutOff ? Math.min(since, destruction.time - cutOff) : since) - route.loss;
+  };
   const spans = takeovers.flatMap(({ store: replaced, since, route, end }) =>
-    replaced === store ? { from: since - route.loss, end } : [],
+    replaced === store ? { from: findLastCopy(since, route), end } : [],
   );
   if (home.state.incident.destroyed.has(store) && !home.state.moved.has(store)) {
-    const losses = situations.findLast(({ disaster }) => disaster)?.disaster?.lossesOfStore(store, home.state) ?? [];
+    const disasters = [destruction?.disaster, situations.findLast(({ disaster }) => disaster)?.disaster];
+    const losses = disasters.flatMap((disaster) => disaster?.lossesOfStore(store, home.state) ?? []);
     const amount = Math.max(0, ...losses.map(({ amount }) => (typeof amount === 'number' ? amount : 0)));
     spans.push({ from: (outSince.get(store) ?? 0) - amount, end: Infinity });
   }

@@ -1,9 +1,11 @@
 import { InjectedDisaster, type InjectedFault, type Operators, type Split } from '../../../analysis/engine/index.ts';
 import { callingNodes } from '../../../analysis/needs/needed-nodes.ts';
+import type { Route } from '../../../analysis/services/stores.ts';
 import { openEnded, type Plan } from '../../../analysis/services/timeline/incident.ts';
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { Kernel } from '../kernel.ts';
+import { measureCutOff } from './cut-off-copies.ts';
 import { isSilent, type NodeStates, nodeStatesOf } from './node-states.ts';
 
 /** The faults of a run from `time` until the next situation, and what the checks say about them. */
@@ -135,8 +137,11 @@ export class Situations {
     const splits = splitsOf(seen);
     const isHarmful = faults.length > 0 || splits.length > 0;
     const isNew = isHarmful && (begun.some((action) => 'for' in action) || faults.length > (this.judged.at(-1)?.faults.length ?? 0));
+    const earlier = this.judged.length;
+    const timeCutOff = (store: number, route: Route): number =>
+      before.destroyed.has(store) ? 0 : measureCutOff(scope.graph, this.seen.slice(0, earlier), seen.time, route);
     const disasters = isNew
-      ? (splits.length > 0 ? splits : [null]).map((split) => new InjectedDisaster(this.operators, faults, split))
+      ? (splits.length > 0 ? splits : [null]).map((split) => new InjectedDisaster(this.operators, faults, split, timeCutOff))
       : [];
     const isPlanned = scope.graph.copies !== undefined && this.kernel.scenario.takeovers !== 'none';
     const disaster = disasters.find((each) => isPlanned && each.choice().home) ?? disasters[0] ?? null;
