@@ -18,7 +18,7 @@ import { excessOf } from '../language/model/fault-budget.ts';
 import type { Metric, NetworkMetric } from '../language/model/metric.ts';
 import { measuredNames, type NetworkGoalCode } from '../language/model/network-goal.ts';
 import type { Expectation, FaultAction, Scenario } from '../language/model/scenario.ts';
-import { type GoalOwner, goalUnder, listOwnServices, type Service } from '../language/model/service.ts';
+import { type GoalOwner, listOwnServices, type Service, withOwnGoals } from '../language/model/service.ts';
 import {
   type Calls,
   covers,
@@ -129,17 +129,13 @@ function toMetrics({ requirement, nodes, nodesText, clauses: texts }: NetworkGoa
 function listDowntimeGoals(judged: Case, owner: GoalOwner, { workloads }: Scenario): Expectation[] {
   const { system, model } = judged;
   if (owner.goals.length === 0 && !owner.survives) return [];
-  if (findDemand(system, owner.index, model?.name).isExempt || mayStop(judged, owner)) return [];
   const { index: service, name } = owner;
-  const own = { ...owner, goals: owner.goals.filter(({ calls }) => !calls) };
-  const stated = goalUnder(own, model?.name);
-  const downtime = findDowntimeGoal(own, model?.name);
-  const limit = stated?.rto ?? downtime?.limit;
-  const span = stated ? (stated.limitedBy ?? stated.rtoSpan) : downtime?.span;
+  const { stated, limit, isExempt } = findDemand(system, service, model?.name);
+  if (isExempt || mayStop(judged, owner) || isExpected(judged, stated ? 'recovery' : 'downtime')) return [];
+  const span = stated ? (stated.limitedBy ?? stated.rtoSpan) : findDowntimeGoal(withOwnGoals(owner), model?.name)?.span;
   const ofCalls = listGoals(owner, 'downtime').filter((goal) => goal.calls && covers(goal, model?.name) && workloads === 'all');
-  if (isExpected(judged, stated ? 'recovery' : 'downtime')) return [];
   return [
-    ...(limit !== undefined && span ? [compare({ kind: 'downtime', service, name }, limit, span)] : []),
+    ...(limit !== null && span ? [compare({ kind: 'downtime', service, name }, limit, span)] : []),
     ...ofCalls.map((goal) => compare(goal.calls as Calls, goal.limit, goal.span)),
   ];
 }

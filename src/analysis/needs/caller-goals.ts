@@ -1,4 +1,3 @@
-import { sameSpan } from '../../base/source.ts';
 import { isAmong } from '../../language/model/callers.ts';
 import { type Calls, covers, listGoals } from '../../language/model/service-goal.ts';
 import type { System } from '../../language/model/system.ts';
@@ -15,13 +14,11 @@ export function listChosenCallers(system: System, calls: Calls): Caller[] {
     .filter((caller) => caller.calls.length > 0);
 }
 
-/** False if the callers have direct links to every node of their callee, so that it serves them whenever it is up. */
-export function mayLoseCallee(system: System, calls: Calls): boolean {
-  return listChosenCallers(system, calls).some((caller) => {
-    const members = deploymentAt(system, caller.callee ?? -1)?.members;
-    if (!system.network.complete || system.faultModels.some(({ cuts }) => cuts) || !members) return true;
-    return caller.calls.some(({ targets }) => members.some((member) => !targets.includes(member)));
-  });
+/** False if it has direct links to every node of its callee, which therefore serves it whenever it is up. */
+export function mayLoseCallee(system: System, { callee, calls }: Caller): boolean {
+  const members = deploymentAt(system, callee ?? -1)?.members;
+  if (!system.network.complete || system.faultModels.some(({ cuts }) => cuts) || !members) return true;
+  return calls.some(({ targets }) => members.some((member) => !targets.includes(member)));
 }
 
 /** A caller without the nodes whose outages under this fault model such a goal for downtime judges. */
@@ -32,10 +29,8 @@ export function dropLimitedCalls(system: System, caller: Caller, model: string |
   return { ...caller, calls: caller.calls.filter(({ from }) => !limited.some((calls) => isChosen(system, calls, caller, from))) };
 }
 
-function isChosen(system: System, calls: Calls, { workload, callee, span }: Caller, from: number): boolean {
+function isChosen(system: System, calls: Calls, { workload, callee, line }: Caller, from: number): boolean {
   if (workload === null || !isAmong({ caller: from, workload }, calls.callers)) return false;
   if ('service' in calls) return callee === calls.service;
-  if (callee !== componentOf(system, { index: calls.deployment })) return false;
-  const lines = system.workloads.find(({ name }) => name === workload)?.calls ?? [];
-  return lines.some((line) => line.operation === calls.operation && sameSpan(line.span, span));
+  return callee === componentOf(system, { index: calls.deployment }) && line?.operation === calls.operation;
 }

@@ -4,15 +4,17 @@ import { identifyLink } from '../../language/model/network/link-id.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import { arcsOf } from '../../theory/paths/arcs.ts';
-import { measureGauges, roundShare } from '../../theory/paths/gauges.ts';
+import { gaugeAt, measureGauges, roundShare } from '../../theory/paths/gauges.ts';
 import { measureLoads } from '../../theory/paths/link-loads.ts';
-import { findLoadLack, listSent, loadDoubtTexts } from '../facts/link-utilization.ts';
+import { describeUnknownLoad, findLoadLack, listSent, loadDoubtTexts, markUnknownLinks } from '../facts/link-utilization.ts';
 import { explainCarried, explainDetour, explainGauge, explainUnrouted, listGauges } from './gauge-facts.ts';
 import type { NetworkState } from './whole-network.ts';
 
 export interface WorkingLoad {
   readonly value: number;
   readonly facts: readonly Fact[];
+  /** Set if a link of unknown bandwidth carries traffic, so that the value may be higher. */
+  readonly unknownLoad?: string;
 }
 
 /**
@@ -33,7 +35,9 @@ export function measureWorkingLoad(system: System, among: readonly number[] | nu
   const load = measureGauges(sent, faults);
   const shares = load.map((rate, gauge) => rate / sent.capacity[gauge]!);
   const highest = shares.reduce((most, share) => Math.max(most, share), 0);
-  if (highest === 0) return { value: 0, facts: [] };
+  const unknown = markUnknownLinks(system, sent.network, among ?? all)?.findIndex((capacity, at) => capacity === 1 && load[at]! > 0) ?? -1;
+  const open = unknown >= 0 && { unknownLoad: describeUnknownLoad(system, gaugeAt(arcs, unknown)) };
+  if (highest === 0) return { value: 0, facts: [], ...open };
   const gauge = shares.indexOf(highest);
   const broken = listGauges(sent, 'link', (arc) => arc < arcs.to.length && faults.isCut(arc));
   const cut = broken.map(({ from, to, copy }) => identifyLink(from, to, copy));
@@ -42,5 +46,5 @@ export function measureWorkingLoad(system: System, among: readonly number[] | nu
     explainGauge(system, sent, load, gauge, null),
     ...explainCarried(system, sent, gauge, faults),
   ];
-  return { value: roundShare(highest), facts };
+  return { value: roundShare(highest), facts, ...open };
 }

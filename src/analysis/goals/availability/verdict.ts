@@ -2,7 +2,7 @@ import { outcomesOf } from '../../../base/outcomes.ts';
 import { type Verdict, verdictOn } from '../../../base/verdict.ts';
 import type { Calls, Goal } from '../../../language/model/service-goal.ts';
 import type { Engine, Omission, YearlyDowntime } from '../../engine/index.ts';
-import { mayLoseCallee } from '../../needs/caller-goals.ts';
+import { listChosenCallers, mayLoseCallee } from '../../needs/caller-goals.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
 import { hasManyServices } from '../../scorecard/units/units.ts';
@@ -50,7 +50,9 @@ export function availabilityOf(engine: Engine, yearly: YearlyDowntime, service: 
   const omitted: AvailabilityGap[] = [
     ...(isBounded ? [] : yearly.omissions(service)),
     ...riskedStops(engine, service),
-    ...(calls && mayLoseCallee(engine.system, calls) ? [{ kind: 'callers', calls } as const] : []),
+    ...(calls && listChosenCallers(engine.system, calls).some((caller) => mayLoseCallee(engine.system, caller))
+      ? [{ kind: 'callers', calls } as const]
+      : []),
     ...(down.low > allowed ? [] : untimedStops(engine, service)),
   ];
   const isBetween = down.low <= allowed && down.high > allowed;

@@ -1,9 +1,11 @@
 import type { Span } from '../../../base/source.ts';
 import { leaveOpen, type Verdict, verdictOn } from '../../../base/verdict.ts';
 import { OutOfWork, orOutOfWork } from '../../../base/work.ts';
+import { withOwnGoals } from '../../../language/model/service.ts';
 import { findDowntimeGoal } from '../../../language/model/service-goal.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { CallerOutage, Engine } from '../../engine/index.ts';
+import { dropLimitedCalls } from '../../needs/caller-goals.ts';
 import { type Caller, listCallers } from '../../needs/callers.ts';
 import { maxBriefStop } from '../../rules/disruptions.ts';
 import type { Score, Scorecard } from '../../scorecard/scorecard.ts';
@@ -34,7 +36,9 @@ export function scoreCallers({ engine }: Scorecard, system: System): CallerScore
     const underModels = system.faultModels.flatMap((faults): CallerScore | [] => {
       const limit = findLimit(system, caller, faults);
       if (limit === null || !engine.judgesCaller(caller, faults)) return [];
-      return { caller, part, faults, limit, verdict: judgeCaller(engine, caller, faults, limit) };
+      const judged = limit.goal ? caller : dropLimitedCalls(system, caller, faults.name);
+      if (judged !== caller && judged.calls.length === 0) return [];
+      return { caller, part, faults, limit, verdict: judgeCaller(engine, judged, faults, limit) };
     });
     return [calm, ...underModels];
   });
@@ -60,6 +64,6 @@ function findLimit(system: System, { callee }: Caller, { name: model }: FaultMod
   const { stated, limit, isExempt } = findDemand(system, service.index, model);
   if (isExempt) return null;
   if (limit === null) return withoutGoal;
-  const span = (stated ? (stated.limitedBy ?? stated.rtoSpan) : findDowntimeGoal(service, model)?.span) ?? service.nameSpan;
+  const span = (stated ? (stated.limitedBy ?? stated.rtoSpan) : findDowntimeGoal(withOwnGoals(service), model)?.span) ?? service.nameSpan;
   return { time: limit, goal: { kind: stated && !stated.limitedBy ? 'rto' : 'downtime', name: service.name, span } };
 }

@@ -26,8 +26,6 @@ export function describeDowntimeGap(engine: Engine, found: Exclude<DowntimeGap, 
       const rest = ` during outages of \`${name}\`, which ${length}; to leave them out, write \`${acceptHead('stops', name)} because "…"\``;
       return downtimeItem(gapId('downtime-externals', [name]), rest);
     }
-    case 'callers':
-      return downtimeItem(gapId('downtime-goal'), ' for callers that lose their targets or routes');
     case 'risks': {
       const rest = ` during ${riskedStopsOf} ${listed(found.deployments)}, because dsys doesn't know how long they last`;
       return downtimeItem(gapId('downtime-risks', found.deployments), rest);

@@ -5,13 +5,16 @@ import { zonesPhrase } from '../../../language/model/domains.ts';
 import type { GoalOwner } from '../../../language/model/service.ts';
 import { covers, type Goal, listGoals } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
-import { type Assessment, type Overrun, witnessOf } from '../../engine/index.ts';
+import { type Assessment, type CallerOutage, type Overrun, witnessOf } from '../../engine/index.ts';
+import type { Caller } from '../../needs/callers.ts';
 import { leastDifference } from '../../scorecard/compare.ts';
-import { describeLimit, type GoalKind } from '../../scorecard/goal-kind.ts';
+import { describeLimit, type GoalKind, type MissedCell } from '../../scorecard/goal-kind.ts';
 import { combineScores, type Figure, type Score, type Scorecard } from '../../scorecard/scorecard.ts';
 import type { Sheet } from '../../scorecard/sheet.ts';
 import { awaitedBy } from '../../services/graph.ts';
 import { downText, pauseText } from '../../wording/recovery-words.ts';
+import { replayOutage } from '../callers/replay.ts';
+import { judgeCaller } from '../callers/scores.ts';
 import { describeCalls, describeFaults, type GoalLimit, listGoalLimits } from '../limits.ts';
 import { recoveryGoal } from '../recovery/index.ts';
 import { restartGoal } from '../restart/index.ts';
@@ -19,6 +22,7 @@ import { findBriefStop, listCasesOf } from '../staying-up/cases.ts';
 import { Stops } from '../staying-up/stops.ts';
 import { riskedStopsOf } from '../staying-up/words.ts';
 import { toMissedCase } from '../staying-up/worst-outage.ts';
+import { type CallsScore, explainCalls, scoreCalls } from './callers.ts';
 import { downtimeFinding, endsByFailover } from './findings.ts';
 import { describeDowntimeGap } from './gaps.ts';
 import { outageReplay } from './replay.ts';
@@ -40,6 +44,8 @@ interface TotalScore extends Score {
   readonly isNearlyMet: boolean;
 }
 
+type DowntimeScore = OutageScore | CallsScore | TotalScore;
+
 interface DowntimeLimit extends Figure, Pick<GoalLimit, 'isInherited'> {
   readonly calls: string;
 }
@@ -47,7 +53,7 @@ interface DowntimeLimit extends Figure, Pick<GoalLimit, 'isInherited'> {
 const noun = 'downtime goal';
 
 /** `requires downtime <= …`. If the service has `survives` lines, it limits their `rto`. */
-export const downtimeGoal: GoalKind<GoalOwner, OutageScore | TotalScore> = {
+export const downtimeGoal: GoalKind<GoalOwner, DowntimeScore> = {
   noun,
   listLimits,
 
@@ -58,6 +64,10 @@ export const downtimeGoal: GoalKind<GoalOwner, OutageScore | TotalScore> = {
   explain(sheet, service, scores) {
     const { card, remarks } = sheet;
     for (const score of scores) {
+      if (score.part === 'callers') {
+        explainCalls(sheet, score);
+        continue;
+      }
       for (const gap of score.part === 'total' ? score.beyond : gapsOf(score.verdict)) {
         if (gap.kind === 'zones') remarks.openZones.push(...gap.zones);
         else remarks.gaps.push(describeDowntimeGap(card.engine, gap));
@@ -69,7 +79,10 @@ export const downtimeGoal: GoalKind<GoalOwner, OutageScore | TotalScore> = {
 
   measure(card, service) {
     const common = { part: 'downtime', noise: leastDifference.pause };
-    return listMisses(card, service).map(({ model, outage, limit }) => ({ ...common, faults: model, value: outage.length, limit }));
+    return [
+      ...listMisses(card, service).map(({ model, outage, limit }) => ({ ...common, faults: model, value: outage.length, limit })),
+      ...listCallerMisses(card, service).map(({ faults, outage, limit }) => ({ ...common, faults, value: outage.time, limit: limit.time })),
+    ];
   },
 
   describeChanges(comparison) {
@@ -79,7 +92,7 @@ export const downtimeGoal: GoalKind<GoalOwner, OutageScore | TotalScore> = {
 
   findMissedCell(card, service, model, part) {
     const limits = listMisses(card, service).flatMap((miss) => (miss.model === model ? miss.limit : []));
-    if (limits.length === 0) return null;
+    if (limits.length === 0) return findCallerCell(card, service, model, part);
     const limit = Math.min(...limits);
     const assessment = card.engine.assess(service.index, part);
     const { least, time, witness } = assessment.pause;
@@ -97,11 +110,15 @@ export const downtimeGoal: GoalKind<GoalOwner, OutageScore | TotalScore> = {
 
   listWorstCases(card, service, model) {
     const misses = listMisses(card, service).filter((miss) => miss.model === model);
-    return misses.map(({ outage, limit }) => toMissedCase(outageReplay(card.system, service, model, outage, limit)));
+    const ofCallers = listCallerMisses(card, service).filter(({ faults }) => faults === model);
+    return [
+      ...misses.map(({ outage, limit }) => outageReplay(card.system, service, model, outage, limit)),
+      ...ofCallers.map(({ caller, outage, limit }) => replayOutage(card.system, caller, model, outage, limit)),
+    ].map(toMissedCase);
   },
 };
 
-function scoreGoal(card: Scorecard, service: GoalOwner, goal: Goal): (OutageScore | TotalScore)[] {
+function scoreGoal(card: Scorecard, service: GoalOwner, goal: Goal): DowntimeScore[] {
   const goals = card.use(DowntimeGoals);
   const cases = listCasesOf(card, service, goal);
   const isCovered = ({ faults }: Score): boolean => faults === null || covers(goal, faults.name);
@@ -109,17 +126,35 @@ function scoreGoal(card: Scorecard, service: GoalOwner, goal: Goal): (OutageScor
   const outages = cases
     .filter(({ faults }) => !recoveries.some((score) => score.faults === faults))
     .map((each): OutageScore => ({ faults: each.faults, part: 'outages', goal, assessment: each, verdict: goals.under(each, goal.limit) }));
-  const inModels = combineScores([...card.get(restartGoal, service).filter(isCovered), ...outages, ...recoveries]);
+  const { calls } = goal;
+  const ofCalls = cases.flatMap(({ faults }) => (calls && faults ? scoreCalls(card.engine, goal, calls, faults) : []));
+  const inModels = combineScores([...card.get(restartGoal, service).filter(isCovered), ...outages, ...recoveries, ...ofCalls]);
   if (inModels === null) return [];
   const beyond = goals.beyond(service.index, goal, cases, inModels, card.acceptances);
   const isNearlyMet = inModels.kind === 'holds' && beyond.every(({ kind }) => kind === 'risks' || kind === 'zones');
-  return [...outages, { faults: null, part: 'total', goal, verdict: addGaps(inModels, beyond), beyond, isNearlyMet }];
+  return [...outages, ...ofCalls, { faults: null, part: 'total', goal, verdict: addGaps(inModels, beyond), beyond, isNearlyMet }];
 }
 
 function listMisses(card: Scorecard, service: GoalOwner): { model: FaultModel | null; outage: Overrun; limit: number }[] {
   return card
     .get(downtimeGoal, service)
     .flatMap((score) => (score.part === 'outages' ? harmsOf(score.verdict).map((miss) => ({ ...miss, limit: score.goal.limit })) : []));
+}
+
+function listCallerMisses(card: Scorecard, service: GoalOwner): (CallsScore & { caller: Caller; outage: CallerOutage })[] {
+  return card.get(downtimeGoal, service).flatMap((score) => {
+    if (score.part !== 'callers') return [];
+    const { caller, verdict } = score;
+    return caller ? harmsOf(verdict).map((outage) => ({ ...score, caller, outage })) : [];
+  });
+}
+
+function findCallerCell(card: Scorecard, service: GoalOwner, model: FaultModel, part: FaultModel): MissedCell | null {
+  for (const { faults, caller, limit } of listCallerMisses(card, service)) {
+    const [outage] = faults === model ? harmsOf(judgeCaller(card.engine, caller, part, limit)) : [];
+    if (outage) return { code: 'DS3904', text: `\`${caller.workload}\` down ${downText(outage.time)}, over the goal`, witness: outage };
+  }
+  return null;
 }
 
 /** The limits for some calls have parts of their own, such as "downtime for `Submit`". */

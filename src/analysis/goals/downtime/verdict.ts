@@ -4,7 +4,6 @@ import { covers, type Goal } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Acceptance } from '../../../language/model/system-code.ts';
 import { type Assessment, type Engine, type OutageDoubt, OutageLengths, type Overrun } from '../../engine/index.ts';
-import { mayLoseCallee } from '../../needs/caller-goals.ts';
 import { acceptsOutagesOf } from '../../needs/external-failures.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
 import { UncountedOutages } from './uncounted-outages.ts';
@@ -20,7 +19,6 @@ export type DowntimeGap =
   | { readonly kind: 'outage'; readonly model: FaultModel | null; readonly doubt: OutageDoubt }
   /** An outage of this external service can outlast the goal. */
   | { readonly kind: 'external'; readonly external: Service }
-  | { readonly kind: 'callers' }
   /** These deployments risk stops of unknown length. */
   | { readonly kind: 'risks'; readonly deployments: readonly string[] }
   /** These zones are declared to fail, but no fault model includes them. */
@@ -64,7 +62,6 @@ export class DowntimeGoals {
     const zones = goal.faultModels ? [] : uncounted.sparedZones(service);
     const gaps: DowntimeGap[] = [];
     if (deployments.length > 0) gaps.push({ kind: 'risks', deployments });
-    if (goal.calls && mayLoseCallee(this.engine.system, goal.calls)) gaps.push({ kind: 'callers' });
     if (zones.length > 0) gaps.push({ kind: 'zones', zones });
     if (inModels.kind !== 'holds') return gaps;
     const awaited = goal.faultModels ? [] : uncounted.slowExternals(service, goal.limit);

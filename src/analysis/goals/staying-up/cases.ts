@@ -1,5 +1,5 @@
 import { asAnswer, type Verdict, verdictOn } from '../../../base/verdict.ts';
-import { type GoalOwner, goalUnder, type RecoveryGoal } from '../../../language/model/service.ts';
+import { type GoalOwner, goalUnder, type RecoveryGoal, withOwnGoals } from '../../../language/model/service.ts';
 import { covers, findDowntimeLimit, type Goal, listGoals } from '../../../language/model/service-goal.ts';
 import type { System } from '../../../language/model/system.ts';
 import { type Assessment, type Gap, type Harm, isWorkLimit } from '../../engine/index.ts';
@@ -44,11 +44,12 @@ export interface Demand {
 export function findDemand(system: System, component: number, model: string | undefined): Demand {
   const service = listOwners(system)[component];
   if (service === undefined) return { stated: null, limit: null, isExempt: false };
-  const stated = goalUnder(service, model);
+  const own = withOwnGoals(service);
+  const stated = goalUnder(own, model);
   const isNamed = listGoals(service, 'downtime').some(({ faultModels }) => model !== undefined && faultModels?.includes(model));
   const isJudged = component < system.services.length && judgedByGoals(system).has(service.name);
   const isExempt = model !== undefined && stated === null && !isNamed && isJudged;
-  return { stated, limit: isExempt ? null : (stated?.rto ?? findDowntimeLimit(service, model)), isExempt };
+  return { stated, limit: isExempt ? null : (stated?.rto ?? findDowntimeLimit(own, model)), isExempt };
 }
 
 /** The deployments behind a service that declare a risk of stopping under a fault model that it survives otherwise. */

@@ -79,7 +79,7 @@ export class Cells {
     const findMisses = <Subject>(kinds: readonly GoalKind<Subject>[], subject: Subject | undefined): MissedCell[] =>
       subject ? kinds.flatMap((kind) => kind.findMissedCell?.(this.card, subject, declared, model) ?? []) : [];
     const failing = this.verdicts.get(component)?.holds === false ? this.engine.system.services[component] : undefined;
-    const deployment = findings.length > 0 ? deploymentAt(this.engine.system, component) : undefined;
+    const deployment = deploymentAt(this.engine.system, component);
     const misses = [...findMisses(goalKinds.service, failing), ...findMisses(goalKinds.deployment, deployment)];
     return misses.map(({ text, witness, code }) => ({
       status: 'stops',
