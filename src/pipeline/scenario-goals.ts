@@ -102,7 +102,11 @@ function listNetworkGoals(judged: Case): Expectation[] {
     const applies = !model || (goal.faultModel ?? model.name) === model.name;
     const isIdle = goal.load === 'implied' && !system.demands?.rate.length;
     return applies && !isIdle && !isAccepted(judged, 'stops', [goal.called])
-      ? toMetrics(goal).map((line) => ({ ...line, allowedReroute: findAllowedReroute(goal) }))
+      ? toMetrics(goal).map((line) => ({
+          ...line,
+          allowedReroute: findAllowedReroute(goal),
+          ...(goal.load === 'implied' && { isImplied: true }),
+        }))
       : [];
   });
 }

@@ -24,6 +24,7 @@ import type { Timeline } from '../services/timeline/timeline.ts';
 import type { Hop, Station } from '../services/traffic/hops.ts';
 import type { Untimed } from '../services/traffic/latency.ts';
 import type { Retries } from '../services/traffic/retries.ts';
+import type { FullLink } from './full-links.ts';
 import type { Breach } from './needs/gate-faults.ts';
 
 /**
@@ -351,6 +352,8 @@ export function isAboutJams({ kind }: Gap): boolean {
 
 export interface LoadMiss extends LoadFigure {
   readonly sample: LoadSample;
+  /** Set if the figure is what an overloaded link drops. */
+  readonly fullLink?: FullLink;
 }
 
 export type LoadGap =
@@ -363,6 +366,8 @@ export type LoadGap =
   | { readonly kind: 'unserved' }
   /** The fault model slows its nodes down or loses their messages, and no figure includes that. */
   | { readonly kind: 'degraded' }
+  /** Its requests may cross a link that `traffic` overloads. */
+  | { readonly kind: 'full-link' }
   | { readonly kind: 'other'; readonly gap: Gap };
 
 /** Something that no fault model needs to allow in order to hurt. */

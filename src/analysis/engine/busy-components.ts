@@ -1,8 +1,10 @@
+import { getOrInsert } from '../../base/get-or-insert.ts';
 import type { Budget, FaultModel, System } from '../../language/model/system.ts';
-import type { Condition, ServiceGraph } from '../services/graph.ts';
+import { maxBriefStop } from '../rules/disruptions.ts';
+import type { Condition, ServiceGraph, Source } from '../services/graph.ts';
 import { findUsers } from '../services/reach.ts';
 import { graphIndexOf } from '../services/timeline/scope.ts';
-import { busyUtilization, listOwnPools, type PoolCondition, ratesOf, utilizationOf } from '../services/traffic/pools.ts';
+import { busyUtilization, listOwnPools, type PoolCondition, poolsBehind, ratesOf, utilizationOf } from '../services/traffic/pools.ts';
 import { takesAway } from './recovery/disasters.ts';
 
 /** The components that rely on nodes which some allowed faults may make busy. It errs on the side of too many, and needs no search. */
@@ -25,6 +27,21 @@ export function findBusyComponents(system: System, graph: ServiceGraph, model: F
     return utilizationOf(graph, smallest, ratesOf(need, alwaysHolds, working)) > busyUtilization;
   };
   return findUsers(reliedOn, (component) => listOwnPools(graph, component).some(mayBeBusy));
+}
+
+/**
+ * The services that share nodes with another whose backlog may take over a minute, however much headroom there is. Requests pile up for
+ * twice their timeout.
+ */
+export function findServicesBehindBacklogs(graph: ServiceGraph): ReadonlySet<number> {
+  const isPatient = ({ timeout }: Source): boolean => (2 * (timeout ?? Infinity) * busyUtilization) / (1 - busyUtilization) > maxBriefStop;
+  const listNodes = (component: number): number[] => poolsBehind(graph, component).flatMap(({ pool }) => pool.nodes);
+  const senders = new Map<number, Set<number>>();
+  for (const { component } of graph.traffic?.sources.filter(isPatient) ?? [])
+    for (const node of listNodes(component)) getOrInsert(senders, node, () => new Set()).add(component);
+  const isBehind = (service: number): boolean =>
+    listNodes(service).some((node) => (senders.get(node)?.size ?? 0) > Number(senders.get(node)?.has(service) ?? false));
+  return new Set(senders.size === 0 ? [] : [...graph.components.keys()].filter(isBehind));
 }
 
 /** Bounds how many of some nodes a budget can take away. */

@@ -27,6 +27,7 @@ import { bottleneckOf, countCalls, keyOfStation, type Visit, visitsOf } from '..
 import { findWorkerDoubts } from '../services/traffic/worker-doubts.ts';
 import type { LoadGap, LoadMiss, LoadRisk, LoadSample, Recovery, ServiceLoad } from './assessment.ts';
 import type { DetourLoad } from './detour-load.ts';
+import type { FullLinks } from './full-links.ts';
 import { highest } from './recovery/goals.ts';
 
 /** Percentiles are computed for this many moments, those with the longest means. */
@@ -51,6 +52,7 @@ export class LoadQueries implements ServiceLoad {
     private readonly recovery: () => Recovery | null,
     readonly mayBeBusy: boolean,
     private readonly detours: DetourLoad | null,
+    private readonly fullLinks: () => FullLinks,
   ) {
     this.graph = calm.graph;
   }
@@ -140,6 +142,8 @@ export class LoadQueries implements ServiceLoad {
     const least = worst.value > limit && !margin ? this.findWorst([...this.arriving(), ...this.listDetours(measure)], measure) : null;
     if (least && least.value > limit && !this.findMargin(least, measure, limit))
       return breaksWith(least.value < worst.value * (1 - roundingError) ? least : worst);
+    const dropped = measure === 'failures' ? this.findDropped() : null;
+    if (dropped && dropped.value > limit) return breaksWith(dropped);
     const limited = this.recovery()?.limit;
     const doubted = [...visitsOf(this.graph, worst.sample.hops).values()].flatMap(({ station: { pool } }) => {
       const doubt = pool.doubt ?? findWorkerDoubts(this.graph).get(pool.nodes[0] ?? -1);
@@ -153,12 +157,21 @@ export class LoadQueries implements ServiceLoad {
         ...(margin || least ? [{ kind: margin ?? 'absent-calls', ...worst } as const] : []),
         ...(measure === 'utilization' && worst.value === 0 ? [{ kind: 'no-capacity' } as const] : []),
         ...(this.isDegraded() ? [{ kind: 'degraded' } as const] : []),
+        ...(measure !== 'utilization' && this.fullLinks().mayCross ? [{ kind: 'full-link' } as const] : []),
         ...doubted.map(({ doubt, nodes }) => ({ kind: 'other', gap: { kind: 'traffic', doubt, nodes } }) as const),
         ...(this.samples().some(({ mayGoUnnoticed }) => mayGoUnnoticed) ? [{ kind: 'other', gap: { kind: 'onset' } } as const] : []),
         ...(this.mayMissOnDetours(measure, limit) ? [{ kind: 'other', gap: { kind: 'detour' } } as const] : []),
         ...(limited ? [{ kind: 'other', gap: limited } as const] : []),
       ],
     );
+  }
+
+  private findDropped(): LoadMiss | null {
+    const { worst: fullLink } = this.fullLinks();
+    const calm = fullLink && this.sampleOf(this.calm.warm);
+    if (!fullLink || !calm) return null;
+    const { faults, cut, failures: value } = fullLink;
+    return { sample: { ...calm, faults, ...(cut.length > 0 && { cut }) }, fullLink, value, isEstimate: false, error: 1, untimed: [] };
   }
 
   /** Why a figure decides nothing. Null if it does. */

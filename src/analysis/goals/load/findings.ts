@@ -12,6 +12,7 @@ import { breachOf, type Engine, type LoadMiss, type LoadRisk, type LoadSample } 
 import { explainTrigger } from '../../harms/trigger.ts';
 import { figureOf } from '../../needs/load-figures.ts';
 import { WitnessFaults } from '../../replay/witness-faults.ts';
+import { explainGauge } from '../../rules/gauge-facts.ts';
 import { foldNodeNames } from '../../services/chain-facts.ts';
 import type { Station } from '../../services/traffic/hops.ts';
 import { nameServers } from '../../services/traffic/jam-facts.ts';
@@ -44,7 +45,7 @@ export class LoadFindings {
   missed(goal: LoadGoal, miss: LoadMiss): Finding {
     const { graph } = this.engine;
     const { measure, limit, span } = goal;
-    const { sample, value } = miss;
+    const { sample, value, fullLink } = miss;
     const busiest = bottleneckOf(graph, sample.hops);
     const cause: Fact[] =
       busiest && (measure !== 'failures' || busiest.utilization > busy)
@@ -66,10 +67,12 @@ export class LoadFindings {
           { kind: 'missed-goal', goals: [measure] },
           measure === 'utilization' && busiest
             ? [{ kind: 'busy', ...nameServers(graph, busiest.station), utilization: value, limit }]
-            : [...(this.explainDetour(sample) ?? cause), compared],
+            : [...(this.explainFullLink(miss) ?? this.explainDetour(sample) ?? cause), compared],
         ),
       ),
-      help: sample.isDetour ? 'Add a faster backup link, or make fewer calls.' : adviseOnMiss(measure, busiest?.utilization ?? 0),
+      help: fullLink
+        ? 'Give that link more `bandwidth`, or send less `traffic` across it.'
+        : adviseOnMiss(measure, sample, busiest?.utilization ?? 0),
       numbers: { [measure]: value, goal: limit },
       replay: this.replayOf(this.faultsOf(sample), { ...figure, ...(sample.phase && { phase: sample.phase }) }),
     };
@@ -138,6 +141,10 @@ export class LoadFindings {
     };
   }
 
+  private explainFullLink({ fullLink }: LoadMiss): Fact[] | null {
+    return fullLink ? [explainGauge(this.engine.system, fullLink.sent, fullLink.load, fullLink.gauge, null)] : null;
+  }
+
   private explainDetour({ isDetour, hops }: LoadSample): Fact[] | null {
     return isDetour ? [{ kind: 'slow-detour', time: figureOf(this.engine.graph, this.service.index, hops, 'mean').value }] : null;
   }
@@ -172,7 +179,8 @@ export class LoadFindings {
   }
 }
 
-function adviseOnMiss(measure: LoadMetric, utilization: number): string {
+function adviseOnMiss(measure: LoadMetric, { isDetour }: LoadSample, utilization: number): string {
+  if (isDetour) return 'Add a faster backup link, or make fewer calls.';
   if (measure === 'utilization' || utilization > busy) return 'Add nodes there, or send it fewer calls.';
   if (measure === 'failures') return 'Raise the timeouts and limits on its way, or move an item to `prefers`.';
   return 'Make fewer calls, or shorten their `cpu` or their links.';

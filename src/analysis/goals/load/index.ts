@@ -95,7 +95,7 @@ function explainMisses(sheet: Sheet, service: Service, { goal, cases }: LoadScor
     return verdict.kind !== 'breaks' && !gapsOf(verdict).some((gap) => gap.kind === 'other' && isWorkLimit(gap.gap));
   };
   for (const { faults, miss } of misses[0]?.faults === null ? misses.slice(0, 1) : misses) {
-    const nodes = bottleneckOf(engine.graph, miss.sample.hops)?.station.pool.nodes ?? [];
+    const nodes = miss.fullLink ? [] : (bottleneckOf(engine.graph, miss.sample.hops)?.station.pool.nodes ?? []);
     const missed = new LoadFindings(engine, service, faults).missed(goal, miss);
     const search = addNodes(nodes, listLoadCases(sheet.card, service, goal), isMet, (each) => loadVerdict(each, goal).kind === 'holds');
     const finding = addFinding(sheet, missed, search, adviseSharing(engine.graph, service.index, nodes));
@@ -191,6 +191,8 @@ function loadGapText({ graph }: Engine, { measure, limit }: LoadGoal, model: Fau
   if (gap.kind === 'no-capacity') return 'no requests reach a node of it that has a `capacity` or a `cpu`';
   if (gap.kind === 'unserved') return `no request gets through${model ? ` under \`${model.name}\`` : ''}`;
   if (gap.kind === 'degraded') return `\`${model?.name}\` slows its nodes down or loses their messages`;
+  if (gap.kind === 'full-link')
+    return `its requests may cross a link that \`traffic\` overloads${model ? ` under \`${model.name}\`` : ''}; a run can decide`;
   if (gap.kind === 'other') return gapReason(graph, gap.gap);
   const closeness =
     isClose(gap.value, limit) || isWithinError(gap, limit)
