@@ -2,6 +2,7 @@
 
 import { findDemand } from '../analysis/goals/staying-up/cases.ts';
 import { listCallers } from '../analysis/needs/callers.ts';
+import { listOwners } from '../analysis/needs/goal-owners.ts';
 import { serviceGraphOf } from '../analysis/needs/service-graph.ts';
 import { findAllowedReroute } from '../analysis/rules/whole-network.ts';
 import { componentAt } from '../analysis/services/graph.ts';
@@ -18,8 +19,16 @@ import { excessOf } from '../language/model/fault-budget.ts';
 import type { Metric, NetworkMetric } from '../language/model/metric.ts';
 import { measuredNames, type NetworkGoalCode } from '../language/model/network-goal.ts';
 import type { Expectation, FaultAction, Scenario } from '../language/model/scenario.ts';
-import { listOwnServices, type Service } from '../language/model/service.ts';
-import { covers, findDowntimeGoal, isLatency, type LoadGoal, listLoadGoals } from '../language/model/service-goal.ts';
+import { type GoalOwner, listOwnServices, type Service, withOwnGoals } from '../language/model/service.ts';
+import {
+  type Calls,
+  covers,
+  findDowntimeGoal,
+  isLatency,
+  type LoadGoal,
+  listGoals,
+  listLoadGoals,
+} from '../language/model/service-goal.ts';
 import { spanKey } from '../language/model/span-key.ts';
 import type { FaultModel, System } from '../language/model/system.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
@@ -60,6 +69,7 @@ export function listScenarioGoals(code: SystemCode, system: System, scenario: Sc
   const judged: Case = { code, system, model };
   const goals = [
     ...(actions.some(delaysLinks) ? [] : listNetworkGoals(judged)),
+    ...listOwners(system).flatMap((owner) => listDowntimeGoals(judged, owner, scenario)),
     ...listOwnServices(system).flatMap((service) => listServiceGoals(judged, service, scenario)),
   ];
   const stated = new Set(expectations.flatMap(listMetricTexts));
@@ -93,7 +103,11 @@ function listNetworkGoals(judged: Case): Expectation[] {
     const applies = !model || (goal.faultModel ?? model.name) === model.name;
     const isIdle = goal.load === 'implied' && !system.demands?.rate.length;
     return applies && !isIdle && !isAccepted(judged, 'stops', [goal.called])
-      ? toMetrics(goal).map((line) => ({ ...line, allowedReroute: findAllowedReroute(goal) }))
+      ? toMetrics(goal).map((line) => ({
+          ...line,
+          allowedReroute: findAllowedReroute(goal),
+          ...(goal.load === 'implied' && { isImplied: true }),
+        }))
       : [];
   });
 }
@@ -116,19 +130,34 @@ function toMetrics({ requirement, nodes, nodesText, clauses: texts }: NetworkGoa
   });
 }
 
+/** One line for the service or deployment itself, and one for each choice of its calls. */
+function listDowntimeGoals(judged: Case, owner: GoalOwner, { workloads }: Scenario): Expectation[] {
+  const { system, model } = judged;
+  if (owner.goals.length === 0 && !owner.survives) return [];
+  const { index: service, name } = owner;
+  const { stated, limit, isExempt } = findDemand(system, service, model?.name);
+  if (isExempt || mayStop(judged, owner) || isExpected(judged, stated ? 'recovery' : 'downtime')) return [];
+  const span = stated ? (stated.limitedBy ?? stated.rtoSpan) : findDowntimeGoal(withOwnGoals(owner), model?.name)?.span;
+  const ofCalls = listGoals(owner, 'downtime').filter((goal) => goal.calls && covers(goal, model?.name) && workloads === 'all');
+  return [
+    ...(limit !== null && span ? [compare({ kind: 'downtime', service, name }, limit, span)] : []),
+    ...ofCalls.map((goal) => compare(goal.calls as Calls, goal.limit, goal.span)),
+  ];
+}
+
+function mayStop(judged: Case, owner: GoalOwner): boolean {
+  const callers = listCallers(judged.system).flatMap(({ workload, callee }) => (callee === owner.index && workload) || []);
+  return isExpected(judged, 'stops') || isAccepted(judged, 'stops', [...listNeeded(judged.system, owner), ...callers]);
+}
+
 function listServiceGoals(judged: Case, service: Service, { workloads }: Scenario): Expectation[] {
   const { system, model } = judged;
-  const { stated, limit, isExempt } = findDemand(system, service.index, model?.name);
+  const { stated, isExempt } = findDemand(system, service.index, model?.name);
   const of = { service: service.index, name: service.name };
-  const callers = listCallers(system).flatMap(({ workload, callee }) => (callee === service.index && workload) || []);
-  const mayStop = isExpected(judged, 'stops') || isAccepted(judged, 'stops', [...listNeeded(system, service), ...callers]);
   const goals: Expectation[] = [];
-  const downSpan = stated ? (stated.limitedBy ?? stated.rtoSpan) : findDowntimeGoal(service, model?.name)?.span;
-  if (limit !== null && downSpan && !mayStop && !isExpected(judged, stated ? 'recovery' : 'downtime'))
-    goals.push(compare({ ...of, kind: 'downtime' }, limit, downSpan));
   if (stated && !isExpected(judged, 'recovery') && !isAccepted(judged, 'lost_writes', [service.name]))
     goals.push(compare({ ...of, kind: 'lost_data' }, stated.rpo ?? 0, stated.span));
-  if (workloads !== 'all' || mayStop || isExpected(judged, 'load')) return goals;
+  if (workloads !== 'all' || mayStop(judged, service) || isExpected(judged, 'load')) return goals;
   const isLeftOut = isExempt || (service.survives !== undefined && stated === null);
   const applies = (goal: LoadGoal): boolean => !model || (goal.faultModels ? covers(goal, model.name) : !isLeftOut);
   const strictestFirst = listLoadGoals(service)
@@ -142,7 +171,7 @@ function listServiceGoals(judged: Case, service: Service, { workloads }: Scenari
 }
 
 /** The names of a service and of all that it relies on. */
-function listNeeded(system: System, { index, name }: Service): string[] {
+function listNeeded(system: System, { index, name }: GoalOwner): string[] {
   const graph = ifDecided(() => serviceGraphOf(system));
   return [name, ...(graph ? [...reliedOnBy(graph, [index])].map((component) => componentAt(graph, component).name) : [])];
 }

@@ -39,14 +39,12 @@ function checkCallers({ text, callers, faults }: Wired): number {
   const file = fileWith(text.replace(/\}$/, () => `${scenarios.join('\n')}\n}`));
   const results = runRecorded(file.systems[0]!, 1_000_000);
   expect(results).toHaveLength(faults.length);
-  return faults.flatMap(({ action, spared }, at) =>
-    callers
-      .filter(({ node }) => !spared.includes(node))
-      .map(({ node, limit }) => {
-        const silence = measureSilence(listAnswerTimes(results[at]!.shown!.trace!, node), end);
-        expect(silence, `${node} gets no answer after ${action}`).toBeLessThanOrEqual(limit + slack);
-      }),
-  ).length;
+  const judged = faults.flatMap(({ action, spared }, at) =>
+    callers.filter(({ node }) => !spared.includes(node)).map((caller) => ({ ...caller, action, trace: results[at]!.shown!.trace! })),
+  );
+  for (const { node, limit, action, trace } of judged)
+    expect(measureSilence(listAnswerTimes(trace, node), end), `${node} gets no answer after ${action}`).toBeLessThanOrEqual(limit + slack);
+  return judged.length;
 }
 
 test('after a ✓, every caller gets answers again within its goal, and each reported stop shows in its replay', {

@@ -24,6 +24,7 @@ import type { Timeline } from '../services/timeline/timeline.ts';
 import type { Hop, Station } from '../services/traffic/hops.ts';
 import type { Untimed } from '../services/traffic/latency.ts';
 import type { Retries } from '../services/traffic/retries.ts';
+import type { FullLink } from './full-links.ts';
 import type { Breach } from './needs/gate-faults.ts';
 
 /**
@@ -164,6 +165,8 @@ export interface LostData {
   readonly amount: number | Harm;
   /** The backup and the standbys that have the rest, in the order of their use. */
   readonly copies?: readonly Copy[];
+  /** The part of the amount for which a partition has kept the writes from the copies, in ns. */
+  readonly cutOff?: number;
   /** Set if a harm loses no more than the deployment's replicas lag: the ns that a promotion loses on top of that. */
   readonly besidesLag?: number;
   readonly isAccepted: boolean;
@@ -349,6 +352,8 @@ export function isAboutJams({ kind }: Gap): boolean {
 
 export interface LoadMiss extends LoadFigure {
   readonly sample: LoadSample;
+  /** Set if the figure is what an overloaded link drops. */
+  readonly fullLink?: FullLink;
 }
 
 export type LoadGap =
@@ -361,6 +366,8 @@ export type LoadGap =
   | { readonly kind: 'unserved' }
   /** The fault model slows its nodes down or loses their messages, and no figure includes that. */
   | { readonly kind: 'degraded' }
+  /** Its requests may cross a link that `traffic` overloads. */
+  | { readonly kind: 'full-link' }
   | { readonly kind: 'other'; readonly gap: Gap };
 
 /** Something that no fault model needs to allow in order to hurt. */
