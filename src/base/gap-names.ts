@@ -62,7 +62,6 @@ export const gapNames = [
   'service-load',
   'load-goal',
   'bypassed-failovers',
-  'unused-dependencies',
   'downtime-goal',
   'recovery-goal',
   'downtime-externals',

@@ -23,7 +23,6 @@ const additions: Partial<Record<GapName, (subjects: readonly string[]) => string
   'lost-disks': () => safetyLine,
   'byzantine-members': () => safetyLine,
   'failover-downtime': ([deployment]) => `a \`service\` with \`needs ${deployment}\` and \`requires availability\``,
-  'unused-dependencies': () => 'a `service` that needs them',
   'bypassed-failovers': (deployments) => `\`needs ${deployments.join(', ')}\``,
 };
 
