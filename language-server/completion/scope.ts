@@ -161,7 +161,7 @@ export function nameItems(
   const any = inSystem.length > 0 && takesAny(parts) && !context.parentheses ? [item(anyOf), item(nearestOf)] : [];
   const others = given.map((symbol) => {
     const { declaration, settings } = isAdversary && symbol.name === 'byzantine' ? byzantineInAdversary() : symbol;
-    const usable = !settings || settings.has(settingAt(context));
+    const usable = !settings || settings.has(settingAt(context)) || (symbol.name === 'own' && parts.has('Link.to'));
     return usable ? offered(declaration) : { ...item(declaration), sortText: fit.unusable };
   });
   const fromImports = imported.filter(({ kind }) => !wanted || wanted.includes(kind));

@@ -1,7 +1,14 @@
 import { type CompletionItem, CompletionItemKind, InsertTextFormat } from 'vscode-languageserver';
 import { type Declaration, wordDeclaration } from '../../src/language/frontend/elaborate/context.ts';
 import { generators } from '../../src/language/model/builtins/generators.ts';
-import { failoverArguments, graceArguments, needWords, servingArguments, servingKey } from '../../src/language/model/builtins/services.ts';
+import {
+  failoverArguments,
+  graceArguments,
+  needWords,
+  ownWord,
+  servingArguments,
+  servingKey,
+} from '../../src/language/model/builtins/services.ts';
 import { touches } from '../host/convert.ts';
 import { declarationItem, namedItem } from './arguments.ts';
 import type { CompletionContext } from './context.ts';
@@ -16,6 +23,14 @@ const thresholds: readonly CompletionItem[] = [
   { label: 'grace', detail: needWords.grace.summary, insertText: 'grace($1, for: ${0:1h})' },
   { label: 'serving', detail: needWords.serving.summary, insertText: 'serving($0)' },
 ].map((item) => ({ ...item, kind: CompletionItemKind.Function, insertTextFormat: InsertTextFormat.Snippet }));
+
+const ownItem: CompletionItem = {
+  label: 'own',
+  detail: ownWord.summary,
+  insertText: 'own($0)',
+  kind: CompletionItemKind.Function,
+  insertTextFormat: InsertTextFormat.Snippet,
+};
 
 const keyItems: readonly CompletionItem[] = [
   { label: 'zipf', detail: generators.zipf.summary, insertText: 'zipf(${1:100000}, ${2:0.9})' },
@@ -48,6 +63,7 @@ export function serviceItems(
     return [...variables(at.ofSystem('zone', 'domain')), ...declaredBy('external')];
   if ((block !== 'service' && block !== 'dependencies') || statement === 'requires' || statement === 'survives' || atBeginning) return null;
   const { callee, index = 0, argument = null, names } = parentheses ?? {};
+  if (callee === 'own') return groups();
   if (callee === 'serving' && argument === 'behind') return groups();
   if (callee === 'serving' && argument === 'key') return [...keyItems];
   if (argument !== null || (index === 0 && callee === 'atleast')) return null;
@@ -69,6 +85,7 @@ export function serviceItems(
     ...declaredBy('external'),
     ...variables(at.ofSystem('group', 'quorum')),
     ...(callee === 'failover' && index > 0 && !names?.has('after') ? [namedItem('after', failoverArguments.after, at)] : []),
+    ...(block === 'dependencies' ? [ownItem] : []),
     ...thresholds.filter(({ label }) => label !== 'grace' || (block === 'service' && statement === 'needs')),
   ];
 }

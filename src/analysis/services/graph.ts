@@ -72,7 +72,7 @@ export interface Restore extends CopyFigures {
 
 /**
  * Something that is up or down. A `group` stands for a node group with dependencies or copies: it is up while their needs are met, and its
- * nodes work only then.
+ * nodes work only then. If its dependencies use `own`, each of its nodes has one, with the name of that node.
  */
 export interface Component {
   readonly kind: 'service' | 'external' | 'deployment' | 'group';

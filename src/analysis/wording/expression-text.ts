@@ -99,6 +99,8 @@ function nameText(expression: Expression): string {
     case 'group':
     case 'zone':
       return expression.name;
+    case 'own':
+      return `own(${asWritten(expression.value)})`;
     case 'all-nodes':
       return 'nodes';
     case 'field':

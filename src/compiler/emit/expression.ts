@@ -98,6 +98,7 @@ export function emit(e: Expression, c: Context, type: Type = e.type): string {
       return emitConversion(e, type, c);
     case 'lambda':
     case 'zone':
+    case 'own':
     case 'metric':
     case 'slices':
       throw new Error(`${e.kind} has no value at run time`);

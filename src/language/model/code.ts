@@ -444,6 +444,8 @@ export type Expression = ExpressionBase &
     | { readonly kind: 'group'; readonly name: string }
     | { readonly kind: 'zone'; readonly name: string }
     | { readonly kind: 'all-nodes' }
+    /** The part of a Set<Node> that belongs to the node for which a need or a link is expanded. */
+    | { readonly kind: 'own'; readonly value: Expression }
     | { readonly kind: 'unary'; readonly operator: '-' | 'not'; readonly operand: Expression }
     | { readonly kind: 'binary'; readonly operator: BinaryOperator; readonly left: Expression; readonly right: Expression }
     | { readonly kind: 'conditional'; readonly condition: Expression; readonly then: Expression; readonly otherwise: Expression }

@@ -43,6 +43,7 @@ export function childrenOf(expression: Expression): readonly Expression[] {
       return expression.entries.flatMap(({ key, value }) => [key, value]);
     case 'convert':
     case 'carries':
+    case 'own':
       return [expression.value];
     case 'slices':
       return expression.entries.flatMap(({ nodes, needs }) => [nodes, needs]);

@@ -37,7 +37,7 @@ export class Symmetry {
         weight,
         network.kind[node],
         { ...groups[group]?.attributes, weights: null },
-        system.dependencies.map(({ of }) => of.kind === 'group' && of.group === name),
+        system.dependencies.map(({ of, node: owner = node }) => of.kind === 'group' && of.group === name && owner === node),
         sets.map((set) => set.has(node)),
         models.map(({ budgets, cuts = [] }) => [
           budgets.map((budget) => ('probability' in budget ? budget.nodes?.includes(node) : canStrike(system, budget, node))),

@@ -33,8 +33,12 @@ export function copyService(service: Service, to: Numbering): Service {
 }
 
 export function copyDependencies(block: Dependencies, to: Numbering): Dependencies {
-  const { of, needs, startsAfter, leaderNeeds } = block;
-  const lines = { needs: copyNeeds(needs, to), startsAfter: copyNeeds(startsAfter, to) };
+  const { of, node, needs, startsAfter, leaderNeeds } = block;
+  const lines = {
+    needs: copyNeeds(needs, to),
+    startsAfter: copyNeeds(startsAfter, to),
+    ...(node !== undefined && { node: to.node(node) }),
+  };
   return { ...block, ...lines, of: copyStore(of, to), ...(leaderNeeds && { leaderNeeds: copyNeeds(leaderNeeds, to) }) };
 }
 

@@ -105,6 +105,12 @@ export class NeedReader {
     return this.system.runNames.has(name) || this.protocolNames.has(name);
   }
 
+  /** A deployment can have the name of a built-in function. */
+  private isValue(name: string): boolean {
+    const symbol = this.system.scope.find(name);
+    return symbol !== null && !symbol.isBuiltin;
+  }
+
   private need(node: ast.Expression, owner: Owner): NeedCode {
     const { scope, context } = this.system;
     if (isNeedCall(node)) return this.call(node, owner);
@@ -153,7 +159,7 @@ export class NeedReader {
     if (node.name === 'serving') {
       if (first && !second) return this.served(node, first, named, owner);
       if (!first || !second || node.arguments.items.length > 2) return rejected('`serving` takes one item, or a rate and some nodes');
-      if (second.$type === 'NameUse' && !scope.find(second.name) && this.isDeployment(second.name)) {
+      if (second.$type === 'NameUse' && !this.isValue(second.name) && this.isDeployment(second.name)) {
         return rejected(`\`serving\` counts nodes, so name those on which \`${second.name}\` runs`);
       }
       return { kind: 'serving', rate: elaborateExpression(first, RATE, scope, context), nodes: elaborateNodes(second, system) };
@@ -213,8 +219,7 @@ export class NeedReader {
   /** Null unless `behind` names a deployment. */
   private findCache(named: readonly ast.Argument[], owner: Owner): { readonly cache: NeedCode } | null {
     const value = named.find(({ name }) => name === 'behind')?.value;
-    const isDeployment =
-      value?.$type === 'NameUse' && !value.arguments && !this.system.scope.find(value.name) && this.isDeployment(value.name);
+    const isDeployment = value?.$type === 'NameUse' && !value.arguments && !this.isValue(value.name) && this.isDeployment(value.name);
     return isDeployment ? { cache: this.named(value, owner) } : null;
   }
 

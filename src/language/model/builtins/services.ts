@@ -197,6 +197,13 @@ export const needWords = {
   },
 } as const satisfies Readonly<Record<string, WordEntry>>;
 
+export const ownWord: WordEntry = {
+  signature: 'own(nodes: Set<Node>): Set<Node>',
+  summary:
+    'Deals nodes out in turn, in the `dependencies of` a node group or on the right of a `link`. Node `i` owns the nodes `j` that equal `i` modulo the smaller of the two sizes.',
+  example: 'dependencies of validator { needs majority(own(signer)) }',
+};
+
 export const corruptAction: WordEntry = {
   signature: 'corrupt(STORE)',
   summary: 'Damages the data of a deployment, node group or external service, and of its standbys. Services are down until a restore.',

@@ -5,8 +5,8 @@ import { isDomain } from '../domains.ts';
 import { deploymentEnvironment, systemEnvironment } from '../environment.ts';
 import { evaluate } from '../evaluate/evaluate.ts';
 import { fingerprintOf } from '../fingerprint.ts';
-import type { Service } from '../service.ts';
-import type { Budget, Deployment, FaultModel, System } from '../system.ts';
+import type { Dependencies, Service } from '../service.ts';
+import type { Budget, Deployment, FaultModel, System, SystemNode } from '../system.ts';
 import type { ChangeCode, GroupCode, RunCode, SystemCode } from '../system-code.ts';
 import type { Type } from '../types.ts';
 import { nodesOf } from '../value-operations.ts';
@@ -66,7 +66,10 @@ export class ChangeStates {
       ...code,
       groups: [...code.groups, ...change.groups.map((group) => withAttributesOf(group, code, this.templates.get(group.name)))],
       domains: widen(code.domains),
-      links: widen(code.links),
+      links: code.links.map((link) => {
+        const { edges } = link;
+        return edges.kind === 'pairs' && edges.owners ? { ...widen(link), edges: { ...widen(edges), owners: edges.owners } } : widen(link);
+      }),
       networkGoals: widen(code.networkGoals ?? []),
       channels: widen(code.channels),
       ...(code.demands && { demands: code.demands.map((line) => ('table' in line ? line : widen(line))) }),
@@ -108,11 +111,7 @@ export class ChangeStates {
     const error = findings.find(({ severity }) => severity === 'error');
     if (error !== undefined || system === null) return error as Finding;
     const { services, dependencies } = this.flowing ? system : original;
-    const inherited = [...this.templates].flatMap(([group, template]) =>
-      dependencies.flatMap((block) =>
-        block.of.kind === 'group' && block.of.group === template ? [{ ...block, of: { ...block.of, group } }] : [],
-      ),
-    );
+    const inherited = [...this.templates].flatMap(([group, template]) => this.inherit(system, dependencies, group, template));
     const { standbys, backups, rebuilds, acceptances, traffic } = original;
     return {
       ...system,
@@ -124,6 +123,20 @@ export class ChangeStates {
       services: this.withSides(services),
       dependencies: [...dependencies, ...inherited],
     };
+  }
+
+  /** With `own`, the new nodes repeat the turn of the present ones, as their links do. */
+  private inherit({ groups, nodes }: System, dependencies: readonly Dependencies[], group: string, template: string): Dependencies[] {
+    const nameOf = (node: SystemNode): string => groups[node.group]!.name;
+    const joining = nodes.filter((node) => this.templates.get(nameOf(node)) === template);
+    return dependencies.flatMap((block) => {
+      if (block.of.kind !== 'group' || block.of.group !== template) return [];
+      const copy: Dependencies = { ...block, of: { kind: 'group', group } };
+      if (block.node === undefined) return copy;
+      const owner = nodes[block.node]!;
+      const heirs = joining.filter((node, at) => nameOf(node) === group && at % groups[owner.group]!.size === owner.position);
+      return heirs.map(({ index }) => ({ ...copy, node: index }));
+    });
   }
 
   private withSides(services: readonly Service[]): Service[] {

@@ -1,7 +1,7 @@
 import type { Span } from '../../../base/source.ts';
 import { Attributes, allRead } from '../attributes.ts';
 import { assumeAttributes, backupAttributes, rebuildAttributes, standbyAttributes } from '../builtins/services.ts';
-import type { Backup, Rebuild, Standby, Store } from '../service.ts';
+import type { Backup, Dependencies, Rebuild, Standby, Store } from '../service.ts';
 import type { Deployment, System } from '../system.ts';
 import type { BackupCode, RebuildCode, StandbyCode } from '../system-code.ts';
 import type { ExpandContext } from './context.ts';
@@ -47,6 +47,29 @@ function expandRebuild(context: ExpandContext, deployments: readonly Deployment[
   }
   context.broken ||= takes === null || data !== null;
   return { ...code, place: place === null ? null : (context.zone(place)?.index ?? -1), takes: takes ?? Infinity };
+}
+
+/** A copy replaces a node group as a whole, so its nodes can't have different needs. */
+export function rejectCopiedOwners(
+  context: ExpandContext,
+  deployments: readonly Deployment[],
+  dependencies: readonly Dependencies[],
+): void {
+  const owners = new Map(
+    dependencies.flatMap(({ of, node, span }) => (of.kind === 'group' && node !== undefined ? [[of.group, span]] : [])),
+  );
+  for (const [group, span] of owners) {
+    if (ownerOf(context, deployments, group)) continue;
+    const copy = context.code.rebuilds?.some((each) => each.group === group)
+      ? 'has a `rebuild` line'
+      : signOfData(context, deployments, group);
+    if (copy === null) continue;
+    context.report('DS1274', 'error', span, `The dependencies of \`${group}\` can't use \`own\`, because it ${copy}.`, {
+      why: 'Such a group fails and is replaced as a whole, so all its nodes must have the same needs.',
+      help: 'Name the needed nodes without `own`, or declare a group for each node.',
+    });
+    context.broken = true;
+  }
 }
 
 /** What shows that a node group holds data, to follow its name. */

@@ -67,9 +67,10 @@ export class Flow {
   uses = new Map<PoolNeed, Use>();
   /** By variable. The variables of caches come first: one for each node, and then for each deployment. */
   readonly fallbacks = new Map<number, Fallback>();
-  /** The vertices are the services, then the deployments, then the node groups. */
+  /** The vertices are the services, then the deployments, then the node groups, then the nodes with needs of their own. */
   private inflows = new Map<number, Inflow[]>();
   private readonly blocks: ReadonlyMap<number, readonly number[]>;
+  private readonly ownVertices: ReadonlyMap<number, number>;
   private readonly served: ReadonlySet<number>;
   private readonly firstVariables = new Map<Threshold, number>();
   private variables: number;
@@ -82,8 +83,14 @@ export class Flow {
     this.services = [...services];
     this.dependencies = [...dependencies];
     this.variables = nodes.length + deployments.length;
-    this.blocks = groupBy(dependencies.keys(), (at) => this.ownerOf((dependencies[at] as Dependencies).of));
-    const vertices = Array.from({ length: services.length + deployments.length + groups.length }, (_, at) => at);
+    const shared = services.length + deployments.length + groups.length;
+    const owners = [...new Set(dependencies.flatMap(({ node }) => node ?? []))];
+    this.ownVertices = new Map(owners.map((node, at) => [node, shared + at]));
+    this.blocks = groupBy(dependencies.keys(), (at) => {
+      const { of, node } = dependencies[at] as Dependencies;
+      return node === undefined ? this.ownerOf(of) : this.groupOf(node);
+    });
+    const vertices = Array.from({ length: shared + owners.length }, (_, at) => at);
     this.served = servedBy(vertices.flatMap((vertex) => this.linesOf(vertex)));
     for (const { callee, rate } of sources) this.send(this.ownerOf(callee), { rate: constantRate(rate), guess: 0 });
     const targets = vertices.map((vertex) => this.targetsOf(vertex));
@@ -124,7 +131,7 @@ export class Flow {
 
   private groupOf(node: number): number {
     const { services, deployments, nodes } = this.system;
-    return services.length + deployments.length + (nodes[node]?.group ?? 0);
+    return this.ownVertices.get(node) ?? services.length + deployments.length + (nodes[node]?.group ?? 0);
   }
 
   private linesOf(vertex: number): readonly Need[] {
