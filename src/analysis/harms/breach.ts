@@ -11,6 +11,7 @@ import { componentAt, neededBy } from '../services/graph.ts';
 import type { Link } from '../services/what-if.ts';
 import { explainSplit } from './network.ts';
 import { explainPlacement, stateAfter } from './quorums.ts';
+import { explainStranded } from './stranded.ts';
 import { explainTrigger } from './trigger.ts';
 import { listViolationFacts, nameDeployment } from './violation.ts';
 
@@ -48,6 +49,8 @@ function listBreachFacts(engine: Engine, component: number, model: FaultModel | 
   const rule = findBrokenRule(engine, chain, model);
   if (rule !== null) return [...explainNeeds(graph, chain), ...listViolationFacts(rule.requirement, rule.failure, rule.facts)];
   if (chain.length > 0) return explainChain(graph, chain, stateAfter(breach.faults));
+  const stranded = explainStranded(engine, component, breach);
+  if (stranded) return stranded;
   const split = explainSplit(system, breach.sides, breach.how === 'apart');
   const [needs, lack] = findSplitNeed(engine, component, breach.sides) ?? [[], explainSides(engine, component, breach.sides)];
   return [...needs, ...split, lack];

@@ -11,6 +11,7 @@ import { unplacedNodes } from '../rules/gaps/unplaced-nodes.ts';
 import { factsOfNetwork } from '../rules/whole-network.ts';
 import { type Component, type Condition, componentAt, componentsIn, leavesOf, neededBy, type ServiceGraph } from '../services/graph.ts';
 import { reliedOnBy } from '../services/stores.ts';
+import { listDependentNodes } from '../services/stranded.ts';
 import { serviceGraphOf } from './service-graph.ts';
 
 const ownNodes = new WeakMemo<ServiceGraph, readonly (readonly number[])[]>();
@@ -88,7 +89,7 @@ export function addCallers(system: System, graph: ServiceGraph): System {
   if (!system.network.hosts) return system;
   return hopeful.get(system, () => {
     const carriers = system.deployments.flatMap((deployment) => deployment.carriers?.nodes ?? []);
-    return { ...system, network: addCarriers(system.network, [...callingNodes(graph), ...carriers]) };
+    return { ...system, network: addCarriers(system.network, [...callingNodes(graph), ...listDependentNodes(graph), ...carriers]) };
   });
 }
 
@@ -118,7 +119,7 @@ export function isShaped(system: System): boolean {
     const needed = serviceGraphOf(system).components.flatMap(({ kind, index, needs, prefers }) =>
       kind === 'deployment' ? nodesOf(system.deployments[index] as Deployment, needs) : leavesOf([...needs, ...prefers]).nodes,
     );
-    return needsRelays(system, [...new Set(needed)]);
+    return needsRelays(system, [...new Set([...needed, ...listDependentNodes(serviceGraphOf(system))])]);
   });
 }
 

@@ -18,7 +18,7 @@ export function whatIf(system: System, failures: Failures): ComponentState[] {
   const faults: FaultSet = { ...noFaults, crashed: failures.nodes ?? [], omitting: silent };
   return statesAcross(
     graph,
-    system.network.complete ? null : buildDuctedGraph(addCallers(system, graph)),
+    system.network.complete ? null : { ...buildDuctedGraph(addCallers(system, graph)), allHosts: system.network.hosts },
     failures,
     pausesAfter(system, faults),
   );

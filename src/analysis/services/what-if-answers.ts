@@ -5,14 +5,13 @@ import { type OutcomeName, outcomeNames, predicateOf } from '../../base/outcomes
 import { type Tone, tones } from '../../base/tone.ts';
 import { formatNumber, formatPause, formatRate } from '../../base/units.ts';
 import { mark } from '../../theory/node-marks.ts';
-import type { DuctedGraph } from '../../theory/paths/ducted-graph.ts';
 import { type Condition, componentAt, type Failures, hasWorkingSite, isMet, neededBy, type ServiceGraph } from './graph.ts';
 import { down } from './status-words.ts';
 import { copiesAlong, type Route } from './stores.ts';
 import { fixedPauses, lastingIncident } from './timeline/incident.ts';
 import { wholeScopeOf } from './timeline/scope.ts';
 import { downtimeOf, type Timeline, timelineOf } from './timeline/timeline.ts';
-import { type ComponentState, Outage, type Shortfall, statesAcross } from './what-if.ts';
+import { type ComponentState, Outage, type Shortfall, type SplitNetwork, statesAcross } from './what-if.ts';
 import type { AssessedOutage, MapRow, Rule, WhatIfMap } from './what-if-map.ts';
 
 export { type Tone, tones };
@@ -70,8 +69,9 @@ function needsOf(graph: ServiceGraph, component: number): ReadonlySet<number> {
   return getOrInsert(known, component, () => new Set(neededBy(graph, component)));
 }
 
-function networkWith({ network }: WhatIfMap, hosts: readonly number[] | undefined): DuctedGraph | null {
-  return network && hosts ? { ...network, hosts: mark(hosts, network.nodeCount) } : network;
+function networkWith({ network, allHosts }: WhatIfMap, hosts: readonly number[] | undefined): SplitNetwork | null {
+  if (network === null) return null;
+  return { ...network, hosts: hosts && mark(hosts, network.nodeCount), allHosts: allHosts && mark(allHosts, network.nodeCount) };
 }
 
 interface Harm {

@@ -12,6 +12,8 @@ export interface WhatIfMap {
   readonly network: Omit<DuctedGraph, 'hosts'> | null;
   /** The nodes that pass nothing on for any row. */
   readonly hosts?: readonly number[];
+  /** All nodes but the routers. Set if some nodes have needs of their own, which they only reach through routers. */
+  readonly allHosts?: readonly number[];
   /** Every component once, below the first one that needs it. */
   readonly rows: readonly MapRow[];
   /** The failure domains that are drawn as columns. They don't overlap. */

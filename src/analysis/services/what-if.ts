@@ -20,6 +20,7 @@ import {
   switchesOf,
   type Threshold,
 } from './graph.ts';
+import { listStranded } from './stranded.ts';
 import { findShift, isPool, type PoolCondition, ratesOf, type Shift, utilizationOf } from './traffic/pools.ts';
 
 /** Why one component is down. */
@@ -87,19 +88,32 @@ export function statesAfter(graph: ServiceGraph, failures: Failures, pauseOf: (d
 /** Only the largest sides of a split network are tried. */
 const maxSides = 50;
 
-/** As `statesAfter`, on a network that the failures may split. A component then works if it does on one of the sides. */
+/** Its `hosts` pass nothing on for anybody. */
+export interface SplitNetwork extends DuctedGraph {
+  /** All nodes but the routers. Absent if every node forwards. */
+  readonly allHosts?: DuctedGraph['hosts'];
+}
+
+/**
+ * As `statesAfter`, on a network that the failures may split. A component then works if it does on one of the sides, without the nodes
+ * that can't reach their own needs.
+ */
 export function statesAcross(
   graph: ServiceGraph,
-  network: DuctedGraph | null,
+  network: SplitNetwork | null,
   failures: Failures,
   pauseOf: (deployment: number) => number,
 ): ComponentState[] {
   const whole = statesAfter(graph, failures, pauseOf);
   if (network === null) return whole;
   const gone = [...(failures.nodes ?? []), ...(failures.domains ?? []).flatMap((domain) => graph.domains[domain]?.nodes ?? [])];
-  const sides = listSides(network, markLive(network, gone, failures.domains ?? []), [...graph.nodes.keys()]);
-  if (sides.length <= 1) return whole;
+  const live = markLive(network, gone, failures.domains ?? []);
+  const sides = listSides(network, live, [...graph.nodes.keys()]);
+  const reach = { links: { ...network, hosts: network.allHosts }, idle: network.hosts, live };
+  const stranded = network.allHosts ? listStranded(graph, reach, new Outage(graph, failures)) : [];
+  if (sides.length <= 1 && stranded.length === 0) return whole;
   const seen = sides
+    .map((side) => side.filter((node) => !stranded.includes(node)))
     .sort((a, b) => b.length - a.length)
     .slice(0, maxSides)
     .map((side) => {

@@ -12,7 +12,8 @@ import { FaultTree } from '../../services/fault-tree.ts';
 import { componentAt, neededBy, type ServiceGraph } from '../../services/graph.ts';
 import { Outage } from '../../services/what-if.ts';
 import type { Survival } from '../assessment.ts';
-import { type Breach, GateFaults, isBudgeted } from './gate-faults.ts';
+import { type Breach, isBudgeted } from './gate-faults.ts';
+import { ReachedNeeds } from './reached-needs.ts';
 
 /** The steps that one search of a network costs besides its links. It limits a component to about a thousand sets of cut links. */
 const searchCost = 20_000;
@@ -26,7 +27,7 @@ export class CutSearch {
   private readonly tree: FaultTree;
   private readonly verdicts = new Map<number, Survival>();
   private readonly cuts: readonly CutBudget[];
-  private readonly withoutEnds: GateFaults;
+  private readonly withoutEnds: ReachedNeeds;
 
   /** @param work creates the limit of one search. */
   constructor(
@@ -38,7 +39,7 @@ export class CutSearch {
     this.tree = new FaultTree(graph, isBudgeted);
     this.cuts = model.cuts ?? [];
     const budgets = [...model.budgets, ...this.cuts.map((cut) => nodeBudget(cut, 'crash', cut.nodes, cut.count, true))];
-    this.withoutEnds = new GateFaults(system, { ...model, budgets }, this.tree, work);
+    this.withoutEnds = new ReachedNeeds(system, { ...model, budgets }, this.tree, work);
   }
 
   of(component: number): Survival {
@@ -60,13 +61,13 @@ export class CutSearch {
       if (verdict.kind === 'breach' && !new Outage(graph, { components: [each] }).isUp(component)) return verdict;
     }
     const work = this.work();
-    const gate = this.tree.works(component, work);
     // Losing one end of a link is at least as bad as losing the link, and takes only one search.
-    const isAmple = this.withoutEnds.breachOf(gate) === null;
+    const isAmple = this.withoutEnds.breachOf(component) === null;
     const links = isAmple ? [] : linksAmong(system, nodes);
     const breachWithout = (isCut: (link: LinkId) => boolean): Breach | null => {
       work.spend(searchCost + 50 * links.length);
-      return new GateFaults(withoutLinks(system, links, isCut), this.model, this.tree, this.work).breachOf(gate);
+      const needs = new ReachedNeeds(withoutLinks(system, links, isCut), this.model, this.tree, this.work);
+      return system.network.complete ? needs.onSides.breachOf(this.tree.works(component, work)) : needs.breachOf(component);
     };
     const breachOf = (cut: readonly LinkId[]): Breach | null => breachWithout((link) => cut.some((each) => `${each}` === `${link}`));
     const members = new Set(deployments.flatMap((each) => componentAt(graph, each).members));

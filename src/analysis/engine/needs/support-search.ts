@@ -1,4 +1,5 @@
-import type { FaultModel } from '../../../language/model/system.ts';
+import { networkOf } from '../../../language/model/network/carriers.ts';
+import type { FaultModel, System } from '../../../language/model/system.ts';
 import { addDuctNodes, buildFallibleGraph, readDamage } from '../../../theory/graphs/faults/fallible-graph.ts';
 import { type Graph, graphOf } from '../../../theory/graphs/graph.ts';
 import { outageSubsets } from '../../../theory/graphs/separation.ts';
@@ -8,10 +9,13 @@ import { selectHittingSet } from '../../../theory/quorums/blocking.ts';
 import { withDomains } from '../../../theory/quorums/domain-faults.ts';
 import { FaultFamily, type FaultSet, unresponsive } from '../../../theory/quorums/fault-sets.ts';
 import { addCallers } from '../../needs/needed-nodes.ts';
+import { deploymentAt } from '../../needs/service-graph.ts';
+import { componentAt, hasWorkingSite } from '../../services/graph.ts';
+import { anywhere, type Enough, Support, type SupportSetting } from '../../services/support.ts';
 import type { Breach } from './gate-faults.ts';
-import { anywhere, type Enough, Support, type SupportSetting } from './support.ts';
 
-export interface SupportQuestion extends Pick<SupportSetting, 'system' | 'graph' | 'work' | 'isWhole'> {
+export interface SupportQuestion extends Pick<SupportSetting, 'graph' | 'work' | 'isWhole'> {
+  readonly system: System;
   readonly model: FaultModel | null;
   /** The node that doesn't fail, nor do its zones, its links or their ducts. It can be `anywhere`. */
   readonly spared: number;
@@ -36,14 +40,17 @@ export function findLostSupport(question: SupportQuestion): Breach | null {
 function searchFamily(question: SupportQuestion, family: FaultFamily): FaultSet | null {
   const { system, graph, work, isWhole, isHopeful } = question;
   const links = graphOf(family.system.network, family.nodeCount);
-  const withinService = isHopeful ? addCallers(system, graph).network.hosts : links.hosts;
+  const withinFront = addCallers(system, graph).network.hosts;
+  const withinService = isHopeful ? withinFront : links.hosts;
+  const findHosts = (deployment: number): Graph['hosts'] => networkOf(system, deploymentAt(system, deployment)!).hosts;
   const spared = listSpared(question, links);
   const selection = family.newSelection(unresponsive);
   const classes = Int32Array.from({ length: family.nodeCount }, (_, node) => node);
   for (const outages of outageSubsets(family, unresponsive, work)) {
     const alive = complement(family.nodesOf(outages));
     if (spared.some((node) => !alive[node])) continue;
-    const setting = { system, graph, links, outages, work, withinService, isWhole };
+    const isIntact = (component: number): boolean => hasWorkingSite(componentAt(graph, component).sites, outages);
+    const setting = { graph, links, work, withinService, withinFront, findHosts, isIntact, isWhole };
     const quorum = (live: Uint8Array): Enough => {
       const enough = new Support(setting, live).solve((support) => question.ask(support, links));
       return enough && [...new Set(enough)].filter((node) => !spared.includes(node));

@@ -18,6 +18,7 @@ import { pausesAfter } from '../../needs/what-if.ts';
 import { modelOf, modelsOf } from '../../rules/fault-models.ts';
 import { isUnplaced } from '../../rules/gaps/unplaced-nodes.ts';
 import { componentAt, leavesOf, type ServiceGraph } from '../../services/graph.ts';
+import { listDependentNodes } from '../../services/stranded.ts';
 import { uncheckedGoal } from '../../services/unchecked-goal.ts';
 import { Outage } from '../../services/what-if.ts';
 import type { AssessedOutage, GoalFigure } from '../../services/what-if-map.ts';
@@ -58,7 +59,7 @@ export function whatIfMapOf(input: CheckResults, overviewRows: readonly Overview
       ? { ...judged, byzantineRules: [...byzantineRules, uncheckedRule('unsafe', row.nodes)] }
       : judged;
   });
-  return { ...outline, ...(isShaped(system) && describeNetwork(addCallers(system, graph))), rows };
+  return { ...outline, ...(isShaped(system) && describeNetwork(system, graph)), rows };
 }
 
 /** A map that has all parts in their places, and says of each that it is not checked. Throws OutOfWork. */
@@ -137,9 +138,10 @@ function findOwnHosts(system: System, deployment: Deployment | undefined): Pick<
   return isShaped(system) && hosts?.some((isHost, node) => isHost && !shared?.[node]) ? { hosts: marked(hosts) } : {};
 }
 
-function describeNetwork(system: System): Pick<WhatIfMap, 'network' | 'hosts'> {
-  const { hosts, ...network } = buildDuctedGraph(system);
-  return { network, ...(hosts && { hosts: marked(hosts) }) };
+function describeNetwork(system: System, graph: ServiceGraph): Pick<WhatIfMap, 'network' | 'hosts' | 'allHosts'> {
+  const { hosts, ...network } = buildDuctedGraph(addCallers(system, graph));
+  const allHosts = listDependentNodes(graph).length > 0 && system.network.hosts;
+  return { network, ...(hosts && { hosts: marked(hosts) }), ...(allHosts && { allHosts: marked(allHosts) }) };
 }
 
 /** With more zones, or more classes of nodes, the rules answer for each of them. */

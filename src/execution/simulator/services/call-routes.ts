@@ -111,7 +111,8 @@ export class CallRoutes {
     if (![...outer, ...(state.leaderNeeds.get(deployment) ?? [])].every(view.holds)) return false;
     if (state.stopped.has(deployment) && needs.every(view.holds)) return false;
     if (state.pauses.get(deployment)?.kind === 'restart' && this.playback.heldBack.has(deployment)) return false;
-    const answers = (member: number): boolean => this.isRunning(member) && state.isReachable(member);
+    const isReachable = (member: number): boolean => state.isReachable(member) || this.situation?.stranded.includes(member) === true;
+    const answers = (member: number): boolean => this.isRunning(member) && isReachable(member);
     if (answers(node) && !view.isNodeUp(node) && !this.situation?.failed.includes(node)) return false;
     const isHeldBack = (need: Condition): boolean =>
       !view.holds(need) &&

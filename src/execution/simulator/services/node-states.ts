@@ -1,3 +1,6 @@
+import { callingNodes } from '../../../analysis/needs/needed-nodes.ts';
+import type { ServiceGraph } from '../../../analysis/services/graph.ts';
+import { listDependentNodes } from '../../../analysis/services/stranded.ts';
 import { once } from '../../../base/once.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
 import { ifDecided } from '../../../base/work.ts';
@@ -10,6 +13,7 @@ import type { Kernel } from '../kernel.ts';
 import type { RouteFaults } from '../network/route-state.ts';
 import { RouteState } from '../network/route-state.ts';
 import { Flag, type NodeStatus } from '../node-status.ts';
+import { callEachOther, listStrandedOn } from './reached-needs.ts';
 import { addUsed } from './simulated-deployments.ts';
 
 /** What the faults have done to the nodes and the network, from `time` until the next state. */
@@ -22,6 +26,8 @@ export interface NodeStates {
   readonly domains: readonly number[];
   /** The largest sets of working nodes that all reach each other. They overlap in a partial partition. Null if there are too many. */
   readonly sides: readonly (readonly number[])[] | null;
+  /** The nodes that are on no side, because they can't reach their own needs. Their protocols keep running. */
+  readonly stranded: readonly number[];
   /** Whether links are cut. Otherwise only failed relays can split the network. */
   readonly hasCuts: boolean;
   /** What the routes of requests avoid. Absent unless links are listed. */
@@ -30,8 +36,9 @@ export interface NodeStates {
 
 const maxSides = 256;
 
-/** @param callers the nodes that need a direct connection to the nodes of other groups. For all other pairs, relaying is enough. */
-export function nodeStatesOf(kernel: Kernel, callers: ReadonlySet<number>): NodeStates {
+export function nodeStatesOf(kernel: Kernel, graph: ServiceGraph): NodeStates {
+  // These need a direct connection to the nodes of other groups. For all other pairs, relaying is enough.
+  const callers = callingNodes(graph);
   const { status, system, cut, links } = kernel;
   const hasFailed = (node: number): boolean => status.has(node, Flag.down) || isSilent(status, node);
   const nodes = [...system.nodes.keys()];
@@ -41,27 +48,33 @@ export function nodeStatesOf(kernel: Kernel, callers: ReadonlySet<number>): Node
   const hasHosts = !links.complete && system.network.hosts !== undefined;
   const usual = hasHosts ? new Paths(system.network, nodes.length) : null;
   const isMutual = (a: number, b: number): boolean => a === b || (reaches(a, b) && reaches(b, a));
-  const chained = once((): Set<number>[] => listSidesBy(working, isMutual, callers).map((side) => new Set(side)));
+  const forwarders = new Set([...callers, ...listDependentNodes(graph)]);
+  const chained = once((): Set<number>[] => listSidesBy(working, isMutual, forwarders).map((side) => new Set(side)));
   const severed = once((): Map<number, number>[] => listSevered(system, working, isMutual));
   const isSevered = (a: number, b: number): boolean =>
     severed().some((parts) => parts.has(a) && parts.has(b) && parts.get(a) !== parts.get(b));
   const mayRelay = (a: number, b: number): boolean => {
     const hasCaller = callers.has(a) || callers.has(b);
     if (usual === null) return (!hasCaller || system.nodes[a]?.group === system.nodes[b]?.group) && !isSevered(a, b);
-    // Tiers that never have a route to each other can only work through those between them.
-    return hasCaller && !(usual.reaches(a, b) && usual.reaches(b, a)) && chained().some((side) => side.has(a) && side.has(b));
+    // Tiers that don't call each other, or never have a route to each other, work through those between them.
+    const isDirect = callEachOther(graph, a, b) && usual.reaches(a, b) && usual.reaches(b, a);
+    return hasCaller && !isDirect && chained().some((side) => side.has(a) && side.has(b));
   };
   const splitPart = (part: readonly number[]): number[][] => listSidesBy(part, (a, b) => isMutual(a, b) || mayRelay(a, b));
   const sidesOf = (): number[][] | null => {
     const sides = [...strongComponents(working, (a) => working.filter((b) => isMutual(a, b)))].map(splitPart);
     return sides.some(({ length }) => length > maxSides) ? null : sides.flat();
   };
+  const sides = links.complete && !cut.active ? [working] : ifDecided(sidesOf);
+  const domains = [...(kernel.services?.outages.values() ?? [])];
+  const stranded = hasHosts && sides ? listStrandedOn(graph, sides, domains, { isMutual, forwarders }) : [];
   return {
     time: kernel.now,
-    domains: [...(kernel.services?.outages.values() ?? [])],
+    domains,
     failed: nodes.filter(hasFailed),
     paused: nodes.filter((node) => status.has(node, Flag.paused)),
-    sides: links.complete && !cut.active ? [working] : ifDecided(sidesOf),
+    sides: sides?.map((side) => side.filter((node) => !stranded.includes(node))) ?? null,
+    stranded,
     hasCuts: cut.active,
     ...(routeFaults && { routeFaults }),
   };

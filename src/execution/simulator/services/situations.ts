@@ -1,5 +1,4 @@
 import { InjectedDisaster, type InjectedFault, type Operators, type Split } from '../../../analysis/engine/index.ts';
-import { callingNodes } from '../../../analysis/needs/needed-nodes.ts';
 import { openEnded, type Plan } from '../../../analysis/services/timeline/incident.ts';
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
@@ -68,7 +67,7 @@ export class Situations {
     this.lasting = [...this.lasting, ...ending].filter(({ end }) => end > kernel.now);
     const isSameInstant = this.seen.length > this.judged.length && this.seen.at(-1)?.time === kernel.now;
     const earlier = isSameInstant ? (this.seen.pop()?.begun ?? []) : [];
-    const state = nodeStatesOf(kernel, callingNodes(this.operators.scope.graph));
+    const state = nodeStatesOf(kernel, this.operators.scope.graph);
     const cuts = this.lasting.filter(
       ({ action }) =>
         ['partition', 'isolate', 'disconnect'].includes(action.kind) ||

@@ -1,10 +1,7 @@
-import { getOrInsert } from '../../../base/get-or-insert.ts';
-import type { Work } from '../../../base/work.ts';
-import { networkOf } from '../../../language/model/network/carriers.ts';
-import type { System } from '../../../language/model/system.ts';
-import { type Graph, reach, traversalCost } from '../../../theory/graphs/graph.ts';
-import { deploymentAt } from '../../needs/service-graph.ts';
-import { type Condition, componentAt, hasWorkingSite, leavesOf, type ServiceGraph } from '../../services/graph.ts';
+import { getOrInsert } from '../../base/get-or-insert.ts';
+import type { Work } from '../../base/work.ts';
+import { type Graph, reach, traversalCost } from '../../theory/graphs/graph.ts';
+import { type Condition, componentAt, isMet, leavesOf, type ServiceGraph } from './graph.ts';
 
 /** The nodes and relays that are enough to meet a need. Null if the live ones aren't. */
 export type Enough = readonly number[] | null;
@@ -14,14 +11,18 @@ type Hosts = Graph['hosts'];
 type Tree = ReturnType<typeof reach>;
 
 export interface SupportSetting {
-  readonly system: System;
   readonly graph: ServiceGraph;
   /** It has a node in the middle of each link that can fail. */
   readonly links: Graph;
-  readonly outages: readonly number[];
   readonly work: Work;
   /** Who relays between the items of one service's `needs`, which doesn't say who calls whom. */
   readonly withinService: Hosts;
+  /** Who relays between the nodes of a service's front. */
+  readonly withinFront: Hosts;
+  /** Who doesn't carry the messages between the members of a deployment. */
+  findHosts(deployment: number): Hosts;
+  /** False if a component is down whatever its needs. */
+  isIntact(component: number): boolean;
   /** Whether a deployment is known to serve at each of its working members. */
   isWhole(component: number): boolean;
 }
@@ -55,30 +56,39 @@ export class Support {
 
   /** @param targets the members of a deployment that the caller tries. By default, all. */
   serves(component: number, from: number, hosts: Hosts, targets?: readonly number[]): Enough {
-    const { graph, outages, withinService } = this.setting;
-    const { kind, needs, members, sites } = componentAt(graph, component);
-    if (!hasWorkingSite(sites, outages)) return null;
+    const { graph, isIntact, withinService } = this.setting;
+    const { kind, needs, members } = componentAt(graph, component);
+    if (!isIntact(component)) return null;
     if (kind === 'deployment')
       return findFirst(targets ?? members, (to) => join(this.reaches(from, to, hosts), () => this.servesAt(component, to)));
     return this.remember(`${component} from ${from} ${hosts === withinService}`, () => {
-      const front = needs.find((need) => leavesOf([need]).nodes.length > 0);
+      const front = findFront(needs);
       const rest = needs.filter((need) => need !== front);
-      if (front) return this.meets(front, from, hosts, (node) => this.meetsAll(rest, node, withinService));
+      if (front) return this.meetsFront(front, from, hosts, (node) => this.meetsAll(rest, node, withinService));
       if (from !== anywhere || needs.length < 2) return this.meetsAll(needs, from, hosts);
       return findFirst([...graph.nodes.keys()], (node) => join(this.works(node), () => this.meetsAll(needs, node, withinService)));
     });
   }
 
+  /** Without a caller, the nodes of a front still must not be on separate islands. */
+  private meetsFront(front: Condition, from: number, hosts: Hosts, also: (node: number) => Enough): Enough {
+    if (from !== anywhere || takesAnyNode(front)) return this.meets(front, from, hosts, also);
+    const { withinFront } = this.setting;
+    const { nodes } = leavesOf([front]);
+    const meetsNear = (node: number): Enough => join([node], () => this.meets(front, node, withinFront, also));
+    const live = nodes.filter((node) => this.live[node]);
+    return live.length > 0 ? findFirst(live, meetsNear) : this.meets(front, from, hosts, also);
+  }
+
   /** A member reaches enough others over the deployment's carriers, and its other needs over routers. */
   private servesAt(component: number, member: number): Enough {
-    const { system, graph, links, isWhole } = this.setting;
+    const { graph, links, isWhole, findHosts } = this.setting;
     if (isWhole(component)) return [];
     return this.remember(`${component} at ${member}`, () => {
       const { needs, members } = componentAt(graph, component);
-      const { hosts } = networkOf(system, deploymentAt(system, component)!);
       const own = needs.filter((need) => leavesOf([need]).nodes.some((node) => members.includes(node)));
       const others = needs.filter((need) => !own.includes(need));
-      return join(this.meetsAll(own, member, hosts), () => this.meetsAll(others, member, links.hosts));
+      return join(this.meetsAll(own, member, findHosts(component)), () => this.meetsAll(others, member, links.hosts));
     });
   }
 
@@ -90,7 +100,9 @@ export class Support {
   private meets(need: Condition, from: number, hosts: Hosts, also: (node: number) => Enough = () => []): Enough {
     this.setting.work.spend(stepsPerNeed);
     if (need.kind === 'node') return join(this.reaches(from, need.node, hosts), () => also(need.node));
-    if (need.kind === 'component') return this.serves(need.component, from, hosts);
+    if (need.kind === 'component') return join(this.serves(need.component, from, hosts), () => also(anywhere));
+    // A guard only tells how much load other lines cause.
+    if (need.isGuard && from !== anywhere) return this.meets(need, anywhere, hosts);
     const taken: number[] = [];
     let missing = need.count;
     for (let at = 0; at < need.of.length && missing > 0; at++) {
@@ -107,7 +119,7 @@ export class Support {
   }
 
   /** A node is live, and the needs of its group are met from it. */
-  private works(node: number): Enough {
+  works(node: number): Enough {
     const { graph, links } = this.setting;
     if (!this.live[node]) return null;
     const group = graph.nodes[node]!.component;
@@ -148,6 +160,21 @@ export class Support {
     this.known.set(key, distinct);
     return distinct;
   }
+}
+
+/** A service's first need on nodes, from which its other needs are judged. */
+export function findFront(needs: readonly Condition[]): Condition | undefined {
+  return needs.find((need) => leavesOf([need]).nodes.length > 0);
+}
+
+export function takesAnyNode(need: Condition): boolean {
+  return leavesOf([need]).nodes.every((only) =>
+    isMet(
+      need,
+      (node) => node === only,
+      () => false,
+    ),
+  );
 }
 
 function join(first: Enough, findSecond: () => Enough): Enough {

@@ -1,0 +1,58 @@
+import { leavesOf, type ServiceGraph } from '../../../analysis/services/graph.ts';
+import { listDependentNodes, listStranded } from '../../../analysis/services/stranded.ts';
+import { findFront } from '../../../analysis/services/support.ts';
+import { Outage } from '../../../analysis/services/what-if.ts';
+import { WeakMemo } from '../../../base/memo.ts';
+import { graphWith } from '../../../theory/graphs/graph.ts';
+import { complement, mark } from '../../../theory/node-marks.ts';
+
+/* With hosts, a run judges each need from the node that has it, as the checks do. */
+
+interface Calls {
+  readonly from: ReadonlySet<number>;
+  readonly to: ReadonlySet<number>;
+}
+
+const knownCalls = new WeakMemo<ServiceGraph, readonly Calls[]>();
+
+/** Whether one of two nodes is at the front of a service or is a member of a deployment, whose needs lead to the other. */
+export function callEachOther(graph: ServiceGraph, a: number, b: number): boolean {
+  return knownCalls.get(graph, listCalls).some(({ from, to }) => (from.has(a) && to.has(b)) || (from.has(b) && to.has(a)));
+}
+
+function listCalls({ components }: ServiceGraph): Calls[] {
+  return components.flatMap(({ kind, needs }, index): Calls | [] => {
+    if (kind === 'group') return [];
+    const reached = new Set([index]);
+    for (const each of reached) for (const next of leavesOf(components[each]!.needs).components) reached.add(next);
+    const to = new Set([...reached].flatMap((each) => leavesOf(components[each]!.needs).nodes));
+    const front = findFront(needs);
+    return { from: front ? new Set(leavesOf([front]).nodes) : to, to };
+  });
+}
+
+interface Connections {
+  isMutual(a: number, b: number): boolean;
+  /** The hosts that may pass on the calls of their own services. */
+  readonly forwarders: ReadonlySet<number>;
+}
+
+/** The nodes that can't reach their needs although their side has them. The timeline of a side deals with the needs that it lacks. */
+export function listStrandedOn(
+  graph: ServiceGraph,
+  sides: readonly (readonly number[])[],
+  domains: readonly number[],
+  { isMutual, forwarders }: Connections,
+): number[] {
+  if (listDependentNodes(graph).length === 0) return [];
+  const nodes = [...graph.nodes.keys()];
+  const live = mark(sides.flat(), nodes.length);
+  const links = graphWith(nodes.map((a) => nodes.filter((b) => live[a] && live[b] && isMutual(a, b))));
+  // The connections include the routers' work already.
+  const reach = { links: { ...links, hosts: mark(nodes, nodes.length) }, idle: complement(mark([...forwarders], nodes.length)), live };
+  const stranded = sides.flatMap((side) => {
+    const inside = new Set(side);
+    return listStranded(graph, reach, new Outage(graph, { nodes: nodes.filter((node) => !inside.has(node)), domains }));
+  });
+  return [...new Set(stranded)];
+}
