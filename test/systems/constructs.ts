@@ -93,7 +93,7 @@ export function constructsOfBuiltIns(): string[] {
     ...[...metricTable].flatMap(([name, { limit }]) => (limit ? `NameUse.name=${name}` : [])),
     ...networkFigures.map((name) => `NameUse.name=${name}`),
     ...['zone', 'domain', 'provider', 'duct', 'db', 'node', 'link'].map((label) => `Budget.unit=${label}`),
-    ...['hubs()', 'links()', 'NameUse.name=link_utilization'],
+    ...['hubs()', 'links()', 'own()', 'NameUse.name=link_utilization'],
     'serving(key)',
     ...Object.keys(attributes.timingModels).map((name) => `Timing.model=${name}`),
   ];

@@ -64,7 +64,11 @@ export interface Deployment {
 }
 
 /** A need that names a service, an external service, a deployment or a whole node group. */
-export type Leaf = { readonly name: string } & (
+export type Leaf = {
+  readonly name: string;
+  /** Set for `own(GROUP)`: the node group that has this need. */
+  readonly owner?: string;
+} & (
   | { readonly kind: 'part' | 'all' | 'majority' }
   | { readonly kind: 'atleast' | 'weighted'; readonly count: number }
   /** A percentage of the nodes, or of their weight. */

@@ -20,6 +20,7 @@ import {
 } from './design.ts';
 import type { Dice } from './dice.ts';
 import { NeedDrawing, withEnoughCapacity, withoutAlternativeCycles } from './draw-needs.ts';
+import { addOwnNeeds } from './draw-own.ts';
 import { type Feature, shares } from './features.ts';
 import { protocols } from './protocols.ts';
 import { doubtsOf } from './reference/doubts.ts';
@@ -55,10 +56,10 @@ export function draw(dice: Dice, without: readonly Feature[] = []): Design {
   const own = dice.fork();
   const hasRelays = design.scenery.some(({ doubt }) => doubt === 'relays');
   const routed = hasRelays && !without.includes('routes') && own.chance(60) ? addRoutes(own, slowed) : slowed;
-  return {
-    ...routed,
-    models: routed.models.map((model) => ({ ...model, budgets: model.budgets.map((each) => vary(own, routed, each)) })),
-  };
+  const models = routed.models.map((model) => ({ ...model, budgets: model.budgets.map((each) => vary(own, routed, each)) }));
+  const varied = { ...routed, models };
+  const hasOwn = features.includes('dependencies') && !without.includes('own') && own.chance(40);
+  return hasOwn ? withEnoughCapacity(withoutAlternativeCycles(addOwnNeeds(own, varied))) : varied;
 }
 
 /** Bounds some repairs by a `for`, which can be above or below the `mttr`. Widens some budgets to all domains of their label. */

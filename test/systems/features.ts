@@ -26,5 +26,5 @@ export const shares = {
   extras: 15,
 };
 
-/** Most systems with relays have `routes`. */
-export type Feature = keyof typeof shares | 'routes';
+/** Most systems with relays have `routes`, and some with dependencies use `own`. */
+export type Feature = keyof typeof shares | 'routes' | 'own';

@@ -241,6 +241,7 @@ class Printer {
   }
 
   private need(need: Need): string {
+    if ('owner' in need && need.owner) return this.need({ ...need, name: `own(${need.name})`, owner: undefined });
     switch (need.kind) {
       case 'part':
       case 'all':

@@ -308,7 +308,10 @@ export class Outage {
     const load = rate !== undefined && rate > anyRate && { load: { rate, capacity } };
     const isWeighted = weights?.some((weight) => weight !== 1) ?? false;
     if (left < count) return { kind: 'nodes', nodes, isWeighted, ...shortfall, left, ...load };
-    return { kind: 'needs', component: nodes.map((node) => this.groupOf(node)).find((group) => !isUp(group)) as number, among: null };
+    const groups = nodes.map((node) => this.groupOf(node));
+    // Nodes with needs of their own fail one by one, so their number matters.
+    const areAlternatives = !isWeighted && count < shortfall.total && new Set(groups).size === nodes.length;
+    return { kind: 'needs', component: groups.find((group) => !isUp(group)) as number, among: areAlternatives ? shortfall : null };
   }
 
   /** With a share for each node, only the busiest counts. */

@@ -6,6 +6,7 @@ import { type Calls, type Deployment, type Edge, innermostZones, type Leaf, leav
 import { protocols } from '../protocols.ts';
 import { type Fault, long, reachOf, zonesIn } from './disasters.ts';
 import type { Layout, Part, Route } from './layout.ts';
+import { listOwned } from './tiers.ts';
 
 /** A store that has no route, or null, waits. */
 export type Plan = ReadonlyMap<string, Route | null>;
@@ -232,8 +233,8 @@ export class Play {
   }
 
   /** @param isToRun whether it only has to run, for which its leader needn't work. */
-  private hasNeeds({ needs, leaderNeeds, deployment }: Part, view: View, isToRun = view === this.alive): boolean {
-    if (deployment === undefined) return this.areMet(needs, view);
+  private hasNeeds({ name: node, needs, leaderNeeds, deployment }: Part, view: View, isToRun = view === this.alive): boolean {
+    if (deployment === undefined) return needs.every((need) => this.isMet(need, view, node));
     const { name, protocol } = deployment;
     const canLead = this.areMet(leaderNeeds, view) || (isToRun && this.either(true, false));
     if (this.isRenewed(name)) return canLead && this.areMet(this.layout.declaredNeeds(name, ['needs', 'verifies']), view);
@@ -252,7 +253,8 @@ export class Play {
     return needs.every((need) => this.isMet(need, view));
   }
 
-  private isMet(need: Need, view: View): boolean {
+  private isMet(need: Need, view: View, node?: string): boolean {
+    if ('owner' in need && need.owner) return this.isOwnMet(need, view, node);
     if (!('of' in need)) return this.isMetBy(need, this.holderOf(need.name), view);
     const met = need.of.map((item) => this.isMet(item, view));
     switch (need.kind) {
@@ -263,6 +265,16 @@ export class Play {
       case 'failover':
         return this.isSwitchedOn(need, met) || (met.includes(true) && (!view.waits || this.timer(need) >= need.after));
     }
+  }
+
+  /** Without a node, as for the new nodes of a restore, each node's share must be met. */
+  private isOwnMet(leaf: Leaf, view: View, node?: string): boolean {
+    const [owners, all] = [this.nodesOf(leaf.owner!), this.nodesOf(leaf.name)];
+    if (node === undefined) return owners.every((owner) => this.isOwnMet(leaf, view, owner));
+    const owned = listOwned(owners, node, all);
+    const up = owned.filter(view.isUp).length;
+    if (leaf.kind === 'atleast') return up >= leaf.count;
+    return leaf.kind === 'all' ? up === owned.length : 2 * up > owned.length;
   }
 
   /** Going back to the first item interrupts nothing. */

@@ -1,12 +1,16 @@
 import type { System } from '../../../language/model/system.ts';
 import { buildDuctedGraph, markLive } from '../../../theory/paths/ducted-graph.ts';
 import { listSides } from '../../../theory/paths/sides.ts';
+import { addCallers } from '../../needs/needed-nodes.ts';
+import { serviceGraphOf } from '../../needs/service-graph.ts';
 
 /* Failed relays split the network like a partition, which heals piece by piece as they are repaired. */
 
 /** Divides the working ones among some nodes into those that reach each other. The largest side comes first. */
 export function findSides(system: System, among: readonly number[], down: readonly number[], outages: readonly number[]): number[][] {
-  const graph = buildDuctedGraph(system);
+  const hasTiers = system.dependencies.some(({ of }) => of.kind === 'group');
+  // Tiers work through each other, so they are only apart for certain if they are even when all of them relay.
+  const graph = buildDuctedGraph(hasTiers ? addCallers(system, serviceGraphOf(system)) : system);
   return listSides(graph, markLive(graph, down, outages), among).sort((a, b) => b.length - a.length);
 }
 
