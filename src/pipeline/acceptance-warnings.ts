@@ -1,5 +1,5 @@
 import { isPlaceholderReason } from '../analysis/harms/accept-lines.ts';
-import { literalFor, matchedBy, namesGap } from '../analysis/views/summary/accepted-gaps.ts';
+import { literalFor, matchedBy, namesClosedGap, namesGap } from '../analysis/views/summary/accepted-gaps.ts';
 import type { Gap } from '../analysis/views/summary/gap.ts';
 import { describeTransfer } from '../analysis/views/summary/size-gaps.ts';
 import type { Finding } from '../base/finding.ts';
@@ -38,7 +38,7 @@ function ineffectiveLines(checked: CheckedSystem): Finding[] {
   const unaccepted = items.filter(({ text }) => !lines.some((line) => matchedBy(line, items).join() === text));
   const literals = (some: readonly Gap[]): string => [...new Set(some.map((each) => literalFor(each, items)))].join(', ');
   return lines.flatMap((line): Finding[] => {
-    if (lists.some((list) => matchedBy(line, list).length === 1)) return [];
+    if (namesClosedGap(line) || lists.some((list) => matchedBy(line, list).length === 1)) return [];
     const finding = { code: 'DS2091', severity: 'warning', span: line.span } as const;
     const matched = matchedBy(line, items);
     if (matched.length > 1) {

@@ -114,7 +114,7 @@ export class Support {
     return missing > 0 ? null : taken;
   }
 
-  private reaches(from: number, to: number, hosts: Hosts): Enough {
+  reaches(from: number, to: number, hosts: Hosts): Enough {
     return join(this.works(to), () => this.findRelays(from, to, hosts));
   }
 

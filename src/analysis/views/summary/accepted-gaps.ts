@@ -56,6 +56,11 @@ export function namesGap(line: AcceptedGap, name: GapName): boolean {
   return splitName(line)[0] === name;
 }
 
+/** Up to 0.7, dependencies that no service needed were a gap, which lines may still name or quote. */
+export function namesClosedGap(line: AcceptedGap): boolean {
+  return splitName(line)[0] === 'unused-dependencies' || normalized(line.item).startsWith('the dependencies of ');
+}
+
 function splitName({ item }: Pick<AcceptedGap, 'item'>): string[] {
   return normalized(item).split(/ ?[:,] ?/);
 }

@@ -1,6 +1,5 @@
 // The outages that follow from which nodes were up and connected during a run, whether or not a client noticed them.
 
-import { callingNodes } from '../../../analysis/needs/needed-nodes.ts';
 import { componentOf, dropMargins, serviceGraphOf } from '../../../analysis/needs/service-graph.ts';
 import { explainParts } from '../../../analysis/rules/split-fact.ts';
 import { explainChain, listNodeNames } from '../../../analysis/services/chain-facts.ts';
@@ -57,7 +56,7 @@ export class OutageLog {
     const { length } = graph.nodes;
     this.work += 100 * (length + graph.components.length) + (kernel.links.complete && !kernel.cut.active ? 0 : 4 * length ** 2);
     if (this.work > maxWork) this.knownUntil = kernel.now;
-    else states.push(nodeStatesOf(kernel, callingNodes(graph)));
+    else states.push(nodeStatesOf(kernel, graph));
   }
 
   /** Whether the faults that are active now leave a deployment without the nodes that it needs. */

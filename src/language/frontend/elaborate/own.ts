@@ -44,6 +44,6 @@ function hasOwner(part: Part, scope: Scope): boolean {
   if (around.$type === 'Link') return (around as ast.Link).to === part;
   if (around.$type !== 'Dependencies') return hasOwner(around, scope);
   const { target, $container: system } = around as ast.Dependencies;
-  const isDeployment = system.members.some((member) => member.$type === 'Run' && member.name === target);
-  return !isDeployment && scope.find(target)?.declaration.kind === 'group';
+  const isNamed = (member: ast.SystemMember): boolean => member.$type === 'Run' && member.name === target;
+  return !system.members.some(isNamed) && scope.find(target)?.declaration.kind === 'group';
 }
