@@ -62,7 +62,7 @@ const places: readonly (readonly [RegExp, ...string[]])[] = [
   [/of zones/, system('zone more (§)')],
   [/of domains/, system('domain more = replica with (§)')],
   [/of links|^Distributions/, system('link replica -- replica with (§)')],
-  [/^Link shapes|^Timing/, system('§')],
+  [/^Link shapes|^Timing|single nodes/, system('§')],
   [/of link shapes/, ...Object.keys(words('Link shapes')).map((shape) => system(`link ${shape}(replica, §)`))],
   [/timing model/, system('timing partially_synchronous(§)')],
   [/of calls/, system('workload w on client { call Put(1) with (§) }')],

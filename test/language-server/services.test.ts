@@ -83,6 +83,14 @@ describe('completion', () => {
   });
 });
 
+test('`own` has completions and a hover', async () => {
+  expect(await labels(system('dependencies of web { needs majority(|) }'))).toContain('own');
+  expect(await labels(system('dependencies of web { needs own(|) }'))).toEqual(['web', 'store']);
+  const rankIn = async (line: string) => (await items(system(line))).find(({ label }) => label === 'own')?.sortText;
+  expect(await rankIn('link web -- |')).not.toBe(await rankIn('const x = |'));
+  expect(await hover(system('link web -- o|wn(store)'))).toContain('Deals nodes out in turn');
+});
+
 test('a hover has what each failure does, and the headline where no diagnostic shows it', async () => {
   const text = await hover(system('service Sh|op { needs Site, kv }'));
   expect(text).toContain('- `Shop` needs `kv`.');

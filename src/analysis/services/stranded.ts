@@ -1,5 +1,6 @@
 import { Work } from '../../base/work.ts';
-import type { Graph } from '../../theory/graphs/graph.ts';
+import { type Graph, graphWith } from '../../theory/graphs/graph.ts';
+import { complement, mark } from '../../theory/node-marks.ts';
 import { componentAt, type ServiceGraph } from './graph.ts';
 import { Support } from './support.ts';
 
@@ -10,6 +11,19 @@ export interface Reach {
   /** The hosts that don't even pass on the calls of their own services and deployments. */
   readonly idle: Graph['hosts'];
   readonly live: Uint8Array;
+}
+
+/** From a test of which two live nodes reach each other, directly or through routers. */
+export function connectPairs(
+  nodeCount: number,
+  live: readonly number[],
+  isMutual: (a: number, b: number) => boolean,
+  forwarders: ReadonlySet<number>,
+): Reach {
+  const marks = mark(live, nodeCount);
+  const nodes = [...marks.keys()];
+  const links = graphWith(nodes.map((a) => nodes.filter((b) => marks[a] && marks[b] && isMutual(a, b))));
+  return { links: { ...links, hosts: mark(nodes, nodeCount) }, idle: complement(mark([...forwarders], nodeCount)), live: marks };
 }
 
 /** What works if every node reaches every other. */

@@ -37,7 +37,7 @@ export function stationText(graph: ServiceGraph, station: Station): string {
 export function loadDoubtText(doubt: LoadDoubt, nodes: string): string {
   const texts: Readonly<Record<LoadDoubt, string>> = {
     cycle: `requests reach ${nodes} through a cycle of needs; end it with \`serving(…, calls: 0)\``,
-    split: `requests reach ${nodes} from one of several node groups that share calls; give each group a service of its own`,
+    split: `requests reach ${nodes} from one of several node groups that share calls; give each group a service of its own, or let a run decide`,
     quorum: `nothing says how many nodes of ${nodes} one request loads; add \`serving(…, calls: …)\``,
     guess: `${nodes} can't serve one call for each request; state its load with \`serving(…)\``,
     paths: `requests reach ${nodes} along too many combinations of caches and alternatives`,

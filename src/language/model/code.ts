@@ -472,11 +472,7 @@ export type Expression = ExpressionBase &
     /** `list[i]`, `map[k]` or `replica[i]`. A slice such as `replica[0..2]` has a Range as its index and includes its end. */
     | { readonly kind: 'index'; readonly object: Expression; readonly index: Expression }
     | { readonly kind: 'record'; readonly record: string; readonly fields: readonly Expression[] }
-    | {
-        readonly kind: 'with';
-        readonly object: Expression;
-        readonly updates: readonly { readonly name: string; readonly value: Expression }[];
-      }
+    | Readonly<{ kind: 'with'; object: Expression; updates: readonly { readonly name: string; readonly value: Expression }[] }>
     | { readonly kind: 'enum'; readonly enum: string; readonly member: string }
     | { readonly kind: 'list' | 'set'; readonly items: readonly Expression[] }
     | { readonly kind: 'map'; readonly entries: readonly { readonly key: Expression; readonly value: Expression }[] }

@@ -46,7 +46,7 @@ test.each([
   const { findings, run } = replaysOf(text);
   expect(findings).toHaveLength(1);
   expect(findings[0]!.explanation!.facts.map(({ kind }) => kind)).toEqual(expect.arrayContaining(facts));
-  expect(run(findings[0]!.replay!).outcome).toBe('confirmed');
+  expect(run(findings[0]!.replay!).outcome).toBe('harm');
 });
 
 describe('a deployment answers for its needs', () => {
@@ -100,11 +100,10 @@ describe('with hosts', () => {
     expect(stopsIn(tiers(lanes, faults, 'needs atleast(1, web)  survives Some with (rto: 10s)'))).toEqual([]);
   });
 
-  test('a group with dependencies has a job of its own', () => {
+  test.each(['web { needs proxy }', 'proxy { needs db }'])('`dependencies of %s` gives `proxy` a job of its own', (block) => {
     const { checked } = check(`system S {
-      node web (forwards: false)  node db (forwards: false)  node proxy  node vault (forwards: false)
-      link proxy -- web + db + vault  dependencies of proxy { needs vault }
-      faults One { crash 1 of vault }  service Site { needs web, db }
+      node web (forwards: false)  node db (forwards: false)  node proxy  node spare  link proxy -- web + db + spare
+      dependencies of web { needs db }  dependencies of ${block}  faults One { crash 1 of spare }  service Site { needs web }
     }`);
     expect(checked.findings.map(({ code }) => code)).toContain('DS3303');
   });
@@ -146,7 +145,7 @@ describe('`own`', () => {
     const grow = (size: number) => `import Etcd from "dsys/products"
       system Store {
         node server[${size}]  node disk[server.size]  link mesh(server)  link server -- own(disk)
-        dependencies of server { needs own(disk) }  faults One { crash 1 of disk }  run Etcd on server
+        dependencies of server { needs own(disk) }  faults One { crash 1 of disk + server }  run Etcd on server
         change Grow of Etcd { node fresh  add fresh }
       }`;
     expect([3, 7].map((size) => plan(grow(size)))).toEqual([false, true]);

@@ -1,10 +1,8 @@
 import { leavesOf, type ServiceGraph } from '../../../analysis/services/graph.ts';
-import { listDependentNodes, listStranded } from '../../../analysis/services/stranded.ts';
+import { connectPairs, listDependentNodes, listStranded } from '../../../analysis/services/stranded.ts';
 import { findFront } from '../../../analysis/services/support.ts';
 import { Outage } from '../../../analysis/services/what-if.ts';
 import { WeakMemo } from '../../../base/memo.ts';
-import { graphWith } from '../../../theory/graphs/graph.ts';
-import { complement, mark } from '../../../theory/node-marks.ts';
 
 /* With hosts, a run judges each need from the node that has it, as the checks do. */
 
@@ -46,10 +44,7 @@ export function listStrandedOn(
 ): number[] {
   if (listDependentNodes(graph).length === 0) return [];
   const nodes = [...graph.nodes.keys()];
-  const live = mark(sides.flat(), nodes.length);
-  const links = graphWith(nodes.map((a) => nodes.filter((b) => live[a] && live[b] && isMutual(a, b))));
-  // The connections include the routers' work already.
-  const reach = { links: { ...links, hosts: mark(nodes, nodes.length) }, idle: complement(mark([...forwarders], nodes.length)), live };
+  const reach = connectPairs(nodes.length, sides.flat(), isMutual, forwarders);
   const stranded = sides.flatMap((side) => {
     const inside = new Set(side);
     return listStranded(graph, reach, new Outage(graph, { nodes: nodes.filter((node) => !inside.has(node)), domains }));
