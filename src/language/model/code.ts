@@ -444,6 +444,8 @@ export type Expression = ExpressionBase &
     | { readonly kind: 'group'; readonly name: string }
     | { readonly kind: 'zone'; readonly name: string }
     | { readonly kind: 'all-nodes' }
+    /** The part of a Set<Node> that belongs to the node for which a need or a link is expanded. */
+    | { readonly kind: 'own'; readonly value: Expression }
     | { readonly kind: 'unary'; readonly operator: '-' | 'not'; readonly operand: Expression }
     | { readonly kind: 'binary'; readonly operator: BinaryOperator; readonly left: Expression; readonly right: Expression }
     | { readonly kind: 'conditional'; readonly condition: Expression; readonly then: Expression; readonly otherwise: Expression }
@@ -470,11 +472,7 @@ export type Expression = ExpressionBase &
     /** `list[i]`, `map[k]` or `replica[i]`. A slice such as `replica[0..2]` has a Range as its index and includes its end. */
     | { readonly kind: 'index'; readonly object: Expression; readonly index: Expression }
     | { readonly kind: 'record'; readonly record: string; readonly fields: readonly Expression[] }
-    | {
-        readonly kind: 'with';
-        readonly object: Expression;
-        readonly updates: readonly { readonly name: string; readonly value: Expression }[];
-      }
+    | Readonly<{ kind: 'with'; object: Expression; updates: readonly { readonly name: string; readonly value: Expression }[] }>
     | { readonly kind: 'enum'; readonly enum: string; readonly member: string }
     | { readonly kind: 'list' | 'set'; readonly items: readonly Expression[] }
     | { readonly kind: 'map'; readonly entries: readonly { readonly key: Expression; readonly value: Expression }[] }

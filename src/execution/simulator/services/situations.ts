@@ -1,5 +1,4 @@
 import { InjectedDisaster, type InjectedFault, type Operators, type Split } from '../../../analysis/engine/index.ts';
-import { callingNodes } from '../../../analysis/needs/needed-nodes.ts';
 import type { Route } from '../../../analysis/services/stores.ts';
 import { openEnded, type Plan } from '../../../analysis/services/timeline/incident.ts';
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
@@ -70,7 +69,7 @@ export class Situations {
     this.lasting = [...this.lasting, ...ending].filter(({ end }) => end > kernel.now);
     const isSameInstant = this.seen.length > this.judged.length && this.seen.at(-1)?.time === kernel.now;
     const earlier = isSameInstant ? (this.seen.pop()?.begun ?? []) : [];
-    const state = nodeStatesOf(kernel, callingNodes(this.operators.scope.graph));
+    const state = nodeStatesOf(kernel, this.operators.scope.graph);
     const cuts = this.lasting.filter(
       ({ action }) =>
         ['partition', 'isolate', 'disconnect'].includes(action.kind) ||
