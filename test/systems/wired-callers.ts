@@ -22,7 +22,7 @@ export interface Wired {
 }
 
 const products = [
-  { name: 'Etcd', size: 3, run: 'Etcd as db on member', call: 'Put(key: 1, value: unique)', failover: 10 },
+  { name: 'Etcd', size: 3, run: 'Etcd as db on member', call: 'Put(key: "a", value: unique)', failover: 10 },
   { name: 'Consul', size: 3, run: 'Consul as db on member', call: 'Submit(command: unique)', failover: 30 },
   { name: 'CometBFT', size: 4, run: 'CometBFT as db on member', call: 'Submit(command: unique)', failover: 20 },
   { name: 'MongoDB', size: 3, run: 'MongoDB(w: "majority") as db on member', call: 'Write(v: unique)', failover: 30 },
@@ -68,7 +68,7 @@ function drawWired(dice: Dice): Wired {
   const lines = [
     'node router[3] (forwards: true)',
     `node member[${members.length}] (forwards: false)`,
-    'node web[2] (forwards: false)  node app (forwards: false)  node user (forwards: false)',
+    'node web[2] (forwards: false, cpu: 1ms)  node app (forwards: false)  node user (forwards: false)',
     ...(signers.length > 0
       ? [`node signer[${signers.length}] (forwards: false)`, 'dependencies of member { needs any(own(signer)) }']
       : []),

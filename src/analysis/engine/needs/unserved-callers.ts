@@ -7,10 +7,10 @@ import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import { type Caller, type CallingNode, reachesAllMembers } from '../../needs/callers.ts';
 import { addCallers, callingNodes, mayLoseRelays } from '../../needs/needed-nodes.ts';
 import { componentAt, leavesOf } from '../../services/graph.ts';
+import type { Enough, Support } from '../../services/support.ts';
 import type { CallerOutage } from '../caller-outages.ts';
 import type { Engine } from '../engine.ts';
 import type { Breach } from './gate-faults.ts';
-import type { Enough, Support } from './support.ts';
 import { findLostSupport } from './support-search.ts';
 
 /** Searches for allowed faults that leave a calling node no target at which its callee serves. Every method can throw OutOfWork. */
