@@ -35,7 +35,9 @@ function measureSilence(answers: readonly number[], end: number): number {
 /** Runs every fault of the model, and returns the number of callers that it has judged. */
 function checkCallers({ text, callers, faults }: Wired): number {
   const end = faultTime + Math.max(...callers.map(({ limit }) => limit)) + 2 * slack;
-  const scenarios = faults.map(({ action }, at) => `scenario F${at} (duration: ${end}s, seeds: 1) { at ${faultTime}s ${action} }`);
+  const scenarios = faults.map(
+    ({ action }, at) => `scenario F${at} (duration: ${end}s, seeds: 1) { at ${faultTime}s ${action}  expect success(Site) >= 0% }`,
+  );
   const file = fileWith(text.replace(/\}$/, () => `${scenarios.join('\n')}\n}`));
   const results = runRecorded(file.systems[0]!, 1_000_000);
   expect(results).toHaveLength(faults.length);

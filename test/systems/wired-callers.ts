@@ -23,7 +23,7 @@ export interface Wired {
 
 const products = [
   { name: 'Etcd', size: 3, run: 'Etcd as db on member', call: 'Put(key: "a", value: unique)', failover: 10 },
-  { name: 'Consul', size: 3, run: 'Consul as db on member', call: 'Submit(command: unique)', failover: 30 },
+  { name: 'Consul', size: 3, run: 'Consul as db on member', call: 'Put(key: "a", value: unique)', failover: 30 },
   { name: 'CometBFT', size: 4, run: 'CometBFT as db on member', call: 'Submit(command: unique)', failover: 20 },
   { name: 'MongoDB', size: 3, run: 'MongoDB(w: "majority") as db on member', call: 'Write(v: unique)', failover: 30 },
 ];

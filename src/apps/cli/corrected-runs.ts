@@ -117,6 +117,7 @@ function findCorrectionOfModels(code: SystemCode, system: System, scenario: Scen
   if (isRunning && hasRequests) return "its requests didn't follow the probes of their deployments";
   const splits = system.network.complete && injects('partition', 'isolate', 'disconnect', 'chaos');
   if (splits && hasRequests && system.workloads.some(({ clients }) => clients.length > 0)) return 'its requests crossed partitions';
+  if (hasRequests && !system.network.complete && injects('omit', 'chaos')) return 'its requests avoided omitting relays';
   const mayCongest = injects('slow', 'chaos') || system.groups.some(({ attributes }) => attributes.queue);
   if (hasRequests && mayCongest && metrics.some(({ kind }) => kind === 'downtime')) return 'its `downtime` dated jams and timeouts roughly';
   if (

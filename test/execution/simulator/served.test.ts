@@ -217,3 +217,27 @@ test.each([', timeout: 1s', ''])('requests cross no partition, also without `lin
   }`);
   expect(figures).toEqual([1, expect.closeTo(0.5, 0.7)]);
 });
+
+describe('behind routers', () => {
+  const routed = (links: string, lines: string) => `system Site {
+    node user (forwards: false)  node router[2] (forwards: true)  node web (cpu: 1ms, forwards: false)  node db (forwards: false)
+    ${links}
+    service Web { needs serving(web), db }
+    workload w on user { call Web with (rate: 20/s, arrival: constant, timeout: 500ms) }
+    scenario S (duration: 20s) { ${lines} }
+  }`;
+
+  test.each([
+    ['100%', 0],
+    ['10%', 0.9 ** 4],
+  ])('requests are lost at a relay that omits %s, although another route exists', (share, served) => {
+    const links = 'link user + web -- router[0]  link web -- db  link router[1] -- user + web with (metric: 9)';
+    const [success] = figuresOf(routed(links, `at 0s omission(router[0], share: ${share})  expect success(Web) >= 0%`));
+    expect(success).toBeCloseTo(served, 0.8);
+  });
+
+  test("a caller's outage goes on through that of its service", () => {
+    const links = 'link user -- router[0]  link web + db -- router[0] with (reroute: 6s)  link web + db -- router[1] with (metric: 9)';
+    expect(figuresOf(routed(links, 'at 2s crash(router[0], for: 14s)  expect downtime(w) <= 10s'))[0]).toBeCloseTo(14e9, -9.3);
+  });
+});

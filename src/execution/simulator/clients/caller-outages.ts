@@ -15,6 +15,8 @@ interface Series {
   readonly from: number;
   to: number;
   readonly targets: Set<number>;
+  /** Whether all its calls have waited for their service, whose own outage says it all. */
+  isHeld: boolean;
 }
 
 /** The cold start lasts until the first good answer or the first fault. Without any good answer, there is none. */
@@ -35,14 +37,15 @@ export function listCallerOutages(record: CallRecord, isExcused: RowFilter): Cal
     const series = current.get(source);
     if (!series) return;
     current.delete(source);
-    const { from, to, targets } = series;
-    if (to > from && targets.size >= source.choices) outages.push({ source, from, to, isUnfinished });
+    const { from, to, targets, isHeld } = series;
+    if (to > from && !isHeld && targets.size >= source.choices) outages.push({ source, from, to, isUnfinished });
   };
   for (let row = 0; row < record.length; row++) {
     const [source, start] = [record.sourceOf(row), record.startOf(row)];
-    if (record.isGood(row) || record.isHeld(row) || isExcused(row)) close(source, false);
+    if (record.isGood(row) || isExcused(row)) close(source, false);
     else if (record.isFailed(row)) {
-      const series = getOrInsert(current, source, () => ({ from: start, to: start, targets: new Set<number>() }));
+      const series = getOrInsert(current, source, () => ({ from: start, to: start, targets: new Set<number>(), isHeld: true }));
+      series.isHeld &&= record.isHeld(row);
       series.to = start;
       series.targets.add(record.targetOf(row));
     }

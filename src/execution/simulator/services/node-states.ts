@@ -31,7 +31,12 @@ export interface NodeStates {
   /** Whether links are cut. Otherwise only failed relays can split the network. */
   readonly hasCuts: boolean;
   /** What the routes of requests avoid. Absent unless links are listed. */
-  readonly routeFaults?: RouteFaults;
+  readonly routeFaults?: RequestFaults;
+}
+
+export interface RequestFaults extends RouteFaults {
+  /** The share of messages that each omitting node doesn't pass on. Routes never avoid such a node. */
+  readonly omissions: ReadonlyMap<number, number>;
 }
 
 const maxSides = 256;
@@ -76,7 +81,7 @@ export function nodeStatesOf(kernel: Kernel, graph: ServiceGraph): NodeStates {
     sides: sides?.map((side) => side.filter((node) => !stranded.includes(node))) ?? null,
     stranded,
     hasCuts: cut.active,
-    ...(routeFaults && { routeFaults }),
+    ...(routeFaults && { routeFaults: listRequestFaults(kernel) }),
   };
 }
 
@@ -104,6 +109,17 @@ export function isSilent(status: NodeStatus, node: number): boolean {
 function listRouteFaults({ routes, system, status }: Kernel): RouteFaults {
   const faults = routes.listFaults();
   return { ...faults, down: [...faults.down, ...[...system.nodes.keys()].filter((node) => isSilent(status, node))] };
+}
+
+function listRequestFaults({ routes, system, status }: Kernel): RequestFaults {
+  const faults = routes.listFaults();
+  const listFlagged = (flags: number): number[] => [...system.nodes.keys()].filter((node) => status.has(node, flags));
+  const findShare = (node: number): number => {
+    const received = status.has(node, Flag.omitsReceive) ? 1 - status.omitsReceipts[node]! : 1;
+    return 1 - received * (status.has(node, Flag.omitsSend) ? 1 - status.omitsSends[node]! : 1);
+  };
+  const omissions = new Map(listFlagged(Flag.omitsSend | Flag.omitsReceive).map((node) => [node, findShare(node)]));
+  return { ...faults, down: [...faults.down, ...listFlagged(Flag.byzantine)], omissions };
 }
 
 /** The members of a deployment also have its carriers. Simulated messages may even get through a node that has failed. */

@@ -2,6 +2,7 @@ import { listLatencies } from '../../../analysis/needs/traffic-graph.ts';
 import type { Trip } from '../../../analysis/services/graph.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { Random } from '../../../base/random.ts';
+import type { Hop } from '../../../theory/paths/paths.ts';
 import type { Kernel } from '../kernel.ts';
 import { RouteState } from '../network/route-state.ts';
 import type { Situation } from '../services/situations.ts';
@@ -33,6 +34,9 @@ export class RequestRoutes {
     const state = this.stateAt(time);
     const route = state.findWorkingRoute(from, to);
     if (!route || route.some(({ arc }) => state.overflows(arc, this.random))) return null;
+    const { omissions } = this.situations[this.current]!.routeFaults!;
+    const omits = ({ from: relay }: Hop): boolean => omissions.has(relay) && this.random.chance(omissions.get(relay)!);
+    if (omissions.size > 0 && route.slice(1).some(omits)) return null;
     for (let at = 1; at < route.length; at++) this.kernel.routes.noteRelay(route[at]!.from);
     return listLatencies(this.kernel.system.network, route);
   }

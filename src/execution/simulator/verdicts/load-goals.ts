@@ -30,7 +30,7 @@ export function measureLoadGoal(
     .map((outage) => ({ ...outage, to: outage.isUnfinished ? Infinity : findIdleTime(outage.to) }))
     // An outage that never ends is left out only if another line judges it.
     .filter(({ to }) => to < Infinity || namesDowntime(kernel, metric));
-  const isSpared = createSparing(kernel, applied, record);
+  const isSpared = createSparing(kernel, applied, record, metric);
   const isCounted: RowFilter = (row) => record.isMeasured(row) && (record.isGood(row) || record.startOf(row) >= warm) && !isSpared(row);
   const leaveOut =
     (periods: readonly Period[]): RowFilter =>

@@ -135,7 +135,7 @@ export function addCallerOutage(calls: ServedCalls, metric: Metric, ofAll: Estim
 /** An `expect` line about all callers leaves single ones to `success` or `throughput`, where those count them. */
 function createDowntimeExcuse(calls: ServedCalls, metric: Metric, record: CallRecord): RowFilter | null {
   const { kernel, applied } = calls;
-  if (findCalculatedGoal(kernel.scenario, metric)) return createSparing(kernel, applied, record);
+  if (findCalculatedGoal(kernel.scenario, metric)) return createSparing(kernel, applied, record, metric);
   return callersOf(metric) || findGoal(kernel.scenario, metric) ? null : createPayment(calls, metric, record);
 }
 
