@@ -49,6 +49,14 @@ test.each([
   expect(JSON.stringify(checked.caveats).includes('omitting-relays')).toBe(isOpen);
 });
 
+test.each([
+  'service Shop { needs e[0], e[1] }',
+  'node lead (forwards: false)  link lead -- r  run Etcd on lead  dependencies of lead { needs e[0] }',
+])('and so do the routes to a need: %s', (lines) => {
+  const isOpen = (faults: string) => JSON.stringify(replaysOf(routed(faults, lines)).checked.caveats).includes('omitting-relays');
+  expect([isOpen('omission 1 of r'), isOpen('crash 1 of r')]).toEqual([true, false]);
+});
+
 test.each([1, 2])('one cut, and a client behind %i links', (count) => {
   const { findings } = replaysOf(`system S { node user  node hub (forwards: true)  node server (cpu: 1ms)
     link user -- hub  link hub -- server with (count: ${count})

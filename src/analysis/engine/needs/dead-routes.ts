@@ -1,5 +1,5 @@
 import { formatDuration } from '../../../base/units.ts';
-import { ifDecided } from '../../../base/work.ts';
+import { ifDecided, type Work } from '../../../base/work.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { arcsOf } from '../../../theory/paths/arcs.ts';
 import type { Facts } from '../../facts/facts.ts';
@@ -18,21 +18,33 @@ export function doubtDetours(outcome: RequirementOutcome, facts: Facts): Require
   const demands = outcome.used.includes('link_utilization') && deployment.goal.nodesText === null ? system.demands : undefined;
   const ends = outcome.figures ? deployment.members : [...new Set([...(demands?.from ?? []), ...(demands?.to ?? [])])];
   if (!mayChangeRoutes(system, ends, model)) return outcome;
-  if (mayOmit(system, model) && mayBreakRoute(facts, model, ends, ({ kind }) => kind === 'omission'))
+  if (mayCrossOmittingRelay(system, model, ends, () => facts.work()))
     return { holds: 'undecided', reason: "routes don't avoid a relay that omits messages", unrouted: 'omission' };
   const bound = boundReroute(system);
   const allowed = findAllowedReroute(deployment.goal);
-  if (bound <= allowed || !mayBreakRoute(facts, model, ends, (failure) => isAvoidedLate(system, failure, allowed))) return outcome;
+  const isLate = (failure: RouteFailure): boolean => isAvoidedLate(system, failure, allowed);
+  if (bound <= allowed || !mayBreakRoute(system, model, ends, facts.work(), isLate)) return outcome;
   return { holds: 'undecided', reason: `routes take up to ${formatDuration(bound)} to avoid a failure`, unrouted: 'reroute' };
+}
+
+export function mayCrossOmittingRelay(system: System, model: FaultModel, ends: readonly number[], createWork: () => Work): boolean {
+  if (!mayOmit(system, model) || !mayChangeRoutes(system, ends, model)) return false;
+  return mayBreakRoute(system, model, ends, createWork(), ({ kind }) => kind === 'omission');
 }
 
 function mayOmit({ network }: System, { budgets }: FaultModel): boolean {
   return budgets.some((budget) => budget.kind === 'omission' && budget.count > 0 && budget.nodes.some((node) => !network.hosts?.[node]));
 }
 
-function mayBreakRoute(facts: Facts, model: FaultModel, ends: readonly number[], isHarmful: (failure: RouteFailure) => boolean): boolean {
+function mayBreakRoute(
+  system: System,
+  model: FaultModel,
+  ends: readonly number[],
+  work: Work,
+  isHarmful: (failure: RouteFailure) => boolean,
+): boolean {
   const search = (): boolean => {
-    for (const { next } of listRoutings(facts.system, ends, model, facts.work())) if (next.some(isHarmful)) return true;
+    for (const { next } of listRoutings(system, ends, model, work)) if (next.some(isHarmful)) return true;
     return false;
   };
   return ifDecided(search) ?? true;
