@@ -1,6 +1,7 @@
 /* The goals that `check` calculates, as lines of the scenarios to which they apply. Times are in ns. */
 
 import { findDemand } from '../analysis/goals/staying-up/cases.ts';
+import { listCallers } from '../analysis/needs/callers.ts';
 import { listOwners } from '../analysis/needs/goal-owners.ts';
 import { serviceGraphOf } from '../analysis/needs/service-graph.ts';
 import { findAllowedReroute } from '../analysis/rules/whole-network.ts';
@@ -145,7 +146,9 @@ function listDowntimeGoals(judged: Case, owner: GoalOwner, { workloads }: Scenar
 }
 
 function mayStop(judged: Case, owner: GoalOwner): boolean {
-  return isExpected(judged, 'stops') || isAccepted(judged, 'stops', listNeeded(judged.system, owner));
+  const { system } = judged;
+  const callers = listCallers(system).flatMap(({ workload, callee }) => (callee === owner.index && workload) || []);
+  return isExpected(judged, 'stops') || isAccepted(judged, 'stops', [...listNeeded(system, owner), ...callers]);
 }
 
 function listServiceGoals(judged: Case, service: Service, { workloads }: Scenario): Expectation[] {
