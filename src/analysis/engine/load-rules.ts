@@ -5,7 +5,7 @@ import { hasLoad } from '../facts/load.ts';
 import { mayOverload } from '../facts/may-overload.ts';
 import { lastingLoad, type Overload, overloadsUnder } from '../facts/overload.ts';
 import { withUsedDeployments } from '../facts/pauses.ts';
-import { reachedByServices } from '../needs/needed-nodes.ts';
+import { isReliedOn } from '../needs/goal-owners.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import { modelOf, modelsOf, nodeBudget, outageBudget } from '../rules/fault-models.ts';
 import { sampledRule } from '../services/sampled-rule.ts';
@@ -13,11 +13,11 @@ import type { Rule } from '../services/what-if-map.ts';
 import { alikeNodes } from './alike-nodes.ts';
 import type { Engine } from './engine.ts';
 
-/** When the members that are left can't carry the workloads. As in `Searches.loadOf`, this concerns only the deployments of services. */
+/** When the members that are left can't carry the workloads. As in `Searches.loadOf`, this concerns only what services or goals rely on. */
 export function overloadRules(engine: Engine, deployment: Deployment): Rule[] {
   const { system } = engine;
   const component = componentOf(system, deployment);
-  if (!hasLoad(system) || !reachedByServices(engine.graph).has(component)) return [];
+  if (!hasLoad(system) || !isReliedOn(system, engine.graph, component)) return [];
   const { facts } = engine.rulesOf(deployment, null);
   const overloadUnder = (model: FaultModel | null): Overload | undefined =>
     overloadsUnder(facts, model).find((overload) => overload.deployment === deployment.index);

@@ -1,5 +1,6 @@
 import { allOf, gapsOf, holdsOn } from '../../base/verdict.ts';
 import type { FaultModel } from '../../language/model/system.ts';
+import { overloadsUnder } from '../facts/overload.ts';
 import { deploymentAt } from '../needs/service-graph.ts';
 import { outlasting } from '../rules/fault-lengths.ts';
 import { componentAt, hasGrace, neededBy, withLeaderNeeds } from '../services/graph.ts';
@@ -59,13 +60,21 @@ export class OutageLengths {
     return open(gap.kind === 'election' && stops ? { kind: 'slow-recovery' } : { kind: 'timeline', gap });
   }
 
-  private untimedStop({ component, stop, gaps }: Assessment): OutageDoubt | null {
+  private untimedStop({ component, faults, stop, gaps }: Assessment): OutageDoubt | null {
     if (stop?.cause.kind === 'overloaded') return { kind: 'overloaded' };
-    const load = gaps.find(({ kind }) => kind === 'load');
+    const load = gaps.find(({ kind }) => kind === 'load') ?? this.findOwnLoadGap(component, faults);
     if (load !== undefined) return { kind: 'may-stop', gap: load };
     if (stop !== null && !isTimed(stop.cause)) return { kind: 'stuck' };
     const mayHideLeader = (stop !== null && stop.cause.kind !== 'disruption') || gaps.length > 0;
     return mayHideLeader && withLeaderNeeds(this.engine.graph, component).length > 0 ? { kind: 'stuck' } : null;
+  }
+
+  /** The assessment of a deployment leaves its own load to the checks of capacity. */
+  private findOwnLoadGap(component: number, faults: FaultModel | null): Gap | undefined {
+    const { engine } = this;
+    const index = deploymentAt(engine.system, component)?.index;
+    const overload = index === undefined ? undefined : overloadsUnder(engine, faults).find(({ deployment }) => deployment === index);
+    return overload && { kind: 'load', origin: component, overload };
   }
 
   /** What keeps a goal open although every known outage ends in time. */

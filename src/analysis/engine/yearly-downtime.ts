@@ -3,7 +3,7 @@ import { groupBy } from '../../base/group-by.ts';
 import { once } from '../../base/once.ts';
 import { strongComponents } from '../../base/strong-components.ts';
 import { ifDecided, type Work } from '../../base/work.ts';
-import type { Deployment, System } from '../../language/model/system.ts';
+import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { withPauses } from '../../theory/probability/downtime.ts';
 import { yearNs } from '../../theory/probability/durability.ts';
 import { boundReroute } from '../facts/links.ts';
@@ -171,6 +171,12 @@ export class YearlyDowntime {
     const parts = [...strongComponents([service], (component) => direct[component] ?? [])];
     const hasCycle = parts.some((part) => part.length > 1 || part.some((component) => direct[component]?.includes(component)));
     return hasCycle || worst.missingFigures(service).length > 0 ? null : worst.of(service, isEnough).high;
+  }
+
+  /** The deployment whose requirement these faults violate although it has enough members, so that no repair may end the stop. */
+  findUntimedStop(service: number, model: FaultModel): number | null {
+    const survival = this.engine.survivals.of(service, model);
+    return survival.kind === 'violation' ? survival.violation.component : null;
   }
 
   /** The zones and domains without failure rates that hold nodes of a service. Its figure takes them to be perfect. */

@@ -1,6 +1,8 @@
 import { WeakMemo } from '../../base/memo.ts';
 import type { GoalOwner } from '../../language/model/service.ts';
 import type { System } from '../../language/model/system.ts';
+import { neededBy, type ServiceGraph } from '../services/graph.ts';
+import { reachedByServices } from './needed-nodes.ts';
 import { componentOf } from './service-graph.ts';
 
 const known = new WeakMemo<System, readonly GoalOwner[]>();
@@ -20,6 +22,17 @@ export function listOwners(system: System): readonly GoalOwner[] {
 
 export function ownerAt(system: System, component: number): GoalOwner {
   return listOwners(system)[component] as GoalOwner;
+}
+
+export function listDeploymentsWithGoals(system: System): number[] {
+  return system.deployments.flatMap((deployment) => (deployment.goals ? componentOf(system, deployment) : []));
+}
+
+/** Whether a service or a goal relies on a component. Only then does an overload count as its stop. */
+export function isReliedOn(system: System, graph: ServiceGraph, component: number): boolean {
+  return (
+    reachedByServices(graph).has(component) || listDeploymentsWithGoals(system).some((each) => neededBy(graph, each).includes(component))
+  );
 }
 
 /** The field by which a finding names its service or deployment. */

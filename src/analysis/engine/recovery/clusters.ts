@@ -39,15 +39,15 @@ export class Clusters {
 
   /**
    * @param keepsWhole whether to leave each service in one piece, as under a partition, where its needs must meet on one side.
-   * @param deployments if given, each takes the place of a service with that one need, and no other service counts.
+   * @param deployments each counts as a further service with that one need.
    */
   constructor(
     readonly graph: ServiceGraph,
     private readonly keepsWhole: boolean,
-    deployments?: readonly number[],
+    deployments: readonly number[] = [],
   ) {
     this.index = graphIndexOf(graph);
-    this.services = deployments ?? [...graph.components.keys()].filter((component) => this.isService(component));
+    this.services = [...[...graph.components.keys()].filter((component) => this.isService(component)), ...deployments];
   }
 
   of(service: number): readonly Cluster[] {

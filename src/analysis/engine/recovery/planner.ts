@@ -1,9 +1,10 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
 import { numbered } from '../../../base/numbered.ts';
-import { goalUnder, type Service } from '../../../language/model/service.ts';
+import { goalUnder } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
 import { longestPartition } from '../../facts/longest-partition.ts';
+import { ownerAt } from '../../needs/goal-owners.ts';
 import { judgedByGoals } from '../../needs/judged-by-goals.ts';
 import type { PlannedFaults } from '../../rules/fault-models.ts';
 import { copiesAlong, type Route } from '../../services/stores.ts';
@@ -208,10 +209,10 @@ export class Planner implements Setting {
     const { system, model } = this;
     const others = model.plan ? [] : system.faultModels.filter((each) => each.name !== model.name && allows(system, each, disaster));
     return [...users.keys()].flatMap((index): Demand[] => {
-      const service = system.services[index] as Service;
+      const service = ownerAt(system, index);
       if (service.survives)
         return [model, ...others].flatMap(({ name }) => goalUnder(service, name) ?? []).map((goal) => ({ ...goal, service: index }));
-      if (judgedByGoals(system).has(service.name)) return [];
+      if (index < system.services.length && judgedByGoals(system).has(service.name)) return [];
       return [{ service: index, faultModel: model.name, rto: null, rpo: Infinity }];
     });
   }

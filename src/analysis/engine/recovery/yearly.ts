@@ -4,6 +4,7 @@ import { once } from '../../../base/once.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
 import { pausesOf } from '../../facts/pauses.ts';
+import { listDeploymentsWithGoals } from '../../needs/goal-owners.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
 import { modelOf } from '../../rules/fault-models.ts';
 import { type Condition, deploymentsNeededBy, type Failures, hasDeclaredFailovers, type ServiceGraph } from '../../services/graph.ts';
@@ -79,7 +80,8 @@ export class YearlyRecoveries {
     return getOrInsert(this.known, service, () => {
       const parts = new Map<number, AffectedPart[]>();
       const singles = this.singles();
-      for (const cluster of this.planner().clusters.of(service)) {
+      const clusters = service < this.system.services.length ? this.planner().clusters : this.withDeployments();
+      for (const cluster of clusters.of(service)) {
         const places = (cluster.users.get(service) ?? []).map((part) => cluster.scope.watched.indexOf(part));
         if (places.length === 0) continue;
         for (const at of this.findReaching(cluster)) {
@@ -154,6 +156,8 @@ export class YearlyRecoveries {
     const { system, graph } = this;
     return new Planner(system, modelOf(system, []), null, new Clusters(graph, false), new StatedPauses(system), mostPlans);
   });
+
+  private readonly withDeployments = once(() => new Clusters(this.graph, false, listDeploymentsWithGoals(this.system)));
 
   private readonly singles = once((): SingleFailure[] => singleFailuresOf(this.system, this.graph));
 

@@ -53,7 +53,7 @@ export function availabilityOf(engine: Engine, yearly: YearlyDowntime, service: 
     ...(calls && listChosenCallers(engine.system, calls).some((caller) => mayLoseCallee(engine.system, caller))
       ? [{ kind: 'callers', calls } as const]
       : []),
-    ...(down.low > allowed ? [] : untimedStops(engine, service)),
+    ...(down.low > allowed ? [] : untimedStops(engine, yearly, service)),
   ];
   const isBetween = down.low <= allowed && down.high > allowed;
   const imprecise: AvailabilityGap[] = isBetween ? [{ kind: yearly.overruns(service) > 0 ? 'overruns' : 'imprecise' }] : [];
@@ -72,10 +72,10 @@ function riskedStops(engine: Engine, service: number): AvailabilityGap[] {
 }
 
 /** The figure counts the time until enough nodes are up again, which doesn't end such a stop. */
-function untimedStops(engine: Engine, service: number): AvailabilityGap[] {
+function untimedStops(engine: Engine, yearly: YearlyDowntime, service: number): AvailabilityGap[] {
   const models = engine.system.faultModels.filter(({ budgets }) => budgets.some(({ kind }) => kind === 'crash' || kind === 'outage'));
   return models.flatMap((model): AvailabilityGap | [] => {
-    const { stop } = engine.assess(service, model);
-    return stop?.cause.kind === 'requirement' ? { kind: 'untimed-stop', origin: stop.origin } : [];
+    const origin = yearly.findUntimedStop(service, model);
+    return origin === null ? [] : { kind: 'untimed-stop', origin };
   });
 }
