@@ -13,7 +13,8 @@ import { faultLengths, outlasting } from '../rules/fault-lengths.ts';
 import { leavesOf } from '../services/graph.ts';
 import type { FaultWitness } from './assessment.ts';
 import type { Engine } from './engine.ts';
-import { type DeadRoute, LostCalls } from './needs/lost-calls.ts';
+import type { DeadRoute } from './needs/caller-routes.ts';
+import { LostCalls } from './needs/lost-calls.ts';
 import { UnservedCallers } from './needs/unserved-callers.ts';
 
 /** Allowed faults during which one calling node gets no answer from any of its targets. */
@@ -104,7 +105,8 @@ export class CallerOutages {
         return budget.kind === 'partition' ? [] : budget;
       });
       const lasting = outlasting(engine.system, { ...model, budgets }, least);
-      return { unserved: new UnservedCallers(engine, lasting), lost: new LostCalls(engine.system, lasting, least) };
+      const unserved = new UnservedCallers(engine, lasting);
+      return { unserved, lost: new LostCalls(engine.system, lasting, least, unserved) };
     });
     return unserved.findUnserved(caller) ?? lost.find(caller, engine.survivals.work);
   }

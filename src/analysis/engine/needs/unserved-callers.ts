@@ -1,8 +1,9 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { once } from '../../../base/once.ts';
+import type { Work } from '../../../base/work.ts';
 import { endsOf } from '../../../language/model/network/link-id.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
-import { graphOf } from '../../../theory/graphs/graph.ts';
+import { type Graph, graphOf } from '../../../theory/graphs/graph.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import { type Caller, type CallingNode, reachesAllMembers } from '../../needs/callers.ts';
 import { addCallers, callingNodes, mayLoseRelays } from '../../needs/needed-nodes.ts';
@@ -11,7 +12,7 @@ import type { CallerOutage } from '../caller-outages.ts';
 import type { Engine } from '../engine.ts';
 import type { Breach } from './gate-faults.ts';
 import type { Enough, Support } from './support.ts';
-import { findLostSupport } from './support-search.ts';
+import { findLostSupport, type SupportQuestion } from './support-search.ts';
 
 /** Searches for allowed faults that leave a calling node no target at which its callee serves. Every method can throw OutOfWork. */
 export class UnservedCallers {
@@ -43,40 +44,56 @@ export class UnservedCallers {
     return !engine.system.network.complete && this.search(callee, call, engine.assess(callee, null).stop === null) !== null;
   }
 
+  /** The nodes that are enough for the callee to serve at a target, on a network from which faults have taken some links. */
+  findNeeds(callee: number, target: number, damaged: () => System, work: Work): Enough {
+    if (this.isWhole(callee, callee)) return [];
+    const system = damaged();
+    let needs: Enough = null;
+    const ask = (support: Support): Enough => {
+      needs = this.serve(support, system, callee, target);
+      return needs;
+    };
+    findLostSupport({ ...this.settingFor(callee), system, model: null, spared: target, work, ask });
+    return needs;
+  }
+
   private search(callee: number, { from, targets }: CallingNode, mustServe: boolean): Breach | null {
     const { engine, model } = this;
     const { system, graph } = engine;
-    const { kind, members } = componentAt(graph, callee);
-    const { out, in: into } = graphOf(system.network, system.nodes.length);
-    const key = `${callee} ${targets} ${callingNodes(graph).has(from) || members.includes(from) ? from : this.places()[from]} ${out[from]} ${into[from]}`;
+    const links = graphOf(system.network, system.nodes.length);
+    const isNeeded = callingNodes(graph).has(from) || componentAt(graph, callee).members.includes(from);
+    const key = `${callee} ${targets} ${isNeeded ? from : this.places()[from]} ${links.out[from]} ${links.in[from]}`;
     if (this.served.has(key)) return null;
-    const serve = (support: Support, target: number): Enough => {
-      if (!mustServe) return [];
-      return support.serves(callee, target, addCallers(system, graph).network.hosts, [target]);
+    const ask = (support: Support, { hosts }: Graph): Enough => {
+      for (const target of targets) {
+        const route = support.reaches(from, target, hosts);
+        const needs = route && (mustServe ? this.serve(support, system, callee, target) : []);
+        if (needs) return [...route, ...needs];
+      }
+      return null;
     };
-    const breach = findLostSupport({
-      system,
-      graph,
-      model,
-      spared: from,
-      isHopeful: true,
-      work: engine.survivals.work(),
-      isWhole: (component) => (component === callee && kind === 'deployment' && this.isWhole(callee)) || !this.isModelled(component),
-      ask(support, { hosts }) {
-        for (const target of targets) {
-          const route = support.reaches(from, target, hosts);
-          const needs = route && serve(support, target);
-          if (needs) return [...route, ...needs];
-        }
-        return null;
-      },
-    });
+    const breach = findLostSupport({ ...this.settingFor(callee), system, model, spared: from, work: engine.survivals.work(), ask });
     if (breach === null) this.served.add(key);
     return breach;
   }
 
+  /** A caller has to reach only its target. From there, every node that may pass a call on does, so a failure is certain. */
+  private serve(support: Support, system: System, callee: number, target: number): Enough {
+    return support.serves(callee, target, addCallers(system, this.engine.graph).network.hosts, [target]);
+  }
+
+  private settingFor(callee: number): Pick<SupportQuestion, 'graph' | 'isHopeful' | 'isWhole'> {
+    return { graph: this.engine.graph, isHopeful: true, isWhole: (component) => this.isWhole(component, callee) };
+  }
+
+  /** Whether a deployment serves at each working member. Without requirements, nothing says which others a member has to reach. */
+  private isWhole(component: number, callee: number): boolean {
+    const { kind, unmodelled } = componentAt(this.engine.graph, component);
+    return kind === 'deployment' && (unmodelled !== null || (component === callee && this.staysConnected(callee)));
+  }
+
   /** Whether no faults can cut a working member off from the other members, or from what it needs. */
-  private isWhole(deployment: number): boolean {
+  private staysConnected(deployment: number): boolean {
     const { engine, model } = this;
     return getOrInsert(this.whole, deployment, () => {
       const { members, needs } = componentAt(engine.graph, deployment);
@@ -85,11 +102,6 @@ export class UnservedCallers {
       if (model?.cuts || (needsOthers && !engine.system.network.complete)) return false;
       return !mayLoseRelays(engine.system, members, model);
     });
-  }
-
-  /** Without requirements, nothing says which members a member has to reach. */
-  private isModelled(component: number): boolean {
-    return componentAt(this.engine.graph, component).unmodelled === null;
   }
 }
 

@@ -6,6 +6,8 @@ import { type Hop, Paths } from '../../../theory/paths/paths.ts';
 /** The faults of one moment, as the routers know them. */
 export interface RouteFaults {
   readonly down: readonly number[];
+  /** Those of `down` that only omit or are Byzantine, so that real routes still cross them. */
+  readonly silent?: readonly number[];
   /** Arcs. */
   readonly cut: ReadonlySet<number>;
   /** The arcs that have failed, and that routes still take until their time to `reroute` is over. */

@@ -90,7 +90,8 @@ export function isSilent(status: NodeStatus, node: number): boolean {
 /** As in the checks, a failed node relays nothing. */
 function listRouteFaults({ routes, system, status }: Kernel): RouteFaults {
   const faults = routes.listFaults();
-  return { ...faults, down: [...faults.down, ...[...system.nodes.keys()].filter((node) => isSilent(status, node))] };
+  const silent = [...system.nodes.keys()].filter((node) => isSilent(status, node) && !faults.down.includes(node));
+  return { ...faults, down: [...faults.down, ...silent], silent };
 }
 
 /** The members of a deployment also have its carriers. Simulated messages may even get through a node that has failed. */

@@ -9,6 +9,9 @@ import type { Situation } from '../services/situations.ts';
 /** The routes that the requests of a run take over listed links. */
 export class RequestRoutes {
   private readonly states = new Map<number, RouteState>();
+  /** The routes that don't avoid silent relays. */
+  private readonly unaware = new Map<number, RouteState>();
+  private readonly clients: ReadonlySet<number>;
   private readonly random: Random;
   private current = 0;
 
@@ -17,6 +20,7 @@ export class RequestRoutes {
     private readonly situations: readonly Situation[],
   ) {
     this.random = new Random(kernel.seed, 'request losses');
+    this.clients = new Set(kernel.system.traffic?.flatMap(({ clients }) => clients));
   }
 
   /** False for a client that is nowhere, and for a node that has been rebuilt elsewhere. */
@@ -25,16 +29,28 @@ export class RequestRoutes {
   }
 
   connects(from: number, to: number, time: number): boolean {
-    return !this.covers(from, to) || this.stateAt(time).delivers(from, to);
+    return !this.covers(from, to) || (this.stateAt(time).delivers(from, to) && !this.isDropped(from, to));
   }
 
   /** The declared latencies on the way of a message that is sent at this time. Null if it is lost. */
   send(from: number, to: number, time: number): Trip {
     const state = this.stateAt(time);
     const route = state.findWorkingRoute(from, to);
-    if (!route || route.some(({ arc }) => state.overflows(arc, this.random))) return null;
+    if (!route || this.isDropped(from, to) || route.some(({ arc }) => state.overflows(arc, this.random))) return null;
     for (let at = 1; at < route.length; at++) this.kernel.routes.noteRelay(route[at]!.from);
     return listLatencies(this.kernel.system.network, route);
+  }
+
+  /** In the situation of the latest `stateAt`. Between the needs of a service, routes avoid silent relays, as in the checks. */
+  private isDropped(from: number, to: number): boolean {
+    const { kernel, clients } = this;
+    const faults = this.situations[this.current]!.routeFaults!;
+    const { silent = [], down } = faults;
+    if (silent.length === 0 || !(clients.has(from) || clients.has(to))) return false;
+    const unaware = getOrInsert(this.unaware, this.current, () => {
+      return new RouteState(kernel.system, kernel.system.network, { ...faults, down: down.filter((node) => !silent.includes(node)) });
+    });
+    return unaware.paths.findRoute(from, to)?.some((hop) => hop.to !== to && silent.includes(hop.to)) ?? false;
   }
 
   /** Requests overlap, so times come only roughly in order. */

@@ -69,7 +69,7 @@ test('a client needs a route to its service', () => {
   const text = systemWith(`link hub -- user + server  ${asService}  faults F { crash 1 of hub }`);
   const { shown } = replaysOf(text.replace('node hub', 'node hub (forwards: false)'));
   expect(shown.map(({ code }) => code)).toContain('DS2103');
-  expect(replaysOf(text).findings).toMatchObject([{ code: 'DS3902', caller: 'users' }]);
+  expect(replaysOf(text).findings).toMatchObject([{ code: 'DS3902', caller: 'w' }]);
 });
 
 test('a detour that takes a failed server leaves the verdict open', () => {
