@@ -43,7 +43,7 @@ test('the longest outage of a caller is that of a brute force', () => {
     expect(judgeByCheck(tiers), printTiers(tiers)).toBe(expected === 30 ? 0 : expected);
   });
   fc.assert(property, casesOf(400));
-  expect([...seen]).toEqual(expect.arrayContaining(['0', '200', 'Infinity', 'never']));
+  expect([...seen]).toEqual(expect.arrayContaining(['0', '90', '200', 'Infinity']));
 });
 
 test('a further target or link puts no caller out, and a larger budget serves none', () => {
