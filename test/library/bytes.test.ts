@@ -50,6 +50,7 @@ test('nine copies of each command fit the uplink of the primary of Pbft, and bac
       faults One { crash 1 of replica }
       run Pbft on replica
       workload pay on user { call Submit(payload(10KB)) to replica[0] with (rate: 100/s, timeout: 1s) }
+      accept stops of pay because "The calls load the primary."
       scenario Calm (duration: 4s) { expect success(Submit) == 100% }
       scenario Crash under One (duration: 5s, workloads: none) {
         at 1s call Submit(payload(1MB)) from replica[0] to replica[0]

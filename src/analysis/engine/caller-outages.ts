@@ -7,23 +7,12 @@ import { goalUnder } from '../../language/model/service.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import { noFaults } from '../../theory/quorums/fault-sets.ts';
 import { boundReroute } from '../facts/links.ts';
-import { type Caller, type CallingNode, listCallers } from '../needs/callers.ts';
+import { type Caller, type CallerOutage, listCallers } from '../needs/callers.ts';
 import { nodesBehind } from '../needs/needed-nodes.ts';
 import { faultLengths, outlasting } from '../rules/fault-lengths.ts';
 import { leavesOf } from '../services/graph.ts';
-import type { FaultWitness } from './assessment.ts';
-import type { Engine } from './engine.ts';
-import type { DeadRoute } from './needs/caller-routes.ts';
 import { LostCalls } from './needs/lost-calls.ts';
-import { UnservedCallers } from './needs/unserved-callers.ts';
-
-/** Allowed faults during which one calling node gets no answer from any of its targets. */
-export interface CallerOutage extends FaultWitness, CallingNode {
-  /** In ns. Infinity if nothing limits it. */
-  readonly time: number;
-  /** Set if a target is left, but its route loses the messages. */
-  readonly route: DeadRoute | null;
-}
+import { type Callees, UnservedCallers } from './needs/unserved-callers.ts';
 
 export interface OutageQuestion {
   /** Outages of up to this many ns are left out, which saves most searches. */
@@ -47,7 +36,7 @@ export class CallerOutages {
   private readonly byCallee = once(() => groupBy(listCallers(this.engine.system), ({ callee }) => callee));
   private readonly needed = once(() => new Set(this.engine.graph.components.flatMap(({ needs }) => leavesOf(needs).nodes)));
 
-  constructor(private readonly engine: Engine) {}
+  constructor(private readonly engine: Callees) {}
 
   /** Throws OutOfWork. */
   listUnserved(caller: Caller): CallerOutage[] {

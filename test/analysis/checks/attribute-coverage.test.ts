@@ -160,13 +160,13 @@ describe('no attribute is ignored in silence', () => {
 describe('clients that an allowed fault cuts off', () => {
   const outage = 'outage 1 of [a, b, c]';
   it.each([
-    [{ to: 'q[0]' }, 'only to `q[0]`, so it may get no answer if `q[0]` crashes'],
-    [{ to: 'q[0]' }, 'keeps running, because requirements cover only members, not their clients: `app` sends'],
-    [{ to: 'q[1]', faults: outage }, 'may get no answer if zone `b` fails'],
-    [{ to: 'any(q[0] + q[1])', faults: `${outage}  crash 1 of q` }, 'may get no answer if zone `a` fails and `q[1]` crashes', false],
-    [{ more: 'link q -- q  link app -- q[2]' }, 'may get no answer if `q[2]` crashes'],
-    [{ more: 'link q -- q  link app -> q  link q[1] -> app' }, 'may get no answer if `q[1]` crashes'],
-    [{ more: 'node lb  link q -- q  link app -- lb  link lb -- q', faults: 'crash 1 of q + lb' }, 'may get no answer if `lb` crashes'],
+    [{ to: 'q[0]' }, 'can stop if `q[0]` crashes'],
+    [{ to: 'q[0]' }, '`app` calls only `q[0]` [DS3902]'],
+    [{ to: 'q[1]', faults: outage }, 'can stop if zone `b` fails'],
+    [{ to: 'any(q[0] + q[1])', faults: `${outage}  crash 1 of q` }, '[DS3902]', false],
+    [{ more: 'link q -- q  link app -- q[2]' }, 'can stop if `q[2]` crashes'],
+    [{ more: 'link q -- q  link app -> q  link q[1] -> app' }, 'can stop if `q[1]` crashes'],
+    [{ more: 'node lb  link q -- q  link app -- lb  link lb -- q', faults: 'crash 1 of q + lb' }, 'can stop if `lb` crashes'],
   ])('%j', (settings, reason, isAvailable = true) => {
     // A deployment that stops has an error of its own.
     expect(raft({ call: calls, ...settings }).includes(reason)).toBe(isAvailable);

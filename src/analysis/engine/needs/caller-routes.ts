@@ -4,18 +4,9 @@ import { keepRows } from '../../../language/model/network/link-id.ts';
 import type { System } from '../../../language/model/system.ts';
 import { type Arcs, arcsOf } from '../../../theory/paths/arcs.ts';
 import { type Hop, Paths } from '../../../theory/paths/paths.ts';
-import type { CallingNode } from '../../needs/callers.ts';
+import type { CallingNode, DeadRoute } from '../../needs/callers.ts';
 import { type Damage, listEntering } from './route-failures.ts';
 import type { Enough } from './support.ts';
-
-/** The route from one node to another still takes the link between the two `ends`. */
-export interface DeadRoute {
-  readonly from: number;
-  readonly to: number;
-  readonly ends: readonly [number, number];
-  /** In ns. Infinity if the second end drops the messages. */
-  readonly reroute: number;
-}
 
 /** What the routes to one target and back do at some moment. */
 type Contact =

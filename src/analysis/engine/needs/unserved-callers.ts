@@ -5,14 +5,20 @@ import { endsOf } from '../../../language/model/network/link-id.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { type Graph, graphOf } from '../../../theory/graphs/graph.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
-import { type Caller, type CallingNode, reachesAllMembers } from '../../needs/callers.ts';
+import { type Caller, type CallerOutage, type CallingNode, reachesAllMembers } from '../../needs/callers.ts';
 import { addCallers, callingNodes, mayLoseRelays } from '../../needs/needed-nodes.ts';
 import { componentAt, leavesOf } from '../../services/graph.ts';
-import type { CallerOutage } from '../caller-outages.ts';
-import type { Engine } from '../engine.ts';
+import type { Assessment } from '../assessment.ts';
 import type { Breach } from './gate-faults.ts';
 import type { Enough, Support } from './support.ts';
 import { findLostSupport, type SupportQuestion } from './support-search.ts';
+import type { Survivals } from './survival.ts';
+
+/** The part of the engine that judges callees. */
+export interface Callees extends Pick<Survivals, 'system' | 'graph'> {
+  readonly survivals: Survivals;
+  assess(component: number, faults: FaultModel | null): Assessment;
+}
 
 /** Searches for allowed faults that leave a calling node no target at which its callee serves. Every method can throw OutOfWork. */
 export class UnservedCallers {
@@ -22,7 +28,7 @@ export class UnservedCallers {
   private readonly places = once((): readonly string[] => describePlaces(this.engine.system));
 
   constructor(
-    private readonly engine: Engine,
+    private readonly engine: Callees,
     private readonly model: FaultModel | null,
   ) {}
 

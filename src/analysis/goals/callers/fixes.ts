@@ -11,11 +11,11 @@ import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { Link } from '../../../theory/graphs/edge-connectivity.ts';
 import { graphOf } from '../../../theory/graphs/graph.ts';
 import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
-import { type CallerOutage, Engine } from '../../engine/index.ts';
+import { Engine } from '../../engine/index.ts';
 import type { FixCandidate } from '../../fixes/candidates.ts';
 import type { FixTrials } from '../../fixes/fixes.ts';
 import { hasWrittenLinks, writeNewLinks } from '../../fixes/new-links.ts';
-import { type Caller, listCallers, listServers } from '../../needs/callers.ts';
+import { type Caller, type CallerOutage, listCallers, listServers } from '../../needs/callers.ts';
 import { judgeCaller, type OutageLimit } from './scores.ts';
 
 /** More links than this are a new design, and no quick fix. */

@@ -1,9 +1,8 @@
 import type { Measure, Replay } from '../../../base/replay.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
-import type { CallerOutage } from '../../engine/index.ts';
 import { nameCaller } from '../../harms/caller-outage.ts';
-import type { Caller } from '../../needs/callers.ts';
+import type { Caller, CallerOutage } from '../../needs/callers.ts';
 import { measureDowntime, subjectAt } from '../../replay/replays.ts';
 import { WitnessFaults } from '../../replay/witness-faults.ts';
 import type { OutageLimit } from './scores.ts';
