@@ -146,8 +146,9 @@ function listDowntimeGoals(judged: Case, owner: GoalOwner, { workloads }: Scenar
 }
 
 function mayStop(judged: Case, owner: GoalOwner): boolean {
-  const callers = listCallers(judged.system).flatMap(({ workload, callee }) => (callee === owner.index && workload) || []);
-  return isExpected(judged, 'stops') || isAccepted(judged, 'stops', [...listNeeded(judged.system, owner), ...callers]);
+  const { system } = judged;
+  const callers = listCallers(system).flatMap(({ workload, callee }) => (callee === owner.index && workload) || []);
+  return isExpected(judged, 'stops') || isAccepted(judged, 'stops', [...listNeeded(system, owner), ...callers]);
 }
 
 function listServiceGoals(judged: Case, service: Service, { workloads }: Scenario): Expectation[] {

@@ -4,10 +4,10 @@ import { OutOfWork } from '../../../base/work.ts';
 import type { Calls, Goal } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { callsText } from '../../../language/model/text/metric-text.ts';
-import type { CallerOutage, Engine } from '../../engine/index.ts';
+import type { Engine } from '../../engine/index.ts';
 import { longestPartition } from '../../facts/longest-partition.ts';
 import { listChosenCallers, mayLoseCallee } from '../../needs/caller-goals.ts';
-import { type Caller, listCallers } from '../../needs/callers.ts';
+import { type Caller, type CallerOutage, listCallers } from '../../needs/callers.ts';
 import type { Score } from '../../scorecard/scorecard.ts';
 import { gapUnder, type Sheet } from '../../scorecard/sheet.ts';
 import { describeOutage } from '../callers/findings.ts';
@@ -61,6 +61,6 @@ export function explainCalls({ card: { system }, report, remarks }: Sheet, { fau
 }
 
 const doubtTexts: Readonly<Record<Exclude<CallerDoubt, OutOfWork>, string>> = {
-  partition: 'a partition can cut callers off for longer; a run can decide for one split',
-  'stopped-callee': 'callers may lack their targets for longer than it is down; a run can decide',
+  partition: 'a partition can cut callers off for longer; measure that in a scenario with `expect downtime(…)`',
+  'stopped-callee': 'callers may lack their targets for longer than it is down; measure that in a scenario',
 };
