@@ -1,13 +1,14 @@
-import type { Fix } from '../../../base/finding.ts';
+import type { Fix, TextEdit } from '../../../base/finding.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
 import { spanAfter } from '../../../base/source.ts';
-import { durationLiteral, roundTo } from '../../../base/units.ts';
+import { durationLiteral, listed, roundTo } from '../../../base/units.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import { endsOf } from '../../../language/model/network/link-id.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { CallCode, SystemCode } from '../../../language/model/system-code.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
+import type { WorkloadCall } from '../../../language/model/workload.ts';
 import type { Link } from '../../../theory/graphs/edge-connectivity.ts';
 import { graphOf } from '../../../theory/graphs/graph.ts';
 import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
@@ -60,56 +61,65 @@ export function shortenReroutes({ links }: SystemCode, limit: number): FixCandid
   return [{ title: `Lower \`reroute\` to ${text}`, edits, cost: 1, key: `reroute ${text}`, overrides: { links: shortened } }];
 }
 
-/** The groups of its targets, all groups that offer the operation, and more `retries` for `nearest`. */
-function addTargets(code: SystemCode, system: System, { line }: Caller): FixCandidate[] {
-  const written = line && code.workloads.flatMap(({ calls }) => calls).find(({ span }) => spanKey(span) === spanKey(line.span));
-  if (!line || !written?.target) return [];
-  const rewrite = (changes: Partial<CallCode>): FixCandidate['overrides'] => {
-    const workloads = code.workloads.map((each) => ({
-      ...each,
-      calls: each.calls.map((call) => (call === written ? { ...call, ...changes } : call)),
-    }));
-    return { declarations: { workloads } };
-  };
-  const { span, type } = written.target;
-  const listGroups = (nodes: readonly number[]): string[] => [
-    ...new Set(nodes.map((node) => system.groups[system.nodes[node]!.group]!.name)),
-  ];
-  const toExpression = (name: string): Expression => ({ kind: 'group', name, type: { kind: 'Set', of: { kind: 'Node' } }, span });
-  const servers = listServers(system, line);
-  const offersAll = (groups: readonly string[]): boolean =>
-    system.nodes.every(({ index, group }) => !groups.includes(system.groups[group]!.name) || servers.includes(index));
-  const wider = [listGroups(line.targets), listGroups(servers)].filter(offersAll).map((groups): FixCandidate => {
-    const nodes = groups.join(' + ');
-    const target = groups
-      .map(toExpression)
-      .reduce((left, right) => ({ kind: 'binary', operator: '|', left, right, type: left.type, span }));
-    return {
-      title: `Send \`${line.operation}\` to ${line.isNearest ? 'the nearest' : 'any'} node of \`${nodes}\``,
-      edits: [{ span, text: type.kind === 'Node' && !line.isNearest ? `any(${nodes})` : nodes }],
-      cost: groups.length / 10,
-      key: `targets ${spanKey(span)} ${nodes}`,
-      overrides: rewrite({ target }),
-    };
-  });
-  return [...(line.isNearest ? [1, 2, 3].flatMap((more) => raiseRetries(written, line.retries + more, rewrite)) : []), ...wider];
+/** One `call` line after a change, and the edit that writes it. */
+interface Rewritten {
+  readonly call: CallCode;
+  readonly edit: TextEdit;
 }
 
-function raiseRetries(call: CallCode, count: number, rewrite: (changes: Partial<CallCode>) => FixCandidate['overrides']): FixCandidate[] {
+/** More `retries` for `nearest`, the groups of its targets, or all groups that offer the operation. */
+function addTargets(code: SystemCode, system: System, { workload, line }: Caller): FixCandidate[] {
+  if (!line) return [];
+  // The other lines with the same targets share the outage, and its finding.
+  const isAlike = ({ deployment, targets, isNearest }: WorkloadCall): boolean =>
+    deployment === line.deployment && isNearest === line.isNearest && `${targets}` === `${line.targets}`;
+  const alike = system.workloads.find(({ name }) => name === workload)!.calls.filter(isAlike);
+  const spans = new Set(alike.map(({ span }) => spanKey(span)));
+  const written = code.workloads.flatMap(({ calls }) => calls).filter(({ span }) => spans.has(spanKey(span)));
+  if (written.some(({ target }) => target === null)) return [];
+  const toCandidate = (title: string, cost: number, rewrite: (call: CallCode) => Rewritten): FixCandidate => {
+    const changed = new Map(written.map((call) => [call, rewrite(call)]));
+    const workloads = code.workloads.map((each) => ({ ...each, calls: each.calls.map((call) => changed.get(call)?.call ?? call) }));
+    const edits = [...changed.values()].map(({ edit }) => edit);
+    return { title, cost, edits, key: `${spanKey(line.span)} ${title}`, overrides: { declarations: { workloads } } };
+  };
+  const operations = listed([...new Set(alike.map(({ operation }) => operation))]);
+  const retried = (line.isNearest && written.every(({ attributes }) => attributes.length > 0) ? [1, 2, 3] : []).map((more) => {
+    const count = line.retries + more;
+    const title = `Set \`retries\` of ${operations} to ${count}, so that calls also try the next nearest nodes`;
+    return toCandidate(title, count / 100, (call) => setRetries(call, count));
+  });
+  const widened = listWiderGroups(system, line).map((groups) => {
+    const title = `Send ${operations} to ${line.isNearest ? 'the nearest' : 'any'} node of \`${groups.join(' + ')}\``;
+    return toCandidate(title, groups.length / 10, (call) => setTargets(call, groups));
+  });
+  return [...retried, ...widened];
+}
+
+function listWiderGroups(system: System, line: WorkloadCall): string[][] {
+  const servers = new Set(listServers(system, line));
+  const nameGroup = (node: number): string => system.groups[system.nodes[node]!.group]!.name;
+  const others = new Set(system.nodes.flatMap(({ index }) => (servers.has(index) ? [] : nameGroup(index))));
+  const choices = [line.targets, [...servers]].map((nodes) => [...new Set(nodes.map(nameGroup))]);
+  return choices.filter((groups) => !groups.some((name) => others.has(name)));
+}
+
+function setTargets(call: CallCode, groups: readonly string[]): Rewritten {
+  const { span, type } = call.target!;
+  const typed = { type: { kind: 'Set', of: { kind: 'Node' } }, span } as const;
+  const target = groups
+    .map((name): Expression => ({ kind: 'group', name, ...typed }))
+    .reduce((left, right) => ({ kind: 'binary', operator: '|', left, right, ...typed }));
+  const nodes = groups.join(' + ');
+  return { call: { ...call, target }, edit: { span, text: type.kind === 'Node' && !call.isNearest ? `any(${nodes})` : nodes } };
+}
+
+function setRetries(call: CallCode, count: number): Rewritten {
   const old = call.attributes.find(({ name }) => name === 'retries');
-  const last = call.attributes.at(-1);
-  if (last === undefined) return [];
-  const span = old?.value.span ?? spanAfter(last.span);
+  const span = old?.value.span ?? spanAfter(call.attributes.at(-1)!.span);
   const retries = { name: 'retries', span, value: { kind: 'literal', value: count, type: { kind: 'Int' }, span } } as const;
-  return [
-    {
-      title: `Set \`retries\` of \`${call.operation}\` to ${count}, so that it also tries the next nearest nodes`,
-      edits: [{ span, text: old ? `${count}` : `, retries: ${count}` }],
-      cost: count / 100,
-      key: `retries ${spanKey(call.span)} ${count}`,
-      overrides: rewrite({ attributes: [...call.attributes.filter((each) => each !== old), retries] }),
-    },
-  ];
+  const attributes = [...call.attributes.filter((each) => each !== old), retries];
+  return { call: { ...call, attributes }, edit: { span, text: old ? `${count}` : `, retries: ${count}` } };
 }
 
 /** Gives the links of a failed node to another one of its group, for the calling nodes alone and then for all. Or it doubles a cut link. */
