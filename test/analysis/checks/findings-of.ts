@@ -4,11 +4,17 @@ import { structuralFindings } from '../../../src/analysis/checks/structure/index
 import { misreadGroups } from '../../../src/analysis/checks/structure/misread-groups.ts';
 import { nodesOfZones } from '../../../src/analysis/checks/structure/nodes-of-zones.ts';
 import { findUnjudgedGoals } from '../../../src/analysis/checks/structure/unjudged-goals.ts';
+import { Engine } from '../../../src/analysis/engine/index.ts';
+import { callerGoal } from '../../../src/analysis/goals/callers/index.ts';
+import { CheckFindings } from '../../../src/analysis/scorecard/check-findings.ts';
+import { fillSheet } from '../../../src/analysis/scorecard/goal-kind.ts';
+import { Scorecard } from '../../../src/analysis/scorecard/scorecard.ts';
 import type { Finding } from '../../../src/base/finding.ts';
 import type { CheckedFile } from '../../../src/language/frontend/check-file.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { expand } from '../../../src/language/model/expand/expand.ts';
+import type { System } from '../../../src/language/model/system.ts';
 
 const uri = 'test:///check.dsys';
 const library = nodeLibrary(import.meta.url);
@@ -19,6 +25,11 @@ export function checkText(text: string): CheckedFile {
   return workspace.check(uri);
 }
 
+function listUnserved(system: System): Finding[] {
+  const { remarks } = fillSheet(new CheckFindings(new Scorecard(new Engine(system), [])), [callerGoal], system);
+  return remarks.findings.filter(({ code }) => code === 'DS2103');
+}
+
 /** What language, expansion, structural checks and lint say of a text; requirements are left out. */
 export function findingsOf(text: string): Finding[] {
   const file = checkText(text);
@@ -27,7 +38,9 @@ export function findingsOf(text: string): Finding[] {
     return [
       ...findings,
       ...findUnjudgedGoals({ code }),
-      ...(system ? [...structuralFindings(system), ...nodesOfZones({ code, system }), ...misreadGroups({ code, system })] : []),
+      ...(system
+        ? [...structuralFindings(system), ...listUnserved(system), ...nodesOfZones({ code, system }), ...misreadGroups({ code, system })]
+        : []),
     ];
   });
   const lints = [...file.protocols.flatMap((protocol) => lintFindings(protocol)), ...file.specifications.flatMap(ignoredAsserts)];

@@ -66,7 +66,7 @@ test.each(seedsOf(300, 12))('a goal that `check` calls met holds within its faul
   const delayed = 'scenario Delayed under F (duration: 2s, seeds: 1) { at 0s delay(by: 1s) }';
   const text = `system S { ${network.replaceAll('latency', 'bandwidth: 1Gbps, latency')}  ${goal}
     faults F { ${kind} 1 of ${kind === 'cut' ? 'nodes' : 'n4 + n5'} }  ${[...scenarios, delayed].join('\n')} }`;
-  const isMet = !check(text).checked.findings.some(({ code }) => /DS3005|DS3090|DS3603/.test(code));
+  const isMet = !check(text).checked.findings.some(({ code }) => /DS3005|DS3090|DS3603|DS3902/.test(code));
   const isMissed = resultsOf(fileWith(text).systems[0]!).some(({ verdicts }) => verdicts.some(({ passed }) => passed === false));
   expect(isMet && isMissed, text).toBe(false);
 });
@@ -79,7 +79,7 @@ test.each([
   const text = `system Ring { node site[4] (forwards: true)  link ring(site) with (reroute: ${reroute}, bandwidth: 1Gbps)
     traffic site[0] -> site[2] with (rate: 1Mbps)  faults F { cut any link }  ${goal}
     scenario X under F (duration: 10s, seeds: 1) { at 1s cut(site[1], site[2]) } }`;
-  expect(check(text).checked.findings.some(({ code }) => code === 'DS3090')).toBe(!passes);
+  expect(check(text).checked.findings.some(({ code }) => code === (goal ? 'DS3090' : 'DS3902'))).toBe(!passes);
   expect(resultsOf(fileWith(text).systems[0]!)[0]!.passed).toBe(passes);
 });
 
