@@ -8,12 +8,12 @@ import { check } from '../analysis/engine/commands.ts';
 import { fileWith, resultsOf } from '../support/replays.ts';
 import { casesOf } from '../support/tries.ts';
 import { leavesOf, named, withLines } from './design.ts';
-import type { Dice } from './dice.ts';
+import { type Dice, drawnBy } from './dice.ts';
 import { textOf } from './print.ts';
 import { subsets } from './reference/disasters.ts';
 import { listOwned } from './reference/tiers.ts';
 import { drafts } from './systems.ts';
-import { diceOf, type Lost, tiers } from './tiers.ts';
+import { type Lost, tiers } from './tiers.ts';
 
 function judge(text: string) {
   const { report, errors } = check(text);
@@ -111,7 +111,7 @@ function drawChain(dice: Dice) {
 test('`own` gives the same verdicts as one group for each node', () => {
   const listVerdicts = (text: string) => [judge(text), ...check(text).errors.map(({ code, outcomes }) => `${code} ${outcomes}`)];
   fc.assert(
-    fc.property(diceOf(drawChain), ({ text, apart }) => {
+    fc.property(drawnBy(drawChain), ({ text, apart }) => {
       expect(listVerdicts(text), apart).toEqual(listVerdicts(apart));
     }),
     casesOf(300),
@@ -145,7 +145,7 @@ system Chain {
 
 test('validators with unequal stakes and their own signers stop exactly if a brute force does', () => {
   fc.assert(
-    fc.property(diceOf(drawStakes), ({ text, verdict }) => {
+    fc.property(drawnBy(drawStakes), ({ text, verdict }) => {
       expect(judge(text)).toBe(verdict);
     }),
     casesOf(400),

@@ -1,6 +1,5 @@
 /* Draws firewalled tiers: `web` needs `api`, which needs `db`. They are hosts, with random links to each other and to some routers. */
-import fc from 'fast-check';
-import { Dice } from './dice.ts';
+import { type Dice, drawnBy } from './dice.ts';
 import { subsets } from './reference/disasters.ts';
 import { listOwned, listWorking, type Pair, type TierNeed, type Tiers } from './reference/tiers.ts';
 
@@ -59,14 +58,4 @@ function drawTiers(dice: Dice): DrawnTiers {
   return { ...tiers, text, losses, isUp: (lost) => listWorking(tiers, 'web', lost).length > 0 };
 }
 
-export const diceOf = <Value extends { text: string }>(draw: (dice: Dice) => Value): fc.Arbitrary<Value> =>
-  new (class extends fc.Arbitrary<Value> {
-    generate(random: fc.Random) {
-      const value = draw(new Dice(random));
-      return new fc.Value(Object.defineProperty(value, fc.toStringMethod, { value: () => `\n${value.text}\n` }), undefined);
-    }
-    canShrinkWithoutContext = (_: unknown): _ is Value => false;
-    shrink = () => fc.Stream.nil<fc.Value<Value>>();
-  })();
-
-export const tiers = diceOf(drawTiers);
+export const tiers = drawnBy(drawTiers);

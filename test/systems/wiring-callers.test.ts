@@ -4,22 +4,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { replaysOf } from '../support/replays.ts';
 import { casesOf } from '../support/tries.ts';
-import { Dice } from './dice.ts';
+import { drawnBy } from './dice.ts';
 import { addWire, drawTiers, judgeTiers, printTiers, type Tiers } from './wiring-callers.ts';
 
-class Drawn extends fc.Arbitrary<{ tiers: Tiers; wired: Tiers | null }> {
-  generate(random: fc.Random) {
-    const dice = new Dice(random);
-    const tiers = drawTiers(dice);
-    return new fc.Value({ tiers, wired: addWire(tiers, dice) }, undefined);
-  }
-  canShrinkWithoutContext(_: unknown): _ is never {
-    return false;
-  }
-  shrink() {
-    return fc.Stream.nil<never>();
-  }
-}
+const wiredTiers = drawnBy((dice) => {
+  const tiers = drawTiers(dice);
+  return { tiers, wired: addWire(tiers, dice), text: printTiers(tiers) };
+});
 
 /** As `judgeTiers`, but 0 for any outage of up to a minute. */
 function judgeByCheck(tiers: Tiers) {
@@ -32,7 +23,7 @@ function judgeByCheck(tiers: Tiers) {
 
 const isLinked = ({ sizes, wires }: Tiers) =>
   new Set(wires.flatMap(({ ends }) => ends)).size === Object.values(sizes).reduce((sum, size) => sum + size);
-const drawn = new Drawn().filter(({ tiers }) => isLinked(tiers) && judgeTiers({ ...tiers, crashes: 0, cuts: 0, omissions: 0 }) !== 'stops');
+const drawn = wiredTiers.filter(({ tiers }) => isLinked(tiers) && judgeTiers({ ...tiers, crashes: 0, cuts: 0, omissions: 0 }) !== 'stops');
 
 test('the longest outage of a caller is that of a brute force', () => {
   const seen = new Set<string>();
