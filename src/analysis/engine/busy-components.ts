@@ -31,13 +31,15 @@ export function findBusyComponents(system: System, graph: ServiceGraph, model: F
 
 /**
  * The services that share nodes with another whose backlog may take over a minute, however much headroom there is. Requests pile up for
- * twice their timeout.
+ * twice their timeout at most.
+ * @param outageOf how long a service can be out, in ns.
  */
-export function findServicesBehindBacklogs(graph: ServiceGraph): ReadonlySet<number> {
-  const isPatient = ({ timeout }: Source): boolean => (2 * (timeout ?? Infinity) * busyUtilization) / (1 - busyUtilization) > maxBriefStop;
+export function findServicesBehindBacklogs(graph: ServiceGraph, outageOf: (service: number) => number): ReadonlySet<number> {
+  const isLong = (piling: number): boolean => (piling * busyUtilization) / (1 - busyUtilization) > maxBriefStop;
+  const mayPileUp = ({ timeout, component }: Source): boolean => isLong(2 * (timeout ?? Infinity)) && isLong(outageOf(component));
   const listNodes = (component: number): number[] => poolsBehind(graph, component).flatMap(({ pool }) => pool.nodes);
   const senders = new Map<number, Set<number>>();
-  for (const { component } of graph.traffic?.sources.filter(isPatient) ?? [])
+  for (const { component } of graph.traffic?.sources.filter(mayPileUp) ?? [])
     for (const node of listNodes(component)) getOrInsert(senders, node, () => new Set()).add(component);
   const isBehind = (service: number): boolean =>
     listNodes(service).some((node) => (senders.get(node)?.size ?? 0) > Number(senders.get(node)?.has(service) ?? false));
