@@ -40,7 +40,8 @@ test('a deployment meets a goal exactly if a service with that one need does', (
       const { name } = design.deployments[at % design.deployments.length]!;
       const own = judge(textOf(design), goal.replace('$', name), name);
       const twin = judge(textOf(design), `service Twin { needs ${name} }  ${goal.replace('$', 'Twin')}`, 'Twin');
-      expect(own.verdict).toBe(twin.verdict);
+      // The requirements of a deployment can prove a miss that stays open for the service.
+      expect(twin.verdict === 'open' ? ['open', 'breaks'] : [twin.verdict]).toContain(own.verdict);
       const { findings, gaps, openZones } = own.explain();
       if (own.verdict === 'breaks') expect(findings).toContainEqual(expect.objectContaining({ severity: 'error', deployment: name }));
       if (own.verdict === 'open') expect(gaps.length + openZones.length).toBeGreaterThan(0);

@@ -69,11 +69,12 @@ export class OutageLengths {
     return mayHideLeader && withLeaderNeeds(this.engine.graph, component).length > 0 ? { kind: 'stuck' } : null;
   }
 
-  /** The assessment of a deployment leaves its own load to the checks of capacity. */
+  /** The assessment of a deployment leaves its own load to the checks of capacity. As for a service, a stop comes first. */
   private findOwnLoadGap(component: number, faults: FaultModel | null): Gap | undefined {
     const { engine } = this;
     const index = deploymentAt(engine.system, component)?.index;
-    const overload = index === undefined ? undefined : overloadsUnder(engine, faults).find(({ deployment }) => deployment === index);
+    if (index === undefined || ['breach', 'violation'].includes(engine.survivals.of(component, faults).kind)) return undefined;
+    const overload = overloadsUnder(engine, faults).find(({ deployment }) => deployment === index);
     return overload && { kind: 'load', origin: component, overload };
   }
 
