@@ -5,10 +5,10 @@ import { withDomains } from '../../../theory/quorums/domain-faults.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { boundReroute } from '../../facts/links.ts';
 import type { Caller, CallerOutage, CallingNode } from '../../needs/callers.ts';
+import type { Enough } from '../../services/support.ts';
 import type { FaultWitness } from '../assessment.ts';
 import { CallerRoutes } from './caller-routes.ts';
 import { type Failure, FailureIndex, isSilent } from './route-failures.ts';
-import type { Enough } from '../../services/support.ts';
 import type { UnservedCallers } from './unserved-callers.ts';
 
 /*

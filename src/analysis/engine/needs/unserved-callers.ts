@@ -8,9 +8,9 @@ import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import { type Caller, type CallerOutage, type CallingNode, reachesAllMembers } from '../../needs/callers.ts';
 import { addCallers, callingNodes, mayLoseRelays } from '../../needs/needed-nodes.ts';
 import { componentAt, leavesOf } from '../../services/graph.ts';
+import type { Enough, Support } from '../../services/support.ts';
 import type { Assessment } from '../assessment.ts';
 import type { Breach } from './gate-faults.ts';
-import type { Enough, Support } from '../../services/support.ts';
 import { findLostSupport, type SupportQuestion } from './support-search.ts';
 import type { Survivals } from './survival.ts';
 
