@@ -100,12 +100,13 @@ export class CallerOutages {
     return unserved.findUnserved(caller) ?? lost.find(caller, engine.survivals.work);
   }
 
-  /** A fault that no requirement covers, such as the loss of messages, excuses no caller's outage under the others. */
+  /** A doubt about the callee excuses no caller's outage, unless nothing says which of the callee's own members must be up. */
   private survives(callee: number, faults: FaultModel): boolean {
     const { engine } = this;
     if (engine.assess(callee, faults).stop !== null) return false;
     const survival = engine.survivals.of(callee, faults);
-    return survival.kind === 'holds' || (survival.kind === 'undecided' && survival.gap.kind !== 'unmodelled');
+    if (survival.kind !== 'undecided') return survival.kind === 'holds';
+    return survival.gap.kind !== 'unmodelled' || survival.gap.origin !== callee;
   }
 
   private spare(nodes: readonly number[], model: FaultModel): FaultModel {

@@ -1,5 +1,6 @@
 import { OutOfWork, orOutOfWork } from '../../base/work.ts';
 import type { Budget } from '../../language/model/budget.ts';
+import { listDuctedLinks } from '../../language/model/cut-links.ts';
 import type { System } from '../../language/model/system.ts';
 import { mayLoseRelays, needsRelays, nodesBehind } from '../needs/needed-nodes.ts';
 import { failuresIn } from '../needs/what-if.ts';
@@ -33,11 +34,20 @@ export function unreadyLeaders(survivals: Survivals, origin: number, model: CutO
     const hasOtherFaults = model?.cuts !== undefined || model?.budgets.some(canCutOff);
     const isUnplaced = model !== null && nodes.some((node) => unplacedNodes(system, model).has(node));
     const hasOtherLeaders = componentsIn(graph, needs).some((need) => withLeaderNeeds(graph, need).length > 0);
-    isOpen ||= hasOtherFaults || hasOtherLeaders || isUnplaced || needsRelays(system, [...new Set([...candidates, ...nodes])]);
+    isOpen ||= hasOtherFaults || hasOtherLeaders || isUnplaced;
+    if (componentsIn(graph, needs).length === 0 && callsDirectly(system, candidates, nodes, model)) continue;
+    isOpen ||= needsRelays(system, [...new Set([...candidates, ...nodes])]);
     isRelayed ||= mayLoseRelays(system, [...involved], model);
   }
   if (isRelayed) return { harms: [], gaps: [{ kind: 'leader', origin, isRelayed }] };
   return { harms: [], gaps: isOpen ? [{ kind: 'leader', origin }] : [] };
+}
+
+/** The needed nodes needn't reach each other. */
+function callsDirectly(system: System, candidates: readonly number[], nodes: readonly number[], model: CutOffFaults | null): boolean {
+  if (system.network.complete) return true;
+  const isDirect = (node: number): boolean => !needsRelays(system, [...new Set([...candidates, node])]);
+  return nodes.every(isDirect) && (model === null || listDuctedLinks(system, model).length === 0);
 }
 
 /** Whether a gap only stands for `leader needs`, which timelines follow unless they are behind relays. */

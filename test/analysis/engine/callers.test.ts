@@ -6,7 +6,7 @@ import { checkFile } from '../../../src/pipeline/check.ts';
 import { listScenarioGoals } from '../../../src/pipeline/scenario-goals.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { library } from '../../support/library.ts';
-import { fileWith, replaysOf } from '../../support/replays.ts';
+import { fileWith, replaysOf, resultsOf } from '../../support/replays.ts';
 
 const workspace = new Workspace({ readText: () => undefined, library });
 
@@ -153,4 +153,28 @@ test('a search that gives up is no pass', () => {
   const { claims, listTexts } = check(text, { effort: 2e-5 });
   expect(claims.filter((claim) => claim.includes('callers'))).toEqual([]);
   expect(listTexts('not-checked')).toContainEqual(expect.stringContaining('whether workload `users` keeps running'));
+});
+
+test('a callee that uses a protocol without requirements still has its callers judged', () => {
+  const text = `protocol Pulse { }
+    protocol Echo { uses pulse: Pulse  requires liveness crashed < members.size  operation Ask()  on op: Ask { reply } }
+    system S { node server[3]  node app  faults F { crash 1 of server }  run Pulse on server  run Echo on server
+      workload asks on app { call Ask() to server[2] with (rate: 2/s, timeout: 1s) } }`;
+  expect(check(text).findings).toContainEqual(expect.objectContaining({ code: 'DS3902', caller: 'asks' }));
+});
+
+test('a client gets as many new paths as the faults can take away', () => {
+  const text = routed(onePath, 'crash 2 of r').replace('r[2]', 'r[3]');
+  expect(check(text).findings[0]!.fixes![0]!.title).toBe('Add `link user -- r[1]` and `link user -- r[2]`');
+});
+
+test('the needs of a leader need no route to each other, nor to its clients', () => {
+  const text = `import Raft from "dsys/consensus/raft"
+    system S { node server[3] (forwards: false)  node builder[2] (forwards: false)  node user (forwards: false)
+      link mesh(server)  link server -- builder + user  dependencies of server { leader needs any(builder) }
+      timing partially_synchronous(delay: 50ms, gst: 0s)  faults F { crash 1 of server + builder }  run Raft on server
+      workload w on user { call Submit(command: unique) to any(server) with (rate: 5/s, timeout: 1s, retries: 5) }
+      scenario Down under F (duration: 6s, seeds: 1) { at 2s crash(builder[0])  expect success(Submit) >= 99% } }`;
+  expect(check(text).claims).toContain('`S` serves its callers under `F`');
+  expect(resultsOf(fileWith(text).systems[0]!)[0]!.verdicts.filter(({ passed }) => !passed)).toEqual([]);
 });

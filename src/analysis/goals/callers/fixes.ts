@@ -122,7 +122,7 @@ function setRetries(call: CallCode, count: number): Rewritten {
   return { call: { ...call, attributes }, edit: { span, text: old ? `${count}` : `, retries: ${count}` } };
 }
 
-/** Gives the links of a failed node to another one of its group, for the calling nodes alone and then for all. Or it doubles a cut link. */
+/** Gives the links of a failed node to others of its group, for the calling nodes alone and then for all. Or it doubles a cut link. */
 function addPaths(code: SystemCode, system: System, { calls }: Caller, { faults, cut = [] }: CallerOutage): FixCandidate[] {
   if (!hasWrittenLinks(code) || system.network.complete) return [];
   const { out } = graphOf(system.network, system.nodes.length);
@@ -131,10 +131,12 @@ function addPaths(code: SystemCode, system: System, { calls }: Caller, { faults,
   const around = failed.flatMap((node) => {
     const { first, size } = system.groups[system.nodes[node]!.group]!;
     const spares = Array.from({ length: size }, (_, at) => first + at).filter((spare) => !failed.includes(spare));
-    return spares.slice(0, maxSpares).flatMap((spare) => {
-      const missing = out[node]!.filter((other) => other !== spare && !out[spare]!.includes(other)).map((other): Link => [other, spare]);
-      return [missing.filter(([other]) => callers.has(other)), missing];
-    });
+    const copies = spares
+      .slice(0, maxSpares)
+      .map((spare) => out[node]!.filter((other) => other !== spare && !out[spare]!.includes(other)).map((other): Link => [other, spare]));
+    const ofCallers = copies.map((links) => links.filter(([other]) => callers.has(other)));
+    const several = ofCallers.slice(1).map((_, at) => ofCallers.slice(0, at + 2).flat());
+    return [...copies.flatMap((links, at) => [ofCallers[at]!, links]), ...several];
   });
   return [...around, cut.map(endsOf)]
     .filter(({ length }) => length > 0 && length <= maxNewLinks)

@@ -67,16 +67,18 @@ export class CallRoutes {
     const { tracks, home } = this.playback;
     const store = componentOf(this.kernel.system, host);
     const route = home.state.moved.get(store);
-    const stepperAt = (target: number): LiveStepper => tracks.find(({ side }) => side.includes(target))?.stepper ?? home;
-    if (route === undefined) return this.serves(stepperAt(node), store, node) ? { host, node } : null;
+    // Sides overlap at a node that reaches others which don't reach each other.
+    const servesAt = (deployment: number, target: number): boolean => {
+      const own = tracks.flatMap(({ side, stepper }) => (side.includes(target) ? stepper : []));
+      return (own.length > 0 ? own : [home]).some((stepper) => this.serves(stepper, deployment, target));
+    };
+    if (route === undefined) return servesAt(store, node) ? { host, node } : null;
     const destination = this.replacementOf(host, node, route.host);
     if (destination === null || (route.restore && this.kernel.status.isDown(destination.node) && this.isGone(route.host))) {
       this.unserved.add(host.index);
       return null;
     }
-    const isServed = route.restore
-      ? route.restore.lastingNeeds.every(home.view('serving').holds)
-      : this.serves(stepperAt(destination.node), route.host, destination.node);
+    const isServed = route.restore ? route.restore.lastingNeeds.every(home.view('serving').holds) : servesAt(route.host, destination.node);
     return isServed ? destination : null;
   }
 
