@@ -34,14 +34,16 @@ function judge(text: string, lines: string, name: string) {
   return { verdict, explain: () => fillSheet(new CheckFindings(card), kinds, owner).remarks };
 }
 
-test('a deployment meets a goal exactly if a service with that one need does', () => {
+/** A deployment's own requirements can add a doubt, or prove a miss that stays open for the service. */
+const allowedAfter = { holds: ['holds', 'open'], open: ['open', 'breaks'], breaks: ['breaks'] };
+
+test('a deployment meets a goal only if a service with that one need does, and misses it if that does', () => {
   fc.assert(
     fc.property(deployed, goals, fc.nat(), (design, goal, at) => {
       const { name } = design.deployments[at % design.deployments.length]!;
       const own = judge(textOf(design), goal.replace('$', name), name);
       const twin = judge(textOf(design), `service Twin { needs ${name} }  ${goal.replace('$', 'Twin')}`, 'Twin');
-      // The requirements of a deployment can prove a miss that stays open for the service.
-      expect(twin.verdict === 'open' ? ['open', 'breaks'] : [twin.verdict]).toContain(own.verdict);
+      expect(allowedAfter[twin.verdict]).toContain(own.verdict);
       const { findings, gaps, openZones } = own.explain();
       if (own.verdict === 'breaks') expect(findings).toContainEqual(expect.objectContaining({ severity: 'error', deployment: name }));
       if (own.verdict === 'open') expect(gaps.length + openZones.length).toBeGreaterThan(0);
