@@ -36,7 +36,13 @@ export interface Jam {
   readonly cause: /** Callers notice it once the queue has grown for `onset`. */
     | { readonly kind: 'overload' | 'cold'; readonly onset: number }
     /** After `noticedUntil`, the waits are so short that a run counts no outage. Until then, retries add the utilization `retried`. */
-    | { readonly kind: 'backlog'; readonly noticedUntil: number; readonly retried?: number }
+    | {
+        readonly kind: 'backlog';
+        readonly noticedUntil: number;
+        readonly retried?: number;
+        /** Its end if the nodes drop all requests that time out behind it. */
+        readonly earliestEnd?: number;
+      }
     /** It ends once the rate of the source falls below `recoversBelow`. If all attempts nearly fit, it `mayEnd` by itself. */
     | { readonly kind: 'retries'; readonly source: Source; readonly recoversBelow: number; readonly mayEnd: boolean };
 }
@@ -177,6 +183,15 @@ export class Queues {
     }, 0);
   }
 
+  /** The utilization of the attempts that don't wait as long as a backlog takes. */
+  private sumDropped(station: Station, sources: readonly Source[], hops: Moment['hops'], backlog: number): number {
+    return sources.reduce((sum, source) => {
+      const visit =
+        this.findLongest(station, [source]) < backlog && visitsOf(this.graph, hops.get(source.component) ?? []).get(keyOfStation(station));
+      return visit ? sum + addedBy(this.graph, visit, (source.retries + 1) * source.rate) : sum;
+    }, 0);
+  }
+
   /** Callers with a timeout are served again as soon as the queue is shorter than that. */
   private workOff(visit: Visit, sources: readonly Source[], { from, isCold, hops }: Moment, until: number): Jam | null {
     const { station, utilization } = visit;
@@ -201,12 +216,14 @@ export class Queues {
     if (backlog <= timeout + leastBacklog) return null;
     const downTo = (wait: number): number => (backlog <= wait ? from : Math.min(until, from + (backlog - wait) / Math.max(0, spare)));
     const patient = station.nodes.reduce((most, node) => Math.max(most, patienceAt(this.graph.nodes[node] as GraphNode)), 0);
+    const dropped = this.sumDropped(station, sources, hops, backlog);
+    const earliestEnd = Math.min(until, from + (backlog - timeout) / Math.max(0, spare + dropped));
     return {
       from,
       to: downTo(timeout),
       station,
       utilization,
-      cause: { kind: 'backlog', noticedUntil: downTo(timeout || patient), retried: 1 - utilization - spare },
+      cause: { kind: 'backlog', noticedUntil: downTo(timeout || patient), retried: 1 - utilization - spare, earliestEnd },
     };
   }
 }

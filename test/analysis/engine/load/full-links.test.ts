@@ -6,6 +6,8 @@ import { check } from '../commands.ts';
 
 test.each([
   ['50s', ['Browse']],
+  // Its own requests are dropped meanwhile, so a run waits for 55s.
+  ['35s', []],
   ['5s', []],
 ])('a service stops if it waits over a minute behind the backlog of a failover of %s', (after, stopped) => {
   const { errors } = check(`system Shop {
