@@ -28,7 +28,7 @@ const maxSpares = 3;
 /** More targets, a second path, or a shorter `reroute`. */
 export function findCallerFixes(trials: FixTrials, caller: Caller, model: FaultModel, outage: CallerOutage, limit: OutageLimit): Fix[] {
   const { code, system } = trials;
-  const position = listCallers(system).indexOf(caller);
+  const position = listCallers(system).findIndex(({ span }) => spanKey(span) === spanKey(caller.span));
   const isFixed = (tried: System): boolean => {
     const engine = new Engine(tried, { effort: trials.effort, shouldStop: trials.shared.shouldStop });
     const same = listCallers(tried)[position];
