@@ -51,6 +51,7 @@ export async function plan(terminal: Terminal, file: string, name: string | unde
       }
       const agreements = steps.flatMap((step) => step.simulation?.agreement ?? []);
       const help = [
+        ...findings.flatMap(({ code, severity, message }) => (code === 'DS3950' && severity === 'warning' ? message : [])),
         ...new Set(findings.flatMap(({ severity, help }) => (severity === 'error' || severity === 'warning' ? (help ?? []) : []))),
       ];
       const notSimulated = simulation && plan ? simulation.notSimulated(plan) : null;
