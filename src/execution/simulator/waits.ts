@@ -3,6 +3,8 @@
  * long the answered ones have waited. All times are in ns.
  */
 
+import { groupBy } from '../../base/group-by.ts';
+
 /** A wait is an outage if it lasts this many times as long as the median one. */
 export const outageFactor: number = 10;
 
@@ -39,6 +41,25 @@ export function expectedWait(answered: Float64Array, grace: number): ExpectedWai
   const ordinary = Math.max(outageFactor * medianOf(answered), recordFactor * recurring);
   const outage = thirds && isGrowing(thirds) ? grace : Math.max(grace, ordinary);
   return { usual: Math.max(grace, Math.min(longest, outage)), limit: Math.min(recordFactor * longest, outage) };
+}
+
+interface AnsweredCall {
+  readonly client: number;
+  readonly invokedAt: number;
+  readonly answeredAt: number;
+}
+
+/** A client that is slower than the others is measured by its own answers. */
+export function expectWaitsOfClients(answered: readonly AnsweredCall[], grace: number): (client: number) => ExpectedWait {
+  const expect = (calls: readonly AnsweredCall[]): ExpectedWait =>
+    expectedWait(
+      Float64Array.from(calls, ({ invokedAt, answeredAt }) => answeredAt - invokedAt),
+      grace,
+    );
+  const ofAll = expect(answered);
+  const own = [...groupBy(answered, ({ client }) => client)].map(([client, calls]) => [client, expect(calls)] as const);
+  const slow = new Map(own.filter(([, { usual }]) => usual > ofAll.limit));
+  return (client) => slow.get(client) ?? ofAll;
 }
 
 type Thirds = readonly [Float64Array, Float64Array, Float64Array];
