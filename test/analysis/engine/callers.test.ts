@@ -1,8 +1,10 @@
 /* What checks say about callers whose callee is up, and that runs and fixes agree. */
 import { expect, test } from 'vitest';
+import { answersTo } from '../../../src/analysis/services/what-if-answers.ts';
 import { withEdits } from '../../../src/base/edits.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
+import { mappedOverview } from '../../../src/pipeline/mapped-overview.ts';
 import { listScenarioGoals } from '../../../src/pipeline/scenario-goals.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { library } from '../../support/library.ts';
@@ -177,4 +179,11 @@ test('the needs of a leader need no route to each other, nor to its clients', ()
       scenario Down under F (duration: 6s, seeds: 1) { at 2s crash(builder[0])  expect success(Submit) >= 99% } }`;
   expect(check(text).claims).toContain('`S` serves its callers under `F`');
   expect(resultsOf(fileWith(text).systems[0]!)[0]!.verdicts.filter(({ passed }) => !passed)).toEqual([]);
+});
+
+test('the what-if names the callers that a failure leaves without an answer', () => {
+  const { report, checked, system } = replaysOf(routed(onePath, 'crash 1 of r'));
+  const { map } = mappedOverview(report, checked, { mostDowntimes: 0 });
+  const answerTo = (name: string) => answersTo(map!, { nodes: [system.nodes.find((node) => node.name === name)!.index] })[0]!.text;
+  expect(['r[0]', 'r[1]', 'user'].map((name) => answerTo(name).includes('no answer for `users`'))).toEqual([true, false, false]);
 });
