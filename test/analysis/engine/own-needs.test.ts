@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { answersTo } from '../../../src/analysis/services/what-if-answers.ts';
+import { mappedOverview } from '../../../src/pipeline/mapped-overview.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { replaysOf } from '../../support/replays.ts';
 import { check, plan } from './commands.ts';
@@ -160,4 +162,14 @@ describe('`own`', () => {
     expect([37, 38].map((count) => stopsIn(withCrashes(count)))).toEqual([[], ['CometBFT']]);
     expect(gapsIn(withCrashes(37))).not.toContain('service-stop');
   });
+});
+
+test("the what-if decides for validators whose signers don't reach each other", () => {
+  const { report, checked } = check(
+    chain(`node sentry[4] (forwards: true)  node validator[4] (forwards: false)  node signer[12] (forwards: false)
+      link validator -- own(signer) + own(sentry)  link mesh(sentry)  dependencies of validator { needs majority(own(signer)) }
+      faults One { crash 1 of signer + sentry }  run CometBFT(full_nodes: sentry) on validator`),
+  );
+  const { map } = mappedOverview(report, checked, { mostDowntimes: 0 });
+  expect(answersTo(map!, { nodes: [0] }).map(({ tone }) => tone)).not.toContain('unknown');
 });
