@@ -122,6 +122,8 @@ export interface Finding extends Location {
   readonly notes: readonly string[];
   readonly deployment: string | null;
   readonly service: string | null;
+  /** Set for the outage of a caller: its workload, or for `traffic` the name of the system. */
+  readonly caller?: string;
   readonly faultModel: string | null;
   /** What happens to the deployment, such as `stops` or `lost_writes`. */
   readonly outcomes: readonly string[];

@@ -97,6 +97,7 @@ function findingOf(finding: Finding, scenario: ScenarioResult | null, places: So
     ...locationOf(finding.span, places),
     deployment: finding.deployment ?? null,
     service: finding.service ?? null,
+    ...(finding.caller !== undefined && { caller: finding.caller }),
     outcome: finding.outcome ?? null,
     outcomes: finding.outcomes ?? [],
     faultModel: finding.faultModel ?? null,
