@@ -55,7 +55,7 @@ test('after a ✓, every caller gets answers again within its goal, and each rep
   const counts = { served: 0, stops: 0, excused: 0 };
   const law = fc.property(wiredSystems, (wired) => {
     const { report, shown, run } = replaysOf(wired.text);
-    const stops = shown.filter(({ outcomes }) => outcomes?.includes('stops'));
+    const stops = shown.filter(({ code, outcomes }) => code === 'DS3904' || outcomes?.includes('stops'));
     expect(shown.filter((finding) => finding.severity === 'error' && !stops.includes(finding))).toEqual([]);
     for (const { message, replay } of stops) {
       const { outcome, scenario, detail } = run(replay!);
