@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { analyzeSystem } from '../../../src/analysis/checks/analyze.ts';
+import { acceptanceOfFinding } from '../../../src/analysis/rules/accept.ts';
 import type { Finding } from '../../../src/base/finding.ts';
 import { type Library, libraryUri } from '../../../src/language/frontend/library.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
@@ -77,7 +78,8 @@ function systemsOf(uri: string, text: string, from: Library): CheckedCode[] {
     const { system, findings } = expand(code);
     // Fixes are not looked for: they take most of the time.
     const found = system ? analyzeSystem(code, system, () => null).findings : [];
-    const complaints = [...file.findings, ...applyExpectedFindings(code, [...findings, ...found])];
+    const open = found.filter((each) => each.caller === undefined || acceptanceOfFinding(code.acceptances, each).open.length > 0);
+    const complaints = [...file.findings, ...applyExpectedFindings(code, [...findings, ...open])];
     return { code, complaints: complaints.filter(({ severity }) => severity === 'error' || severity === 'warning') };
   });
 }
