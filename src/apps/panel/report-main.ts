@@ -13,6 +13,8 @@ import './stage/components/components.css';
 import './stage/figure/figure.css';
 import './stage/decisions/decisions.css';
 import './stage/sides/sides.css';
+import './stage/spread/spread.css';
+import './stage/served/served.css';
 import './stage/workers/workers.css';
 import './stage/timeline/timeline.css';
 import './frame/frame.css';

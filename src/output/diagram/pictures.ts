@@ -2,7 +2,19 @@
 
 import type { Diagram } from './diagram.ts';
 
-export type PictureName = 'Places' | 'Services' | 'Network' | 'Swarm' | 'Sides' | 'Workers' | 'Decisions' | 'Roles' | 'Load' | 'Robustness';
+export type PictureName =
+  | 'Places'
+  | 'Services'
+  | 'Network'
+  | 'Swarm'
+  | 'Sides'
+  | 'Workers'
+  | 'Decisions'
+  | 'Roles'
+  | 'Load'
+  | 'Robustness'
+  | 'Spread'
+  | 'Served';
 
 /** More rows don't fit the panel. */
 const maxRowsAtOnce = 6;

@@ -3,6 +3,7 @@
 import type { Target } from './fault-lines.ts';
 import type { Film, Moment } from './film.ts';
 import type { Point, Size } from './geometry.ts';
+import type { Player } from './timeline/player.ts';
 
 export interface PictureProps {
   readonly film: Film;
@@ -13,6 +14,7 @@ export interface PictureProps {
   readonly view: Point & { readonly k: number };
   /** A node, or -1. */
   readonly selected: number;
+  readonly player: Player;
   readonly seek: (timeMs: number) => void;
   /** The user has clicked on something, or pressed Enter on it. `place` is in the coordinates of the window. */
   readonly choose: (target: Target, place: Point) => void;

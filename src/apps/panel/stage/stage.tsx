@@ -21,8 +21,10 @@ import type { PictureProps } from './picture.ts';
 import { Places } from './places/places.tsx';
 import { Robustness } from './robustness/robustness.tsx';
 import { Roles } from './roles/roles.tsx';
+import { Served } from './served/served.tsx';
 import { Services } from './services/services.tsx';
 import { Sides } from './sides/sides.tsx';
+import { Spread } from './spread/spread.tsx';
 import { StateView } from './state/state-view.tsx';
 import { Status } from './status.tsx';
 import { Swarm } from './swarm/swarm.tsx';
@@ -45,7 +47,12 @@ const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = 
   Roles,
   Load,
   Robustness,
+  Spread,
+  Served,
 };
+
+/** These draw the time and the player themselves. */
+const withOwnAxis: readonly PictureName[] = ['Spread', 'Served'];
 
 export interface MountedStage {
   /** Follows another view to a time. */
@@ -131,7 +138,7 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
           <div class="stage-frame" ref={frame}>
             {size && (
               <Picture
-                {...{ film, timeMs, moment, size, view, choose }}
+                {...{ film, timeMs, moment, size, view, choose, player }}
                 seek={player.seek}
                 selected={menu?.target.kind === 'node' ? menu.target.node : selected}
               />
@@ -152,7 +159,9 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
         )}
       </div>
       <div ref={footer}>
-        {footerSize && film.hasTime && <Timeline film={film} marks={marks} timeMs={timeMs} width={footerSize.width} player={player} />}
+        {footerSize && film.hasTime && !withOwnAxis.includes(picture) && (
+          <Timeline film={film} marks={marks} timeMs={timeMs} width={footerSize.width} player={player} />
+        )}
       </div>
       {menu && items.length > 0 && <Menu items={items} place={menu.place} close={() => setMenu(null)} />}
     </div>
@@ -194,7 +203,7 @@ function drawSwitch(names: readonly PictureName[], current: PictureName, switchT
 }
 
 /** A run has the votes of the deployments that its faults touch. */
-function drawStakes({ film, timeMs, moment, size, choose }: Omit<PictureProps, 'view' | 'seek' | 'selected'>): VNode[] {
+function drawStakes({ film, timeMs, moment, size, choose }: Omit<PictureProps, 'view' | 'seek' | 'selected' | 'player'>): VNode[] {
   const { playback, isPredicted, run } = film;
   if (!playback) return [];
   const width = Math.min(size.width - 12, 900);

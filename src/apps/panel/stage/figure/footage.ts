@@ -2,9 +2,11 @@
 
 import { findFact } from '../../../../base/explanation/explanation.ts';
 import type { Box, Votes } from '../../../../output/diagram/diagram.ts';
+import type { SystemView } from '../../../../output/editor-api/system-view.ts';
 import type { PlayedRun, TopologyView } from '../../../../output/editor-api/view-model.ts';
 import type { Account } from '../account.ts';
 import type { Fork, Shown } from '../shown.ts';
+import type { Wave } from '../wave.ts';
 
 export interface Footage {
   readonly run: PlayedRun;
@@ -13,6 +15,8 @@ export interface Footage {
   readonly quorums: readonly (Box & { readonly votes: Votes })[];
   readonly shown: Shown;
   readonly isPredicted: boolean;
+  readonly system: SystemView | undefined;
+  readonly wave: Wave | null;
   readonly fork: Fork | null;
   readonly previous: Footage | undefined;
 }

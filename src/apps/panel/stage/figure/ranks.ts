@@ -3,7 +3,9 @@
 import type { PictureName } from '../../../../output/diagram/pictures.ts';
 import { rankDecisions } from '../decisions/rank.ts';
 import { rankRoles } from '../roles/rank.ts';
+import { rankServed } from '../served/rank.ts';
 import { rankSides } from '../sides/split.ts';
+import { rankSpread } from '../spread/rank.ts';
 import { rankWorkers } from '../workers/pool.ts';
 import type { Footage, Rank } from './footage.ts';
 
@@ -12,6 +14,8 @@ const rules: ReadonlyMap<PictureName, (film: Footage) => Rank> = new Map([
   ['Workers', rankWorkers],
   ['Sides', rankSides],
   ['Roles', rankRoles],
+  ['Spread', rankSpread],
+  ['Served', rankServed],
 ]);
 
 export function addFigures(film: Footage, general: readonly PictureName[]): PictureName[] {

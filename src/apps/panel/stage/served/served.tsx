@@ -1,0 +1,6 @@
+import type { VNode } from 'preact';
+import type { PictureProps } from '../picture.ts';
+
+export function Served(_props: PictureProps): VNode {
+  return <div />;
+}

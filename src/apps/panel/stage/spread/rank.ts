@@ -1,0 +1,5 @@
+import type { Footage, Rank } from '../figure/footage.ts';
+
+export function rankSpread(_film: Footage): Rank {
+  return null;
+}
