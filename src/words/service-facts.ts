@@ -60,11 +60,11 @@ function describeNodesLeft({ names, left, total, needed, part, areFaulty, quorum
   return `${has} ${share} left, and ${need}`;
 }
 
-function describeWeightLeft({ names, left, total, needed, part }: FactOf<'too-few'>): string {
+function describeWeightLeft({ names, left, total, needed, part, weightName = 'weight' }: FactOf<'too-few'>): string {
   const has = part ? `${parts[part]} has` : `${listNames(names)} ${agree(names, 'keeps', 'keep')}`;
   // The next whole unit of a small total can be far above the share that the protocol asks for.
   if (needed > total || (Number.isInteger(total) && (total < 100 || needed - left <= 1)))
-    return `${has} a weight of ${formatNumber(left)} of ${formatNumber(total)}, and ${formatNumber(needed)} is needed`;
+    return `${has} a ${weightName} of ${formatNumber(left)} of ${formatNumber(total)}, and ${formatNumber(needed)} is needed`;
   const [share, least] = formatApart(left / total, needed / total, formatShare);
-  return `${has} ${share} of the weight, and ${share === least ? 'more than ' : ''}${least} is needed`;
+  return `${has} ${share} of the ${weightName}, and ${share === least ? 'more than ' : ''}${least} is needed`;
 }

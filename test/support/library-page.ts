@@ -188,7 +188,7 @@ function filled(paragraph: string): string {
 
 /** `Model: …` reads as a heading of its paragraph. */
 function labelled(paragraph: string): string {
-  const label = /^(Model|Guarantees|Failed leader|For|Not for|Messages|Bytes): (.*)$/.exec(paragraph);
+  const label = /^(Model|Guarantees|Failed leader|Weight|For|Not for|Messages|Bytes): (.*)$/.exec(paragraph);
   return label ? `**${label[1]}.** ${markdownText(capital(label[2] as string))}` : markdownText(paragraph);
 }
 

@@ -5,6 +5,7 @@ import { nodesOfQuorum } from '../../language/model/quorum-values.ts';
 import type { System } from '../../language/model/system.ts';
 import { nodeNames, zoneNames } from '../../language/model/text/node-names.ts';
 import type { QuorumSystem } from '../../language/model/values.ts';
+import { nameWeights } from '../../language/model/weight-name.ts';
 import type { FaultSet } from '../../theory/quorums/fault-sets.ts';
 import type { Breach } from '../engine/index.ts';
 import { groupAndNodeNames } from '../wording/names.ts';
@@ -39,6 +40,7 @@ export function explainQuorumLoss(system: System, quorum: QuorumSystem, name: st
           total: weigh(all),
           needed,
           unit,
+          ...(unit === 'weight' && { weightName: nameWeights(system) }),
           nodes,
           areFaulty,
           quorum: name,

@@ -5,6 +5,7 @@ import type { Requirement, Sentence } from '../../language/model/code.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { goneNodes, noFaults } from '../../theory/quorums/fault-sets.ts';
 import type { Violation } from '../engine/index.ts';
+import { takeHalf } from '../facts/even-split.ts';
 import type { Facts } from '../facts/facts.ts';
 import { firstNumber, hintsOf } from '../rules/hints.ts';
 import { WitnessFaults } from './witness-faults.ts';
@@ -34,7 +35,7 @@ export function withAttack(replay: Replay, { requirement, failure, facts }: Viol
   const spent = isSplit ? noFaults : (facts.reaching(failure.used) ?? facts.quantity('faulty')?.faults ?? noFaults);
   const adversary = hint('Adversary')?.join('');
   const faults = new WitnessFaults(facts.system, facts.model)
-    .of({ faults: spent, sides: isSplit ? [halfOf(facts)] : [] }, 'late', adversary ? 'lie' : 'silence')
+    .of({ faults: spent, sides: isSplit ? [takeHalf(facts.system, facts.deployment.members)] : [] }, 'late', adversary ? 'lie' : 'silence')
     .map((fault): ReplayFault => (fault.kind === 'byzantine' && adversary ? { ...fault, adversary } : fault));
   if (faults.length === 0) return replay;
   const gone = new Set([...goneNodes(facts.system, spent), ...spent.slow]);
@@ -64,19 +65,6 @@ function seedsFor(chance: number | null, tries: number, messages: number): Attac
   const seeds = Math.max(1, Math.min(wanted, maxSeeds, Math.floor(maxMessages / messages)));
   if (chance !== null && chance * tries * seeds < fewestHarms) return 'too-rare';
   return messages > 4 * maxMessages ? 'too-large' : seeds;
-}
-
-/** Members with about half of the weight, and at least one. */
-function halfOf({ system, deployment: { members } }: Facts): number[] {
-  const weightOf = (node: number): number => system.nodes[node]?.weight ?? 1;
-  let missing = members.reduce((sum, node) => sum + weightOf(node), 0) / 2;
-  const half: number[] = [];
-  for (const node of members.toSorted((a, b) => weightOf(b) - weightOf(a))) {
-    if (half.length > 0 && weightOf(node) >= 2 * missing) continue;
-    half.push(node);
-    missing -= weightOf(node);
-  }
-  return half.sort((a, b) => a - b);
 }
 
 /** A hint as source text. `gone` has the faulty nodes. */

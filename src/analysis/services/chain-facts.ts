@@ -73,6 +73,7 @@ function explainShortfall(
     needed,
     unit: isWeighted && total !== nodes.length ? 'weight' : 'nodes',
     nodes,
+    ...(isWeighted && graph.weightName && { weightName: graph.weightName }),
     ...(state === 'faulty' && { areFaulty: true }),
   };
 }

@@ -159,6 +159,8 @@ export interface ServiceGraph {
   /** The zones come first, with the indices that they have in the system. */
   readonly domains: readonly FailureDomain[];
   readonly copies?: readonly Copy[];
+  /** What the weights of nodes stand for. */
+  readonly weightName?: string;
   /** Set if workloads send requests along the needs, or a service has a goal for its load. */
   readonly traffic?: Traffic;
 }

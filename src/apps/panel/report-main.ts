@@ -12,7 +12,7 @@ import './stage/robustness/robustness.css';
 import './stage/components/components.css';
 import './stage/figure/figure.css';
 import './stage/decisions/decisions.css';
-import './stage/sides/sides.css';
+import './stage/members/members.css';
 import './stage/spread/spread.css';
 import './stage/served/served.css';
 import './stage/workers/workers.css';

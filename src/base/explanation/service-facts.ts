@@ -23,6 +23,8 @@ export type ServiceFact =
       readonly total: number;
       readonly needed: number;
       readonly unit: 'nodes' | 'weight';
+      /** The protocol's word for the weight. */
+      readonly weightName?: string | undefined;
       /** Set if some of the others are up, but Byzantine. */
       readonly areFaulty?: boolean | undefined;
       /** Set if the user has named it. */

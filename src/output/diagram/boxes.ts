@@ -45,7 +45,10 @@ export function diagramOf({ graph, rows }: SystemParts): Diagram {
     const id = boxIdOf(component);
     const alternatives = findAlternatives(needs);
     return [
-      ...arrowsTo(id, 'needs', needs, new Set(members)).map((arrow) => ({ ...arrow, among: alternatives.get(arrow.to) })),
+      ...arrowsTo(id, 'needs', needs.flatMap(dropGuards), new Set(members)).map((arrow) => ({
+        ...arrow,
+        among: alternatives.get(arrow.to),
+      })),
       ...arrowsTo(id, 'prefers', prefers),
       ...arrowsTo(id, 'starts after', startsAfter),
     ];
@@ -110,6 +113,12 @@ export function diagramOf({ graph, rows }: SystemParts): Diagram {
   }
   const names = { nodeNames: graph.nodes.map(({ name }) => name), domainNames: graph.domains.map(({ name }) => name) };
   return among({ boxes, arrows, ...names, omitted: 0 }, new Set(boxes.map(({ id }) => id)));
+}
+
+/** A guard tells how much load a need gets, and may name what only other services use. A cache is the service's own. */
+function dropGuards(need: Condition): Condition[] {
+  if (need.kind !== 'atleast' || need.pool?.routing === 'cache') return [need];
+  return need.isGuard ? [] : [{ ...need, of: need.of.flatMap(dropGuards) }];
 }
 
 /** For each box that only one need names, as one of several components. A failover takes time, so it makes up for nothing at once. */

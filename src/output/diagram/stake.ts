@@ -41,7 +41,7 @@ export function findVotes(graph: ServiceGraph, component: number, nodes: readonl
 
 /** Where any one member will do, nobody votes. */
 function isQuorum({ count, weights }: Threshold): boolean {
-  return count > 1 || weights !== undefined;
+  return count > Math.min(...new Set(weights?.filter((weight) => weight > 0) ?? [1]));
 }
 
 function listConjuncts(need: Condition): Condition[] {

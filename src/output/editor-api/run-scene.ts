@@ -7,10 +7,8 @@ import { countRequests } from './call-counts.ts';
 import type { Scene, Tally } from './scene.ts';
 import { findBackers } from './trace-backers.ts';
 import { countEvents } from './trace-events.ts';
-import { totalFailures } from './trace-failures.ts';
 import { collectFlights } from './trace-flights.ts';
 import { measureInboxes } from './trace-inboxes.ts';
-import { listRoles } from './trace-roles.ts';
 
 export function buildScene(system: System, result: ScenarioResult, trace: Trace, durationMs: number, maxMessages = 30_000): Scene {
   const isDeclared = trace.nodes.length === system.nodes.length;
@@ -24,11 +22,8 @@ export function buildScene(system: System, result: ScenarioResult, trace: Trace,
     requests: countRequests(trace.annex?.requests, durationMs * 1e6),
     shown: trace.annex?.shown ?? null,
     values: trace.annex?.values ?? null,
-    votes: trace.annex?.votes,
-    failures: totalFailures(trace),
     pools: trace.annex?.pools,
     disputed: findBackers(trace),
-    roles: isDeclared ? listRoles(system, trace) : [],
     members: isDeclared ? system.deployments.map(({ members }) => members) : [],
   };
 }

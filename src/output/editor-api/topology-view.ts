@@ -1,13 +1,19 @@
 // The nodes, zones and links of a system as the panel draws them.
 
 import { getOrInsert } from '../../base/get-or-insert.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { isLibraryUri } from '../../base/source.ts';
 import { formatMoment, formatShare } from '../../base/units.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import { isDomain } from '../../language/model/domains.ts';
 import { addCarriers } from '../../language/model/network/carriers.ts';
 import { coordinatesAt, type GroupMap } from '../../language/model/network/map.ts';
+import { listRunning } from '../../language/model/network-goal.ts';
+import { nodesOfQuorum } from '../../language/model/quorum-values.ts';
+import type { Need } from '../../language/model/service.ts';
 import type { LinkAttributes, System, Zone } from '../../language/model/system.ts';
 import type { Distribution } from '../../language/model/values.ts';
+import { nameWeights } from '../../language/model/weight-name.ts';
 import type { Bridge, DomainView, LinkView, NodeView, TopologyView } from './view-model.ts';
 
 /** More links would be unreadable, so the view keeps only the first ones. */
@@ -34,6 +40,10 @@ export function topologyView(system: System): TopologyView {
     system.deployments.flatMap(({ carriers }) => carriers?.nodes ?? []),
   );
   const bridges = findBridges(system, labelOf);
+  const callers = listCallers(system);
+  const roles = nameRoles(system);
+  const weightName = nameWeights(system);
+  const protocols = listRunning(system).flatMap(({ protocol }) => system.protocols[protocol] ?? []);
   return {
     system: system.name,
     nodes: system.nodes.map((node) => ({
@@ -41,15 +51,50 @@ export function topologyView(system: System): TopologyView {
       group: system.groups[node.group]?.name ?? '',
       zone: node.zone,
       ...(hosts?.[node.index] === 1 && { isHost: true }),
+      ...(callers.has(node.index) && { isCaller: true }),
+      ...(node.weight !== 1 && { weight: node.weight }),
+      ...(roles.has(node.index) && { role: roles.get(node.index) }),
       ...placeIn(system.groups[node.group]?.map, node.position),
     })),
     zones: system.zones.filter((zone) => !isDomain(zone)).map(({ name, parent }) => ({ name, parent })),
     ...(system.zones.some(isDomain) && { domains: system.zones.filter(isDomain).map(domainView) }),
     links,
     complete: network.complete,
+    ...(weightName && { weightName }),
+    ...(protocols.some(({ uri }) => !isLibraryUri(uri)) && { runsOwnProtocol: true }),
     ...(bridges.length > 0 && { bridges }),
     ...(!network.complete && network.from.length > maxLinks && { omitsLinks: true, ...listOmitted(system) }),
   };
+}
+
+/** The clients that neither run a protocol nor serve. */
+function listCallers(system: System): Set<number> {
+  const { workloads, traffic = [], services } = system;
+  const clients = new Set([...workloads, ...traffic].flatMap((calls) => calls.clients));
+  if (clients.size === 0) return clients;
+  const serving = [
+    ...listRunning(system).flatMap(({ members }) => members),
+    ...services.flatMap(({ needs }) => needs.flatMap(listNeededNodes)),
+  ];
+  for (const node of serving) clients.delete(node);
+  return clients;
+}
+
+function listNeededNodes(need: Need): readonly number[] {
+  if (need.kind === 'nodes') return nodesOfQuorum(need.quorum);
+  return need.kind === 'atleast' ? need.of.flatMap(listNeededNodes) : [];
+}
+
+function nameRoles({ deployments }: System): Map<number, string> {
+  const cast = deployments
+    .flatMap(({ roles }) => (roles.length > 1 ? roles : []))
+    .flatMap(({ name, nodes }) => nodes.map((node) => ({ name, node })));
+  return new Map(
+    Array.from(
+      groupBy(cast, ({ node }) => node),
+      ([node, own]) => [node, own.map(({ name }) => name).join(', ')],
+    ),
+  );
 }
 
 const maxOmittedLinks = 100_000;
@@ -63,8 +108,8 @@ function placeIn(map: GroupMap | undefined, position: number): Pick<NodeView, 'p
   return map && !Number.isNaN(map.latitudes[position]) ? { place: coordinatesAt(map, position) } : {};
 }
 
-function domainView({ name, nodes, links, fault }: Zone): DomainView {
-  return fault?.kind === 'corruption' ? { name, nodes, corrupts: fault.name } : { name, nodes, ...(links && { links }) };
+function domainView({ name, domainKind: kind, nodes, links, fault }: Zone): DomainView {
+  return fault?.kind === 'corruption' ? { name, nodes, corrupts: fault.name } : { name, kind, nodes, ...(links && { links }) };
 }
 
 /**

@@ -51,6 +51,12 @@ export interface NodeView {
   readonly isSinglePoint?: true;
   /** Set if it passes no message on, not even for a deployment. */
   readonly isHost?: true;
+  /** Set if it only calls. */
+  readonly isCaller?: true;
+  /** Set unless it is 1. */
+  readonly weight?: number;
+  /** Set if its deployment has several. */
+  readonly role?: string;
   /** In degrees, if a map has them. */
   readonly place?: { readonly latitude: number; readonly longitude: number };
 }
@@ -65,6 +71,8 @@ export interface ZoneView {
 
 export interface DomainView {
   readonly name: string;
+  /** The user's word, such as `provider`. */
+  readonly kind?: string | undefined;
   readonly nodes: readonly number[];
   /** Set if it stands for the corruption of this store. */
   readonly corrupts?: string;
@@ -96,6 +104,10 @@ export interface TopologyView {
   /** Omitted if the system has no `domain`. */
   readonly domains?: readonly DomainView[];
   readonly links: readonly LinkView[];
+  /** What a protocol takes the weights for: `stake`. */
+  readonly weightName?: string;
+  /** Set if a protocol isn't from the library. */
+  readonly runsOwnProtocol?: true;
   /** Whether `links` was left empty because every two nodes are linked. */
   readonly complete: boolean;
   /** The pairs of zones with declared links between them. Omitted if there are none. */

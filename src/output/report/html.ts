@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { diagramOf } from '../diagram/boxes.ts';
-import { listComponentPictures } from '../diagram/pictures.ts';
 import type { SystemsView } from '../editor-api/system-view.ts';
 
 /** The panel's bundle, which draws the report. */
@@ -53,7 +52,7 @@ export function renderHtml(view: SystemsView, code: DrawingCode): string {
 /** Whether the page needs ELK for this system. */
 export function drawsServices({ map, runs = [] }: SystemsView['systems'][number]): boolean {
   const diagrams = [map && diagramOf(map), ...runs.map(({ played }) => played?.playback?.diagram)];
-  return diagrams.some((diagram) => diagram && listComponentPictures(diagram).includes('Services'));
+  return diagrams.some((diagram) => diagram?.arrows.length);
 }
 
 /** Everything but printable ASCII is written as a number, so that the report is safe to print in a terminal as well. */

@@ -5,8 +5,10 @@ import { formatSpacedHours, formatSpacedTime } from '../../../base/units.ts';
 import { harmsOf } from '../../../base/verdict.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
+import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
 import { type Course, Engine, type FaultWitness, type Harm, type LostData, type Recovery, witnessOf } from '../../engine/index.ts';
+import { takeHalf } from '../../facts/even-split.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import { callerGoal } from '../../goals/callers/index.ts';
 import { judgeCaller } from '../../goals/callers/scores.ts';
@@ -250,7 +252,8 @@ export class Cells {
     const witness = cell.status === 'stops' ? null : witnessOf(harm);
     const found = witness === null ? cell.failure : this.failureOf(harm.origin, faults, witness);
     // A split brain that no particular partition causes is likeliest between halves.
-    const failure = outcome === 'split_brain' && !witness?.sides?.length && cell.status !== 'stops' ? halveSides(found) : found;
+    const lacksSides = outcome === 'split_brain' && !witness?.sides?.length && cell.status !== 'stops';
+    const failure = lacksSides ? halveSides(this.engine.system, componentAt(this.engine.graph, harm.origin).members ?? [], found) : found;
     const showsBoth = cell.status === 'stops' || (cell.status !== 'fine' && harm.origin !== component);
     return { ...cell, status: 'unsafe', text: showsBoth ? `${cell.text}, ${label}` : label, isAccepted, failure };
   }
@@ -288,10 +291,10 @@ export class Cells {
   }
 }
 
-function halveSides(failure: ConcreteFailure): ConcreteFailure {
-  const nodes = failure.sides.flat();
-  const half = Math.ceil(nodes.length / 2);
-  return half === 0 ? failure : { ...failure, sides: [nodes.slice(0, half), nodes.slice(half)] };
+function halveSides(system: System, members: readonly number[], failure: ConcreteFailure): ConcreteFailure {
+  if (failure.sides.length === 0 || members.length < 2) return failure;
+  const half = new Set(nodeNames(system, takeHalf(system, members)));
+  return { ...failure, sides: [[...half], failure.sides.flat().filter((name) => !half.has(name))] };
 }
 
 function courseText({ stops, time }: Course, isDegraded: boolean): string {

@@ -10,6 +10,9 @@ export type Condition = Exclude<BandKind, 'outage' | 'partition'>;
 /** The least severe first. */
 const conditions: readonly Condition[] = ['clock', 'slow', 'omission', 'byzantine', 'pause', 'crash'];
 
+/** Nobody can count on the votes of such nodes, although they are up. */
+export const silent: readonly (Condition | undefined)[] = ['pause', 'omission', 'byzantine'];
+
 export function bandsAt({ bands, durationMs }: Pick<RunView, 'bands' | 'durationMs'>, timeMs: number): BandView[] {
   return bands.filter(({ fromMs, toMs }) => fromMs <= timeMs && (timeMs < toMs || toMs >= durationMs));
 }

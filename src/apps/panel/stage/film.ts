@@ -2,18 +2,15 @@
 
 import type { Explanation } from '../../../base/explanation/explanation.ts';
 import { type Box, sideKinds, type Votes } from '../../../output/diagram/diagram.ts';
-import { listComponentPictures, type PictureName } from '../../../output/diagram/pictures.ts';
+import type { PictureName } from '../../../output/diagram/pictures.ts';
 import type { SystemView } from '../../../output/editor-api/system-view.ts';
 import type { PlayedRun, TopologyView } from '../../../output/editor-api/view-model.ts';
 import { Account, explainRun } from './account.ts';
+import { listPictures } from './choice.ts';
 import { Playback, type Situation } from './components/playback.ts';
 import { bandsAt, Faults } from './faults.ts';
-import { addFigures } from './figure/ranks.ts';
 import { Flights } from './flights.ts';
-import { addLoadPicture } from './load/choice.ts';
-import { isGeographic } from './network/geography.ts';
 import { findPointers, type Pointers } from './pointers.ts';
-import { addRobustnessPicture } from './robustness/choice.ts';
 import { type Fork, type Label, Shown } from './shown.ts';
 import { findWave, type Wave } from './wave.ts';
 
@@ -36,12 +33,6 @@ export interface FilmContext {
   /** The run of the same scenario and seed before the last edit. */
   readonly previous?: Film | undefined;
 }
-
-const maxMeshNodes = 48;
-const minSwarmNodes = 25;
-const maxNetworkNodes = 500;
-/** Coordinates spare the costly layout. */
-const maxMapNodes = 1_000;
 
 export class Film {
   readonly account: Account;
@@ -94,7 +85,7 @@ export class Film {
     this.isWaveStuck = this.isOnlyLate && Boolean(this.wave?.missed.length);
     this.fork = this.violationMs === null ? null : this.momentAt(this.violationMs).fork;
     this.pointers = findPointers(run);
-    this.pictures = addFigures(this, addRobustnessPicture(addLoadPicture(listPictures(this), run, system), this.account, system));
+    this.pictures = listPictures(this);
   }
 
   momentAt(timeMs: number): Moment {
@@ -148,21 +139,6 @@ export class Film {
     const isSame = known?.bands.length === bands.length && bands.every((band, at) => known.bands[at] === band);
     return known && isSame ? known : new Faults(bands, this.topology, this.quorums[0]?.votes);
   }
-}
-
-function listPictures(film: Film): PictureName[] {
-  const { topology, playback } = film;
-  const { nodes, complete, omitsLinks } = topology;
-  const maxLinkedNodes = isGeographic(topology) ? maxMapNodes : maxNetworkNodes;
-  const ofComponents = playback ? listComponentPictures(playback.diagram) : [];
-  const ofNodes: PictureName[] = [];
-  if (nodes.length > 0 && nodes.length <= (complete ? maxMeshNodes : maxLinkedNodes) && !omitsLinks) ofNodes.push('Network');
-  if (nodes.length >= minSwarmNodes) ofNodes.push('Swarm');
-  // A service that only stands for one protocol, as the probe of a replay does, adds nothing to its network.
-  const [first, second, ...others] = playback?.diagram.boxes ?? [];
-  const isThin = first?.nodes.length === 0 && second?.isService === false && second.nodes.length > 0 && others.length === 0;
-  const isAboutPlaces = complete && topology.zones.length > 1;
-  return playback?.hasServices && (!isThin || isAboutPlaces) ? [...ofComponents, ...ofNodes] : [...ofNodes, ...ofComponents];
 }
 
 /** Whether the declared links join every two nodes, and are all alike. */

@@ -35,11 +35,6 @@ export function Legend({ film, moment, timeMs, flying, usualLabel, keys }: Legen
     <div class="stage-legend">
       {nodeKeys}
       {keys}
-      {film.wave && [
-        <Key path={icons.dot} look="fill fresh" text="just heard" />,
-        <Key path={icons.dot} look="fill hue-0 small" text="heard" />,
-        <Key path={icons.dot} look="plain small" text="not heard" />,
-      ]}
       {kinds.slice(0, maxKinds).map(({ name, shape, hue }) => (
         <Key key={name} path={shape} look={`fill ${hue}`} text={name} />
       ))}
@@ -52,7 +47,7 @@ export function Legend({ film, moment, timeMs, flying, usualLabel, keys }: Legen
   );
 }
 
-export function listNodeKeys({ film, moment: { faults, shown, camps } }: Pick<PictureProps, 'film' | 'moment'>): VNode[] {
+function listNodeKeys({ film, moment: { faults, shown, camps } }: Pick<PictureProps, 'film' | 'moment'>): VNode[] {
   const nodes = [...film.topology.nodes.keys()];
   const conditions = new Set(nodes.flatMap((node) => faults.conditionOf(node) ?? []));
   const hasLeader = nodes.some((node) => shown.leads(node) && faults.conditionOf(node) !== 'crash');

@@ -96,7 +96,7 @@ function narrowToFault({ run: { bands } }: Film, fromMs: number, toMs: number): 
 /** Whether cards come first, and the subject's is out at this time of the harm. */
 function showsOnCards({ pictures: [first], playback, account }: Film, { fromMs, toMs }: Period, timeMs: number): boolean {
   const box = playback?.diagram.boxes.find(({ name }) => name === account.explanation?.subject.name);
-  if (!playback || !box || (first !== 'Places' && first !== 'Services')) return false;
+  if (!playback || !box || first !== 'Services') return false;
   return fromMs <= timeMs && timeMs < toMs && isOut(playback.situationAt(timeMs).statusOf(box.id));
 }
 

@@ -75,6 +75,10 @@ export class Shown {
     return this.linesOf(node).map(([line, text]) => ({ name: this.nameOf(line), text }));
   }
 
+  countDecisions(line: number, node: number): number {
+    return this.states[line]?.get(node)?.length ?? 0;
+  }
+
   leads(node: number): boolean {
     return this.table.lines.some(({ kind }, line) => kind === 'leader' && this.states[line]?.get(node)?.[0] === 1);
   }

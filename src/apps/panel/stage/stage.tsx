@@ -1,33 +1,26 @@
 // The stage of a run or a prediction: one picture, one timeline, and the state of a node beside them.
 
-import { type RefObject, render, type VNode } from 'preact';
+import { render, type VNode } from 'preact';
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Stake } from '../../../output/diagram/diagram.ts';
 import type { PictureName } from '../../../output/diagram/pictures.ts';
 import { onThemeChange } from '../shared/theme.ts';
-import { StakeBar } from './components/stake.tsx';
 import { Decisions } from './decisions/decisions.tsx';
 import type { Target } from './fault-lines.ts';
-import { isFigure } from './figure/ranks.ts';
 import type { Film } from './film.ts';
 import type { Point } from './geometry.ts';
 import { listMenuItems, type StageHost } from './host.ts';
 import { Icon, icons } from './icons.tsx';
 import { LinkDraft } from './link-draft.tsx';
 import { Load } from './load/load.tsx';
+import { Members } from './members/members.tsx';
 import { Menu } from './menu.tsx';
 import { Network } from './network/network.tsx';
 import type { PictureProps } from './picture.ts';
-import { Places } from './places/places.tsx';
 import { Robustness } from './robustness/robustness.tsx';
-import { Roles } from './roles/roles.tsx';
 import { Served } from './served/served.tsx';
 import { Services } from './services/services.tsx';
-import { Sides } from './sides/sides.tsx';
 import { Spread } from './spread/spread.tsx';
 import { StateView } from './state/state-view.tsx';
-import { Status } from './status.tsx';
-import { Swarm } from './swarm/swarm.tsx';
 import { listMarks } from './timeline/marks.ts';
 import { type Player, usePlayer } from './timeline/player.ts';
 import { Timeline } from './timeline/timeline.tsx';
@@ -37,14 +30,11 @@ import { Workers } from './workers/workers.tsx';
 const zoomStep = 1.4;
 
 const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = {
-  Places,
+  Members,
   Services,
   Network,
-  Swarm,
-  Sides,
   Workers,
   Decisions,
-  Roles,
   Load,
   Robustness,
   Spread,
@@ -85,16 +75,15 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
   const [selected, setSelected] = useState(-1);
   const [menu, setMenu] = useState<{ readonly target: Target; readonly place: Point } | null>(null);
   const [wanted, setWanted] = useState(host.picture);
-  const picture = usePicture(film.pictures, wanted);
-  const hasCards = picture === 'Places' || picture === 'Services';
+  const picture = film.pictures.find((name) => name === wanted) ?? (film.pictures[0] as PictureName);
   const frame = useRef<HTMLDivElement>(null);
   const footer = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const footerSize = useSize(footer);
-  const [view, zoomBy] = useZoom(frame, size, hasCards);
+  const [view, zoomBy] = useZoom(frame, size, picture === 'Services');
   const marks = useMemo(() => listMarks(film), [film]);
   const told = useRef(0);
-  const player = usePlayer(film, marks, !hasCards && !isFigure(picture), timeMs, (time, isPlaying) => {
+  const player = usePlayer(film, marks, picture === 'Network', timeMs, (time, isPlaying) => {
     handle.seek(time);
     if (isPlaying && performance.now() - told.current < 250) return;
     told.current = performance.now();
@@ -103,10 +92,14 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
   useRepaintOnTheme();
 
   const moment = film.momentAt(timeMs);
-  const general = useUnmarkedFacts(film, frame, [film, picture, size, moment.faults]);
   const choose = useCallback(
-    (target: Target, place: Point) => (host.flip && target.kind !== 'link' ? host.flip(target) : setMenu({ target, place })),
-    [host],
+    (target: Target, place: Point) => {
+      if (!host.flip || target.kind === 'link') return setMenu({ target, place });
+      // A click drops the facts that have chosen the picture.
+      setWanted(picture);
+      host.flip(target);
+    },
+    [host, picture],
   );
   useLayoutEffect(() => {
     if (menu && player.isPlaying) player.toggle();
@@ -134,7 +127,7 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
     >
       <div class="stage-middle">
         <div class="stage-view">
-          <Status {...{ film, moment, timeMs, hasCards, general }} />
+          {timeMs > film.run.scene.knownMs && <p class="stage-notice">The trace was cut short, so nothing is known about this time.</p>}
           <div class="stage-frame" ref={frame}>
             {size && (
               <Picture
@@ -146,7 +139,6 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
             {host.links && <LinkDraft frame={frame} editor={host.links} />}
           </div>
           <div class="stage-tools">{drawZoomButtons(zoomBy)}</div>
-          {size && !isFigure(picture) && <div class="stage-stakes">{drawStakes({ film, timeMs, moment, size, choose })}</div>}
         </div>
         {selected >= 0 && host.stateAt && (
           <StateView
@@ -168,25 +160,6 @@ function Stage({ film, openingMs, host, handle }: StageProps): VNode {
   );
 }
 
-/** One more service doesn't take the picture of places away while the user types. */
-function usePicture(names: readonly PictureName[], wanted: PictureName | undefined): PictureName {
-  const last = useRef(names[0] as PictureName);
-  const kept = last.current === 'Places' && names[0] === 'Services' ? last.current : undefined;
-  last.current = names.find((name) => name === (wanted ?? kept)) ?? (names[0] as PictureName);
-  return last.current;
-}
-
-/** A picture that is still being laid out will mark them all. */
-function useUnmarkedFacts({ account }: Film, frame: RefObject<HTMLElement | null>, inputs: readonly unknown[]): readonly number[] {
-  const [unmarked, setUnmarked] = useState<readonly number[]>([]);
-  useLayoutEffect(() => {
-    const isMarked = (number: number): boolean =>
-      Boolean(frame.current?.querySelector(`.fact-mark[data-facts="${number}"], [aria-busy=true]`));
-    setUnmarked(account.facts.map(({ number }) => number).filter((number) => !isMarked(number)));
-  }, inputs);
-  return unmarked;
-}
-
 /** A canvas doesn't follow the style sheet by itself. */
 function useRepaintOnTheme(): void {
   const [, setThemes] = useState(0);
@@ -199,18 +172,6 @@ function drawSwitch(names: readonly PictureName[], current: PictureName, switchT
     <button key={name} type="button" class="tab" aria-pressed={name === current} onClick={() => switchTo(name)}>
       {name}
     </button>
-  ));
-}
-
-/** A run has the votes of the deployments that its faults touch. */
-function drawStakes({ film, timeMs, moment, size, choose }: Omit<PictureProps, 'view' | 'seek' | 'selected' | 'player'>): VNode[] {
-  const { playback, isPredicted, run } = film;
-  if (!playback) return [];
-  const width = Math.min(size.width - 12, 900);
-  const staked = playback.diagram.boxes.filter(({ stake }) => stake);
-  const touched = staked.filter(({ nodes }) => isPredicted || run.bands.some((band) => band.nodes.some((node) => nodes.includes(node))));
-  return (touched.length > 0 ? touched : staked).map((box) => (
-    <StakeBar key={box.id} {...{ box, width, moment, choose }} stake={box.stake as Stake} situation={playback.situationAt(timeMs)} />
   ));
 }
 

@@ -1,8 +1,8 @@
-// How each quorum stands in each part of the network.
+// How each quorum that a fact counts stands in each part of the network.
 
 import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { Account } from './account.ts';
-import type { Condition } from './faults.ts';
+import { silent } from './faults.ts';
 import { findQuorum, findVotes } from './figure/footage.ts';
 import type { Film } from './film.ts';
 import { type Count, countVotes } from './tally.tsx';
@@ -23,7 +23,6 @@ export interface Standing {
 
 const maxQuorums = 3;
 const maxParts = 3;
-export const silent: readonly (Condition | undefined)[] = ['pause', 'omission', 'byzantine'];
 const countingKinds: readonly Fact['kind'][] = ['too-few', 'quorum-lost', 'quorum-split', 'quorum-away', 'no-quorum', 'no-side'];
 
 export function listStandings(film: Film, timeMs: number): Standing[] {
@@ -34,9 +33,6 @@ export function listStandings(film: Film, timeMs: number): Standing[] {
     const { id, name } = quorum;
     const votes = (quorum === findQuorum(film) && findVotes(film)) || quorum.votes;
     const tone = film.playback?.situationAt(timeMs).statusOf(id).tone;
-    const isAboutCount = film.account.explanation ? film.account.numbersOf(...countingKinds).length > 0 : tone === 'stops';
-    // Otherwise, the harm of Byzantine nodes is that they do vote.
-    if (!isAboutCount && tone !== 'ok' && votes.voters.some((node) => faults.conditionOf(node) === 'byzantine')) return [];
     const working = new Set(votes.voters.filter((node) => !silent.includes(faults.conditionOf(node))));
     const parts = faults.parts
       .map((part) => ({ part, nodes: part.filter((node) => working.has(node)) }))
@@ -47,12 +43,7 @@ export function listStandings(film: Film, timeMs: number): Standing[] {
       const count = countVotes(votes, (node) => own.has(node));
       return { name, part, nodes, count, facts, isUp: tone === 'ok', isMinor: at > 0 && facts.length === 0 && !count.isMet };
     });
-    // A run knows better, for example if the members have changed.
-    return (tone === 'ok' || tone === 'unknown') &&
-      !film.isPredicted &&
-      !standings.some(({ count, facts }) => count.isMet || facts.length > 0)
-      ? []
-      : standings;
+    return standings.some(({ facts }) => facts.length > 0) ? standings : [];
   });
 }
 

@@ -78,7 +78,7 @@ export class WhatIf {
     );
     // Paper can't wait for a layout, and an audit has no network.
     const isPlain = view.topology === null && graph.components.every(({ kind }) => kind !== 'service');
-    const picture = isComplete || isPlain ? 'Places' : undefined;
+    const picture = isComplete || isPlain ? 'Members' : undefined;
     this.prediction = new Prediction(view, map, choices, {
       ...around.stage,
       picture,

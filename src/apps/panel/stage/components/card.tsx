@@ -1,8 +1,7 @@
-// The card of a service, deployment or backup: its name, its status, its members, and its load or lag.
+// The card of a service, deployment or backup: its name, its status, and its load or lag.
 
 import type { VNode } from 'preact';
 import type { Tone } from '../../../../base/tone.ts';
-import { countWorking } from '../../../../output/diagram/causes.ts';
 import type { Box } from '../../../../output/diagram/diagram.ts';
 import type { Reading } from '../../../../output/diagram/story.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
@@ -18,7 +17,6 @@ const barHeight = 8;
 const padding = 10;
 const nameX = 25;
 const headHeight = 25;
-const maxPips = 9;
 
 export const toneLooks: Readonly<Record<Tone, { readonly look: string; readonly icon: string; readonly word: string }>> = {
   stops: { look: 'bad', icon: icons.cross, word: 'down' },
@@ -40,27 +38,24 @@ export interface Card extends Size {
   readonly aside: string;
   readonly remarks: readonly string[];
   readonly statusY: number | null;
-  readonly membersY: number | null;
   readonly readingYs: readonly (number | null)[];
 }
 
 export interface CardOptions {
   readonly width: number;
   readonly hasStatus: boolean;
-  /** Whether it stands beside its nodes, and counts them instead of naming its place. */
-  readonly isBesideNodes: boolean;
 }
 
 export function measureName({ name }: Box): number {
   return Math.ceil(nameX + measure(name, nameFont) + padding);
 }
 
-export function layOutCard(box: Box, { story, diagram, zeroMs }: Playback, { width, hasStatus, isBesideNodes }: CardOptions): Card {
+export function layOutCard(box: Box, { story, diagram, zeroMs }: Playback, { width, hasStatus }: CardOptions): Card {
   const inner = width - 2 * padding;
   const countLines = (texts: readonly { readonly text: string }[] = []): number =>
     Math.max(1, ...[...new Set(texts.map(({ text }) => text))].map((text) => wrap(text, inner).length));
   const title = wrap(box.name, width - nameX - padding, nameFont);
-  const place = box.place >= 0 && !isBesideNodes ? `in ${diagram.domainNames[box.place]}` : '';
+  const place = box.place >= 0 ? `in ${diagram.domainNames[box.place]}` : '';
   const remark = hasStatus ? [`${box.note} ${place}`.trim(), box.detail].filter(Boolean).join(', ') : '';
   const isAside = remark === '' || measureName(box) + measure(` ${remark}`) <= width;
   const remarks = isAside ? [] : wrap(remark, inner);
@@ -72,7 +67,6 @@ export function layOutCard(box: Box, { story, diagram, zeroMs }: Playback, { wid
   // In a prediction, the next click brings other texts.
   const leastLines = zeroMs > 0 && box.component >= 0 ? 2 : 1;
   const statusY = hasStatus ? take(lineHeight * Math.max(leastLines, countLines(story.tracks[box.id]))) : null;
-  const membersY = isBesideNodes && box.needed !== undefined ? take(lineHeight + 2) : null;
   const readingYs = box.readings.map((kind) => {
     // A leader has its crown.
     if (kind === 'leader') return null;
@@ -88,7 +82,6 @@ export function layOutCard(box: Box, { story, diagram, zeroMs }: Playback, { wid
     aside: isAside ? remark : '',
     remarks,
     statusY,
-    membersY,
     readingYs,
   };
 }
@@ -96,8 +89,6 @@ export function layOutCard(box: Box, { story, diagram, zeroMs }: Playback, { wid
 interface CardProps {
   readonly card: Card & Point;
   readonly situation: Situation;
-  /** Of a split network. Only the members in one of them can work together. */
-  readonly parts?: readonly (readonly number[])[];
   readonly isCause: boolean;
   /** The numbers of the facts about it. */
   readonly facts: readonly number[] | undefined;
@@ -107,10 +98,11 @@ interface CardProps {
   readonly point?: (id: string | null) => void;
 }
 
-export function CardView({ card, situation, parts = [], isCause, facts: numbers = [], look, choose, point }: CardProps): VNode {
-  const { box, width, height, title, aside, remarks, statusY, membersY, readingYs } = card;
+export function CardView({ card, situation, isCause, facts: numbers = [], look, choose, point }: CardProps): VNode {
+  const { box, width, height, title, aside, remarks, statusY, readingYs } = card;
   const { tone, text } = situation.statusOf(box.id);
-  const readings = box.readings.map((kind) => situation.readingOf(box.id, kind));
+  const isGone = box.nodes.length > 0 && box.nodes.every((node) => situation.nodes.get(node) === 'down');
+  const readings = box.readings.map((kind) => (isGone && kind !== 'lag' ? undefined : situation.readingOf(box.id, kind)));
   const facts = [`${box.name} ${box.note}`.trim(), box.detail, ...readings.map((reading) => reading?.text)];
   const label = `${facts.filter(Boolean).join(', ')}: ${text.replaceAll('`', '')}`;
   const inner = width - 2 * padding;
@@ -140,7 +132,6 @@ export function CardView({ card, situation, parts = [], isCause, facts: numbers 
           ))}
           {drawLines(remarks, (statusY ?? 0) - remarks.length * lineHeight, 'dim')}
           {statusY !== null && drawLines(wrap(text, inner), statusY, 'status')}
-          {membersY !== null && drawMembers(box, countTogether(box, situation, parts), membersY, inner)}
           {readings.map((reading, at) => reading && readingYs[at] !== null && drawReading(reading, readingYs[at] as number, inner))}
         </g>
       </g>
@@ -149,39 +140,12 @@ export function CardView({ card, situation, parts = [], isCause, facts: numbers 
   );
 }
 
-function countTogether(box: Box, situation: Situation, parts: readonly (readonly number[])[]): number {
-  if (parts.length < 2) return countWorking(box, situation);
-  const own = new Set(box.nodes);
-  return Math.max(...parts.map((part) => part.filter((node) => own.has(node)).length));
-}
-
 function drawLines(lines: readonly string[], y: number, look: string): VNode[] {
   return lines.map((line, at) => (
     <text class={look} x={padding} y={y + (at + 0.5) * lineHeight}>
       {line}
     </text>
   ));
-}
-
-/** One pip for each member, or a bar for many, with a tick at the number that it needs. */
-function drawMembers({ nodes, needed = 0 }: Box, working: number, y: number, width: number): VNode {
-  const text = `needs ${needed}`;
-  const pitch = Math.min(15, (width - measure(text) - 6) / nodes.length);
-  const pips =
-    nodes.length <= maxPips
-      ? nodes.map((_, at) => <rect class={at < working ? 'has' : 'lacks'} x={at * pitch} width={pitch - 4} height="7" rx="2" />)
-      : [<rect class="lacks" width={pitch * nodes.length} height="7" />, <rect class="has" width={pitch * working} height="7" />];
-  return (
-    <>
-      <g transform={translate({ x: padding, y: y + 5 })}>
-        {pips}
-        <path class="least" d={`M${needed * pitch - 2} -3v13`} />
-      </g>
-      <text class="dim" x={padding + pitch * nodes.length + 6} y={y + 8.5}>
-        {text}
-      </text>
-    </>
-  );
 }
 
 function drawReading({ tone, text, bar }: Reading, y: number, width: number): VNode {

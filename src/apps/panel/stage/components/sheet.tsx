@@ -10,14 +10,12 @@ interface SheetProps extends Pick<PictureProps, 'view'> {
   readonly content: Size;
   /** What must be in view whenever it has moved. */
   readonly focus: Box | undefined;
-  /** The top of the drawing, which stays in view. */
-  readonly head?: { readonly height: number; readonly titles: readonly VNode[] };
   readonly children: ComponentChildren;
 }
 
 const margin = 4;
 
-export function Sheet({ label, content: { width, height }, focus, view, head, children }: SheetProps): VNode {
+export function Sheet({ label, content: { width, height }, focus, view, children }: SheetProps): VNode {
   const self = useRef<HTMLDivElement>(null);
   const before = useRef(view);
   useLayoutEffect(() => {
@@ -34,18 +32,6 @@ export function Sheet({ label, content: { width, height }, focus, view, head, ch
   return (
     <div class="sheet" ref={self}>
       <div>
-        {head && head.titles.length > 0 && (
-          <svg
-            class="head"
-            width={width * view.k}
-            height={head.height * view.k}
-            viewBox={`0 0 ${width} ${head.height}`}
-            role="group"
-            aria-label="Zones"
-          >
-            {head.titles}
-          </svg>
-        )}
         <svg width={width * view.k} height={height * view.k} viewBox={`0 0 ${width} ${height}`} role="group" aria-label={label}>
           {children}
         </svg>

@@ -91,18 +91,15 @@ function findSeating({ middleBox: { x, y, width, height } }: ForkProps, at: numb
   return { x: x + 10, y: at === 0 ? titleHeight : y + height + 4, width: width - 20, height: y - titleHeight - 4 };
 }
 
-function drawBranch(props: ForkProps, { hue, own, field, nodes, voters }: Branch, at: number): VNode {
-  const { film, branches, middle, middleBox, height, block, rootX, firstX } = props;
+function drawBranch(props: ForkProps, { hue, own, field, nodes }: Branch, at: number): VNode {
+  const { film, middle, middleBox, height, block, rootX, firstX } = props;
   const seating = findSeating(props, at);
   const { y } = findMiddle(seating);
   const outward = at === 0 ? -1 : 1;
   const drawn = own.slice(0, Math.max(1, Math.floor((middleBox.x - firstX + block / 2) / (block + blockGap))));
   const lastX = firstX + (drawn.length - 1) * (block + blockGap);
-  // A node may decide against its own vote.
-  const rivals = branches[1 - at]?.voters ?? [];
-  const members = [...new Set([...nodes, ...voters])].filter((node) => !middle.includes(node) && !rivals.includes(node));
-  const tall = middleBox.y + (voters.length > 0 && middle.length > 0 ? middleBox.height : 0);
-  const slab = { x: middleBox.x + 6 * at, y: at * (height - tall), width: middleBox.width - 12 * at, height: tall };
+  const members = nodes.filter((node) => !middle.includes(node));
+  const slab = { x: middleBox.x, y: at * (height - middleBox.y), width: middleBox.width, height: middleBox.y };
   const numbers = film.account.numbersOf('difference');
   const hash = own[0].text.length < 8 && own[0].text !== field ? `${own[0].text} ` : '';
   const others = nodes.length > 1 ? ` +${nodes.length - 1}` : '';
@@ -110,13 +107,7 @@ function drawBranch(props: ForkProps, { hue, own, field, nodes, voters }: Branch
   return (
     <g class="branch" {...ofFacts(numbers)}>
       <Slab {...slab} ink={hue} />
-      <Line
-        text={`${voters.length > 0 ? 'quorum for' : 'decided'} ${own[0].name}`}
-        x={findMiddle(slab).x}
-        y={at * height - 16 * outward}
-        font="strong"
-        ink={hue}
-      />
+      <Line text={`decided ${own[0].name}`} x={findMiddle(slab).x} y={at * height - 16 * outward} font="strong" ink={hue} />
       <path class={`thread chain ${hue}`} d={`${bend({ x: rootX, y: height / 2 }, { x: firstX - block / 2, y })}H${lastX}`} />
       <path class={`thread is-dotted ${hue}`} d={`M${lastX} ${y}H${slab.x}`} />
       {drawn.map((decision, index) =>

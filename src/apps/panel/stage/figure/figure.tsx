@@ -16,10 +16,18 @@ interface FigureProps extends Pick<PictureProps, 'size' | 'view'> {
   readonly draw: (room: Size) => ComponentChildren;
 }
 
+/** The size in which a figure draws. */
+export function findRoom({ size, view, least }: Omit<FigureProps, 'label' | 'draw'>): Size {
+  return {
+    width: view.k * Math.min(maxSize.width, Math.max(least.width, size.width) - 2),
+    height: view.k * Math.min(maxSize.height, Math.max(least.height, size.height) - 2),
+  };
+}
+
 export function Figure({ size, view, label, least, draw }: FigureProps): VNode {
   const width = Math.max(least.width, size.width);
   const height = Math.max(least.height, size.height);
-  const room = { width: view.k * Math.min(maxSize.width, width - 2), height: view.k * Math.min(maxSize.height, height - 2) };
+  const room = findRoom({ size, view, least });
   const corner = { x: view.x + (view.k * width - room.width) / 2, y: view.y + (view.k * height - room.height) / 2 };
   return (
     <div class="figure">

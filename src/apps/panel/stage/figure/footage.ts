@@ -1,6 +1,6 @@
 // What the rules that choose a picture know of a film.
 
-import { findFact } from '../../../../base/explanation/explanation.ts';
+import { type Fact, findFact } from '../../../../base/explanation/explanation.ts';
 import type { Box, Votes } from '../../../../output/diagram/diagram.ts';
 import type { SystemView } from '../../../../output/editor-api/system-view.ts';
 import type { PlayedRun, TopologyView } from '../../../../output/editor-api/view-model.ts';
@@ -33,10 +33,21 @@ export function findQuorum({ quorums, account }: Footage): Footage['quorums'][nu
 /** The votes that the words count, or else those of that deployment. */
 export function findVotes(film: Footage): Votes | undefined {
   const lack = findFact(film.account.explanation?.facts ?? [], 'too-few');
-  const voters = film.topology.nodes.flatMap(({ name }, node) => (lack?.nodes?.includes(name) ? node : []));
-  const quorum = findQuorum(film);
-  const isOwn = !quorum || voters.every((node) => quorum.nodes.includes(node));
-  return isOwn && lack?.unit === 'nodes' && voters.length === lack.total ? { voters, needed: lack.needed } : quorum?.votes;
+  const names = new Set(lack?.nodes);
+  const voters = film.topology.nodes.flatMap(({ name }, node) => (names.has(name) ? node : []));
+  if (lack?.unit === 'nodes' && voters.length === lack.total) return { voters, needed: lack.needed };
+  return (film.quorums.find(({ votes }) => `${votes.voters}` === `${voters}`) ?? findQuorum(film))?.votes;
+}
+
+const linkKinds: readonly Fact['kind'][] = ['no-path', 'dead-route', 'no-carrier', 'disconnected', 'too-far', 'connected-share', 'one-way'];
+
+/** Whether the words blame single links, or the shape of the declared ones. */
+export function isAboutLinks({ account: { explanation }, topology }: Footage): boolean {
+  if (!explanation) return false;
+  const { trigger, facts } = explanation;
+  if (trigger.faults.some(({ kind, noun }) => kind === 'cut' || noun === 'link')) return true;
+  if (topology.complete || trigger.faults.some(({ kind }) => kind === 'partition' || kind === 'isolation')) return false;
+  return facts.some(({ kind }) => kind === 'split' || linkKinds.includes(kind));
 }
 
 /** Whether only one component has nodes, so that no picture of components says more. */

@@ -19,6 +19,7 @@ const minTallRoom = 380;
 /** The room at each side for a name or a tally. More nodes need it for themselves. */
 const sideRoom = 100;
 const maxNodesWithSides = 40;
+const maxMeasured = 1_000;
 
 export interface LayoutInput {
   readonly topology: TopologyView;
@@ -126,7 +127,8 @@ function fitShape({ points: given, ring, isMap }: Shape, room: Size, margin: Siz
 /** Leaves room for messages between nodes. In a large graph, the closest few pairs don't decide. */
 function radiusAmong(points: readonly Point[]): number {
   const nearest = points
+    .slice(0, maxMeasured)
     .map((point, node) => points.reduce((least, other, at) => (at === node ? least : Math.min(least, distance(point, other))), Infinity))
     .sort((a, b) => a - b);
-  return Math.max(2.5, 0.32 * (nearest[Math.floor(points.length / 25)] ?? Infinity));
+  return Math.max(2.5, 0.32 * (nearest[Math.floor(nearest.length / 25)] ?? Infinity));
 }

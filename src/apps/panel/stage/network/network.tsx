@@ -8,10 +8,9 @@ import type { Film } from '../film.ts';
 import { translate } from '../geometry.ts';
 import { icons, Key } from '../icons.tsx';
 import { Legend } from '../legend.tsx';
-import { prefersStillness } from '../page.ts';
+import { classes, prefersStillness } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
 import { listStandings } from '../standings.ts';
-import { hasStopped } from '../wave.ts';
 import { drawArrows, listArrowKeys } from './arrows.tsx';
 import { drawBacking } from './backing.tsx';
 import { listEvidence } from './evidence.tsx';
@@ -22,7 +21,7 @@ import { drawLinkLabels, drawLinks, drawRift, drawZoneNames, drawZones } from '.
 import { drawMessages, mergeFlights } from './messages.tsx';
 import { drawNodes } from './nodes.tsx';
 import { drawHulls, drawNewLinks, drawPlate, listNewLinks } from './parts.tsx';
-import { chooseShape, followsArrows } from './shape.ts';
+import { chooseShape, followsArrows, isCrowded } from './shape.ts';
 
 /** The links of a larger mesh would only be a gray area. */
 const maxMeshDrawn = 12;
@@ -55,7 +54,7 @@ export function Network(props: PictureProps): VNode {
       drawHulls(links, layout, labels, faults),
       evidence.map(({ shape }) => shape),
       drawRift(layout, faults),
-      drawLinks(topology, links, layout, faults, choose),
+      <g class={classes(topology.complete && film.isPredicted && 'implied')}>{drawLinks(topology, links, layout, faults, choose)}</g>,
       drawNewLinks(film, newLinks, layout, faults),
     ],
     [labels, choose],
@@ -70,7 +69,7 @@ export function Network(props: PictureProps): VNode {
       drawNodes(props, layout, labels),
       labels.marks.map((mark) => <FactMarks {...mark} />),
     ],
-    [labels, moment, selected, choose, film.wave ? timeMs : film.sampleAt(timeMs)],
+    [labels, moment, selected, choose, film.sampleAt(timeMs)],
   );
   const keys = [
     ...evidence.map(({ key }) => key),
@@ -81,8 +80,8 @@ export function Network(props: PictureProps): VNode {
     topology.nodes.some(({ isSinglePoint }) => isSinglePoint) && (
       <Key path={icons.dot} look="warn" text="its loss alone splits the network" />
     ),
-    hasStopped(film.wave, timeMs) && <Key path={icons.dot} look="bad" text="never hears" />,
     moment.culprits.length > 0 && <Key path={icons.dot} look="bad" text="broke here" />,
+    isCrowded(topology) && !topology.complete && <span>too many links to draw</span>,
     backing.length > 0 && <Key path={icons.arrow} text="led to this decision" />,
   ];
   const isStill = prefersStillness();
@@ -119,8 +118,9 @@ function firstFaultOf({ run: { bands } }: Film): Film['run']['bands'][number] | 
   };
 }
 
-/** Where every two nodes are linked, a run has only the links that it uses. */
+/** Where every two nodes are linked, a run has only the links that it uses, and a prediction shows only those under the pointer. */
 function listLinks({ topology, flights, isPredicted, run, pointers }: Film): readonly LinkView[] {
+  if (isCrowded(topology)) return [];
   if (followsArrows(topology, pointers?.usual) && run.bands.every(({ reach }) => !reach)) return [];
   if (!topology.complete) return topology.links;
   const nodes = [...topology.nodes.keys()];

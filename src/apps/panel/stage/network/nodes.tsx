@@ -10,7 +10,6 @@ import { icons, lookOfCamp } from '../icons.tsx';
 import { classes } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
 import type { Label } from '../shown.ts';
-import { hasStopped, hearingOf } from '../wave.ts';
 import { lineHeight, type NetworkLabels, type NodeCaption } from './labels.ts';
 import type { NetworkLayout } from './layout.ts';
 import { listSharedLabels } from './parts.tsx';
@@ -26,7 +25,7 @@ export const conditionIcons: Readonly<Record<Exclude<Condition, 'byzantine'>, st
   clock: icons.warning,
 };
 
-interface NodeState {
+export interface NodeState {
   readonly condition: Condition | undefined;
   readonly isStranded: boolean;
   readonly leads: boolean;
@@ -37,7 +36,6 @@ interface NodeState {
 export function drawNodes({ film, timeMs, moment, selected, choose }: PictureProps, layout: NetworkLayout, texts: NetworkLabels): VNode[] {
   const { faults, shown, camps, culprits } = moment;
   const { nodes } = film.topology;
-  const missed = new Set(film.wave?.missed);
   const shared = new Map(
     texts.plates.flatMap((plate) => {
       const labels = listSharedLabels(plate, moment);
@@ -54,8 +52,7 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
       camp: camps.get(node) ?? -1,
       labels: isSilent ? [] : film.listLabels(node, timeMs),
     };
-    const hearing = film.wave && condition !== 'crash' ? hearingOf(film.wave, node, timeMs) : undefined;
-    const look = classes('stage-node', condition, hearing, state.leads && 'leader', state.camp >= 0 && lookOfCamp(state.camp).hue);
+    const look = classes('stage-node', condition, state.leads && 'leader', state.camp >= 0 && lookOfCamp(state.camp).hue);
     const caption = texts.ofNodes.get(node);
     const isCrossed = condition === 'crash' && texts.named.has(node) && layout.innerTexts[node] !== name;
     const own = state.labels
@@ -69,7 +66,7 @@ export function drawNodes({ film, timeMs, moment, selected, choose }: PicturePro
           look,
           texts.named.has(node) && 'named',
           node === selected && 'selected',
-          (culprits.includes(node) || (hearing === 'not-yet' && hasStopped(film.wave, timeMs) && missed.has(node))) && 'culprit',
+          culprits.includes(node) && 'culprit',
           state.isStranded && 'stranded',
           isSinglePoint && !condition && 'single-point',
         )}
@@ -132,7 +129,7 @@ export function drawBody(name: string, state: NodeState, radius: number): VNode 
   );
 }
 
-export function drawBadges({ condition, leads, camp }: NodeState, radius: number): VNode {
+function drawBadges({ condition, leads, camp }: NodeState, radius: number): VNode {
   const isSmall = radius < 11;
   const size = Math.max(0.55, Math.min(1, radius / 22));
   const corner = (x: number, y: number): string => `${translate({ x: x * (radius + 4), y: y * (radius + 4) })} scale(${size})`;

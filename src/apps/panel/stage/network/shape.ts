@@ -7,6 +7,10 @@ import { layOutByStress } from './stress.ts';
 
 /** With more nodes, those of a ring would touch. */
 const maxRingNodes = 160;
+const maxLinkedNodes = 500;
+/** Coordinates spare the costly layout. */
+const maxMapNodes = 1_000;
+const goldenAngle = Math.PI * (3 - Math.sqrt(5));
 
 export interface Shape {
   /** By node, in any unit. */
@@ -22,6 +26,7 @@ export interface Shape {
 /** @param targets for each node, the one at which it points, or -1. */
 export function chooseShape(topology: TopologyView, firstFault: BandView | undefined, targets: readonly number[] = []): Shape {
   const { nodes } = topology;
+  if (isCrowded(topology)) return layOutInDisc(orderByZone(topology));
   if (isGeographic(topology)) return { points: layOutByCoordinates(topology), ring: null, isMap: true };
   const isAboutPlaces = firstFault?.domain !== undefined || firstFault?.reach !== undefined;
   if (followsArrows(topology, targets) && !isAboutPlaces) return { ...layOutByArrows(targets), mixesZones: true };
@@ -33,6 +38,19 @@ export function chooseShape(topology: TopologyView, firstFault: BandView | undef
   }
   if (suitsRing(neighbors)) return onRing([...nodes.keys()], () => -1, firstFault);
   return { points: straighten(layOutByStress(neighbors.map((each) => [...each]))), ring: null };
+}
+
+/** Whether it is too large to draw its links. */
+export function isCrowded(topology: TopologyView): boolean {
+  const mostLinked = isGeographic(topology) ? maxMapNodes : maxLinkedNodes;
+  return Boolean(topology.omitsLinks) || topology.nodes.length > (topology.complete ? maxRingNodes : mostLinked);
+}
+
+/** Like the seeds of a sunflower. */
+function layOutInDisc(order: readonly number[]): Shape {
+  const points: Point[] = [];
+  for (const [at, node] of order.entries()) points[node] = rotate({ x: Math.sqrt(at + 0.5), y: 0 }, at * goldenAngle);
+  return { points, ring: null, mixesZones: true };
 }
 
 /** Where most nodes are linked, arrows give the shape, unless they are few or only point at some leaders. */

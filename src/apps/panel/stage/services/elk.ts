@@ -39,6 +39,7 @@ const narrowOptions = {
 /** @param earlier a layout of a similar graph, whose boxes keep their order. */
 export async function arrangeInLayers({ boxes, arrows }: Graph, flow: Flow, earlier?: Layers): Promise<Layers> {
   const isAcross = flow === 'across';
+  if (arrows.length === 0) return arrangeInGrid(boxes, flow);
   const isThorough = boxes.length <= maxThoroughBoxes;
   const positions = new Map(earlier?.boxes.map(({ name, x, y }) => [name, { 'elk.position': `(${x},${y})` }]));
   const graph: ElkNode = {
@@ -69,5 +70,19 @@ export async function arrangeInLayers({ boxes, arrows }: Graph, flow: Flow, earl
     lanes: edges.map(({ sections = [] }) =>
       sections.flatMap(({ startPoint, bendPoints = [], endPoint }) => [startPoint, ...bendPoints, endPoint]),
     ),
+  };
+}
+
+/** Without arrows, a report needs no ELK. */
+function arrangeInGrid(boxes: Graph['boxes'], flow: Flow): Layers {
+  const width = Math.max(0, ...boxes.map((box) => box.width)) + 8;
+  const height = Math.max(0, ...boxes.map((box) => box.height)) + 8;
+  const columns = Math.min(boxes.length, flow === 'across' ? 5 : 3) || 1;
+  return {
+    width: columns * width,
+    height: Math.ceil(boxes.length / columns) * height,
+    isAcross: false,
+    boxes: boxes.map((box, at) => ({ ...box, x: 4 + (at % columns) * width, y: 4 + Math.floor(at / columns) * height })),
+    lanes: [],
   };
 }

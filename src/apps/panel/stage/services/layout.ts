@@ -58,7 +58,7 @@ function describeGraph({ boxes, arrows }: Diagram, playback: Playback): { cards:
 function sizeCard(box: Box, playback: Playback, isRoomy: boolean): Card {
   const hasStatus = isRoomy || !box.isService;
   const least = hasStatus || box.readings.length > 0 ? minDetailedWidth : 0;
-  return layOutCard(box, playback, { width: Math.min(maxWidth, Math.max(least, measureName(box))), hasStatus, isBesideNodes: false });
+  return layOutCard(box, playback, { width: Math.min(maxWidth, Math.max(least, measureName(box))), hasStatus });
 }
 
 function arrange(graph: Graph, earlier: readonly Layers[]): Promise<Layers[]> {

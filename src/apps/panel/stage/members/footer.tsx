@@ -1,0 +1,154 @@
+// Below the columns: what each side has decided, and the callers.
+
+import type { VNode } from 'preact';
+import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
+import { Arrow, fonts, Line, shorten } from '../figure/figure.tsx';
+import { listShared } from '../figure/members.tsx';
+import { straight, translate } from '../geometry.ts';
+import { icons, lookOfCamp } from '../icons.tsx';
+import { describeNode } from '../network/nodes.tsx';
+import { classes, measure } from '../page.ts';
+import { asButton, asOverlay } from '../picture.ts';
+import type { Caller } from './callers.ts';
+import type { Column } from './layout.ts';
+import { findSpan, type Scene } from './scene.ts';
+import type { Side } from './sides.ts';
+
+export const chainHeight = 76;
+export const callerHeight = 66;
+const pillHeight = 32;
+const pillGap = 8;
+
+/** The last shared decision, and those that the other side lacks. */
+export function drawChains(scene: Scene): VNode[] {
+  const { sides, columns, marks, moment } = scene;
+  return sides.map((side, at) => {
+    const { x, width } = findSpan(columns.filter((column) => column.side === at));
+    const numbers = at === 0 ? (marks.get('chains') ?? []) : [];
+    const indent = 2 + numbers.length * (markSize + 4);
+    const member = findFurthest(scene, side);
+    const labels = member === undefined ? [] : listShared({ moment }, [member]);
+    return (
+      <g class="chain" transform={`translate(${x})`} {...ofFacts(marks.get('chains') ?? [])}>
+        {member !== undefined && drawDecisions(scene, member, width)}
+        <FactMarks numbers={numbers} x={11} y={60} />
+        <Line text={labels.join(', ')} x={indent} y={60} room={width - indent} anchor="start" />
+      </g>
+    );
+  });
+}
+
+function findFurthest({ film, moment, roster }: Scene, { nodes, parts }: Side): number | undefined {
+  const count = (node: number): number => moment.shown.countDecisions(film.fork?.line ?? -1, node);
+  const members = [...nodes].filter((node) => roster.counted.has(node) && parts === 1);
+  return members.sort((a, b) => count(b) - count(a))[0];
+}
+
+function drawDecisions({ film, moment }: Scene, member: number, room: number): VNode[] {
+  const count = moment.shown.countDecisions(film.fork?.line ?? -1, member);
+  const camp = moment.camps.get(member);
+  const forked = moment.fork && camp !== undefined ? moment.fork.position : count;
+  const width = Math.max(38, measure(`A${count}`, fonts.strong) + 12);
+  const first = Math.max(0, forked - 1);
+  const positions = Array.from({ length: Math.min(count - first, Math.floor((room + 7) / (width + 9))) }, (_, at) => first + at);
+  const { hue, letter } = lookOfCamp(camp ?? 0);
+  return positions.map((position, at) => (
+    <g class={classes('decision', position < forked ? 'plain' : hue)} transform={translate({ x: 2 + at * (width + 9), y: 14 })}>
+      {at > 0 && <path class="thread" d="M-9 14H0" />}
+      <rect width={width} height="28" rx="5" />
+      <Line text={`${position < forked ? '' : letter}${position + 1}`} x={width / 2} y={14} font="strong" />
+    </g>
+  ));
+}
+
+interface Pill {
+  readonly caller: Caller;
+  /** Those that it points at. It is empty if it is cut off from all. */
+  readonly columns: readonly Column[];
+  readonly name: string;
+  readonly fate: string;
+  readonly width: number;
+  /** Of its middle. */
+  x: number;
+}
+
+export function drawCallers(scene: Scene, width: number): VNode[] {
+  const room = (width - 2 - pillGap * (scene.callers.length - 1)) / scene.callers.length;
+  const pills = scene.callers.map((caller) => fitPill(scene, caller, room, width)).sort((a, b) => a.x - b.x);
+  let edge = 1;
+  for (const pill of pills) {
+    pill.x = Math.max(pill.x, edge + pill.width / 2);
+    edge = pill.x + pill.width / 2 + pillGap;
+  }
+  edge = width - 1;
+  for (const pill of pills.toReversed()) {
+    pill.x = Math.min(pill.x, edge - pill.width / 2);
+    edge = pill.x - pill.width / 2 - pillGap;
+  }
+  return pills.map((pill) => drawPill(scene, pill));
+}
+
+function fitPill(scene: Scene, caller: Caller, room: number, whole: number): Pill {
+  const columns = listCalled(scene, caller);
+  const marks = (scene.marks.get(`caller ${caller.name}`)?.length ?? 0) * markSize;
+  const inner = room - marks - 28;
+  const fate =
+    [caller.fate, caller.fate.split(' ')[0] ?? ''].find(
+      (text) => measure(text) + Math.min(70, measure(caller.name, fonts.strong)) < inner,
+    ) ?? '';
+  const name = shorten(caller.name, inner - measure(fate), fonts.strong);
+  const span = columns.length > 0 ? findSpan(columns) : { x: 0, width: whole };
+  return { caller, columns, name, fate, width: marks + 28 + measure(name, fonts.strong) + measure(fate), x: span.x + span.width / 2 };
+}
+
+/** Those of its targets, or else of its zone, or else of its side. */
+function listCalled({ columns, sides, roster, moment }: Scene, { nodes, zone, targets }: Caller): Column[] {
+  const isSplit = moment.faults.sides.length > 0;
+  const near = columns.filter(({ side }) => !isSplit || nodes.some((node) => sides[side]?.nodes.has(node)));
+  const called = near.filter(({ members }) => members.some(({ node }) => targets.includes(node)));
+  if (targets.length > 0) return called;
+  const isInZone = ({ group, members }: Column): boolean => {
+    const target = roster.groups.get(members[0]?.node ?? -1)?.target;
+    return group !== null && target?.kind === 'zone' && target.zone === zone;
+  };
+  return near.some(isInZone) ? near.filter(isInZone) : near;
+}
+
+function drawPill({ film, moment, marks, choose, columns: all }: Scene, { caller, columns, name, fate, width, x }: Pill): VNode {
+  const [node = 0] = caller.nodes;
+  const condition = moment.faults.conditionOf(node);
+  const state = { condition, leads: false, camp: -1, isStranded: columns.length === 0, labels: [] };
+  const label = [describeNode(film.topology.nodes[node]?.name ?? '', state), caller.fate].filter(Boolean).join(', ');
+  const numbers = marks.get(`caller ${caller.name}`) ?? [];
+  const span = findSpan(columns.length > 0 ? columns : all);
+  const top = callerHeight - pillHeight - 2;
+  const y = top + pillHeight / 2;
+  const left = x - width / 2;
+  const textX = left + 11 + numbers.length * markSize;
+  const tip = { x: Math.max(span.x + 8, Math.min(x, span.x + span.width - 8)), y: columns.length > 1 ? 11 : 4 };
+  return (
+    <g key={node} class={classes('stage-node caller', caller.look, condition)} {...ofFacts(numbers)}>
+      {columns.length > 1 && <path class="thread plain" d={`M${span.x + 2} 3v6H${span.x + span.width - 2}v-6`} />}
+      <Arrow curve={straight({ x, y: top }, tip)} ink={caller.look} width={2} />
+      {columns.length === 0 && drawCut(x, top / 2 + 4, 8)}
+      <g {...asButton(label, { kind: 'node', node }, choose)}>
+        <rect class="body" x={left} y={top} width={width} height={pillHeight} rx={pillHeight / 2} />
+        <title>{label}</title>
+      </g>
+      <g {...asOverlay}>
+        <FactMarks numbers={numbers} x={left + 16} y={y} />
+        <Line text={name} x={textX + (fate ? 0 : 3)} y={y} font="strong" anchor="start" />
+        <Line text={fate} x={left + width - 11} y={y} anchor="end" ink={caller.look} />
+      </g>
+    </g>
+  );
+}
+
+export function drawCut(x: number, y: number, radius: number): VNode {
+  return (
+    <g class="cut-sign" transform={translate({ x, y })}>
+      <circle r={radius} />
+      <path d={icons.cross} transform={`scale(${radius / 11})`} />
+    </g>
+  );
+}

@@ -1,0 +1,123 @@
+// The picture of members: columns as wide as their weight, under a bar with the mark of the quorum.
+
+import type { VNode } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { nameNodes } from '../../../../output/editor-api/band-words.ts';
+import { bandWords } from '../../shared/fault-words.ts';
+import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
+import type { Condition, Faults } from '../faults.ts';
+import { Figure, findRoom, fonts, Line, shorten } from '../figure/figure.tsx';
+import type { Film } from '../film.ts';
+import type { Size } from '../geometry.ts';
+import { measure } from '../page.ts';
+import { asButton, type PictureProps } from '../picture.ts';
+import { drawBars, drawQuorums } from './bars.tsx';
+import { listCallers } from './callers.ts';
+import { callerHeight, chainHeight, drawCallers, drawChains, drawCut } from './footer.tsx';
+import { type Column, layOutColumns, type Stack, sideGap } from './layout.ts';
+import { findRoster, type Roster } from './roster.ts';
+import { findSpan, formatWeight, placeMarks, type Scene } from './scene.ts';
+import { agreesWithFacts, listMembers, listSides, ranks, type Side } from './sides.ts';
+import { drawTiles } from './tiles.tsx';
+
+const headHeight = 88;
+const minTileHeight = 90;
+
+export function Members(props: PictureProps): VNode {
+  const { film, moment, timeMs, size, view, selected, choose } = props;
+  const { faults } = moment;
+  const roster = findRoster(film);
+  const callers = useMemo(() => listCallers(film), [film]);
+  const agrees = useMemo(() => agreesWithFacts(film), [film]);
+  const sides = useMemo(() => listSides(roster, faults), [roster, faults]);
+  const hasChains = film.fork !== null && sides.length > 1;
+  const below = (hasChains ? chainHeight : 0) + (callers.length > 0 ? callerHeight : 0);
+  const least = { width: Math.max(400, 130 * sides.length), height: headHeight + minTileHeight + below };
+  const room = findRoom({ size, view, least });
+  const height = Math.min(room.height - headHeight - below, view.k * Math.max(230, 36 * roster.nodes.length));
+  const columns = useMemo(() => {
+    const measureTitle = (stack: Stack): number => Math.min(150, measure(nameStack(film, roster, stack), fonts.strong) + 4);
+    return layOutColumns(listMembers(roster, sides, faults), { width: room.width, height, named: roster.named, measureTitle });
+  }, [sides, room.width, height]);
+  const needed = agrees && isCountDecisive(props, roster, sides) ? roster.needed : undefined;
+  return useMemo(() => {
+    const parts = { film, moment, timeMs, selected, choose, roster, sides, columns, callers, needed };
+    const scene = { ...parts, marks: placeMarks(parts) };
+    const draw = (): VNode => drawScene(scene, { width: room.width, height }, hasChains);
+    return <Figure {...{ size, view, least, draw }} label={`The members of ${film.topology.system}`} />;
+  }, [moment, columns, size, view, selected, choose]);
+}
+
+function isCountDecisive(
+  { film, moment: { faults }, timeMs }: PictureProps,
+  { box, counted, needed = 0 }: Roster,
+  sides: readonly Side[],
+): boolean {
+  // Nobody relays in a mesh, so after a cut each node reaches other voters.
+  if (film.topology.complete && faults.bands.some(({ kind, reach }) => kind === 'partition' && reach?.kind === 'links')) return false;
+  if (film.account.explanation?.facts.some(({ kind }) => kind === 'too-few')) return true;
+  const tone = box && film.playback?.situationAt(timeMs).statusOf(box.id).tone;
+  // Otherwise, the harm of Byzantine nodes is that they do vote.
+  if (tone !== 'ok' && tone !== 'stops' && [...counted.keys()].some((node) => faults.conditionOf(node) === 'byzantine')) return false;
+  // The verdict knows better, for example if the members have changed.
+  return tone !== 'ok' || sides.some(({ weight }) => weight >= needed);
+}
+
+function drawScene(scene: Scene, { width, height }: Size, hasChains: boolean): VNode {
+  const { roster, sides, columns, callers } = scene;
+  const bottom = headHeight + height;
+  const cuts = sides.slice(1).map((_, at) => findSpan(columns.filter(({ side }) => side === at + 1)).x - sideGap / 2);
+  return (
+    <g class="members">
+      {roster.quorums.length > 0 && sides.length === 1 ? drawQuorums(scene) : drawBars(scene)}
+      {columns.map((column) => drawHead(scene, column))}
+      <g transform={`translate(0 ${headHeight})`}>{drawTiles(scene)}</g>
+      {cuts.map((x) => [<path class="thread is-dotted bad" d={`M${x} 4V${bottom}`} />, drawCut(x, headHeight + height / 2, 10)])}
+      {hasChains && <g transform={`translate(0 ${bottom})`}>{drawChains(scene)}</g>}
+      {callers.length > 0 && <g transform={`translate(0 ${bottom + (hasChains ? chainHeight : 0)})`}>{drawCallers(scene, width)}</g>}
+    </g>
+  );
+}
+
+/** In a crowd, a few nodes that the words name have no room for their names in their tiles. A single letter would be no name. */
+function nameStack({ topology, account }: Film, { groups, nodes }: Roster, { group, members }: Stack): string {
+  const own = members.map(({ node }) => node);
+  const isNamed = nodes.length > 30 && own.every((node) => account.named.has(node));
+  if (isNamed) return nameNodes(own, topology).replaceAll('`', '');
+  if (group === null) return 'others';
+  return groups.get(own[0] as number)?.target?.kind === 'zone' && group.length <= 2 ? `zone ${group}` : group;
+}
+
+function drawHead({ film, moment, roster, columns, marks, choose }: Scene, column: Column): VNode {
+  const { x, width, group, members, weight, rank, side } = column;
+  const condition = findCondition(moment.faults, column);
+  const isFirst = column === columns.findLast((other) => other.group === group);
+  const numbers = isFirst ? (marks.get(`group ${group}`) ?? []) : [];
+  const whole = nameStack(film, roster, column);
+  const hasMarks = width > numbers.length * markSize + measure(whole, fonts.strong) + 8;
+  const indent = 2 + (hasMarks && numbers.length > 0 ? numbers.length * markSize + 4 : 0);
+  const name = shorten(whole, width - indent, fonts.strong);
+  const isPart = columns.some((other) => other !== column && other.side === side && other.rank !== ranks.uncounted);
+  const share = roster.noun && rank !== ranks.uncounted && isPart ? formatWeight(roster, weight) : '';
+  const state = condition ? bandWords[condition] : '';
+  const nameEnd = indent + measure(name, fonts.strong) + 6;
+  const more = [[share, state].filter(Boolean).join(', '), share, state].find((text) => text && nameEnd + measure(text) <= width) ?? '';
+  const target = group === null ? null : roster.groups.get(members[0]?.node ?? -1)?.target;
+  const button = target && asButton([`${group}, a ${target.kind}`, state || 'up'].join(': '), target, choose);
+  const y = headHeight - 14;
+  return (
+    <g class="column-head" {...ofFacts(numbers)}>
+      {hasMarks && <FactMarks numbers={numbers} x={x + 11} y={y} />}
+      <g {...button}>
+        <Line text={name} x={x + indent} y={y} font="strong" anchor="start" ink={condition} />
+      </g>
+      <Line text={more} x={x + nameEnd} y={y} anchor="start" ink={condition} />
+    </g>
+  );
+}
+
+/** The one that all of its members have. */
+function findCondition(faults: Faults, { members }: Stack): Condition | undefined {
+  const first = faults.conditionOf(members[0]?.node ?? -1);
+  return members.every(({ node }) => faults.conditionOf(node) === first) ? first : undefined;
+}
