@@ -18,6 +18,8 @@ export interface CallSource {
   readonly choices: number;
   /** Undefined for a single call of a scenario, and for the requests of other services. */
   readonly workload?: string | undefined;
+  /** Of one attempt. */
+  readonly timeout?: number | null;
   /** For requests, the index of their `call` line among those of services. */
   readonly line?: number;
 }

@@ -71,6 +71,6 @@ export function selectCalls<Call extends RecordedCall>(
   return { made: made.filter(isChosen), awaited: awaited.filter(isChosen), record: whole.select(callers), whole };
 }
 
-function describeSource({ caller: { client, choices = Infinity, workload } }: RecordedCall): CallSource {
-  return { caller: client, choices, workload };
+function describeSource({ caller: { client, choices = Infinity, workload, call } }: RecordedCall): CallSource {
+  return { caller: client, choices, workload, timeout: call.timeout };
 }

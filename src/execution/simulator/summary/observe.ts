@@ -21,11 +21,14 @@ import { doubtBundles } from '../verdicts/bundles.ts';
 import { findLongestWait, lostWritesOf } from '../verdicts/failover-metrics.ts';
 import { estimateIn, estimateKey, listChosen, type RunSample, sampleKey, unfinishedOutage } from '../verdicts/metrics.ts';
 import { faultsBehind } from './bystanders.ts';
+import { listCalled } from './called.ts';
 import { faultPeriods, type InjectedFault } from './fault-periods.ts';
 import type { Conflict } from './history.ts';
 import type { InferredOutage, OutageLog } from './inferred-outages.ts';
 import { isOutage } from './noticed-outage.ts';
+import type { Called } from './served.ts';
 import type { ExplainedPeriod, Period } from './summary.ts';
+import type { Watched } from './timeline.ts';
 import { measureZones } from './zone-calls.ts';
 
 export interface Observations {
@@ -48,6 +51,7 @@ export interface Observations {
   /** For each expectation, the calls that violate its consistency criterion. */
   readonly conflicts: readonly (Conflict | undefined)[];
   listZones?(): readonly ZoneCalls[];
+  listCalled?(watched: readonly Watched[]): readonly Called[];
   /** What decides the value of a metric of a network or a spread. */
   explainMetric(metric: Metric): readonly Fact[];
   /** The member whose uplink is full at the end of the run, if any. */
@@ -181,6 +185,8 @@ export function observe(
         return requests ? observeRequests(requests, callers) : [];
       }),
     },
+    listCalled: (watched) =>
+      listCalled(calls, (deployment, index) => calls.listCalls(deployment, index).record, sent?.requests.log, watched),
     listZones: () => [
       ...operations.flatMap(({ name, record }) => measureZones(system, name, record)),
       ...[...(sent?.requests.log.records ?? [])].flatMap(([service, record]) => {

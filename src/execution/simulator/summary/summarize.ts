@@ -22,6 +22,7 @@ import { type Conflict, explainConflict } from './history.ts';
 import type { InferredOutage } from './inferred-outages.ts';
 import { limitOf } from './limit.ts';
 import type { Observations } from './observe.ts';
+import { countServed } from './served.ts';
 import type { RunSummary } from './summary.ts';
 import { timelineOf, type Watched } from './timeline.ts';
 import { type Account, accountForPass } from './unjudged-harm.ts';
@@ -94,6 +95,7 @@ export function summarize(
     ...(isDrawn ? [{ name: outage.name, outages: periods, outage: undefined, doubt: null, faults: outage.faults }] : []),
     ...run.services,
   ];
+  const served = countServed(system, observations?.listCalled?.(watched) ?? [], shown.end);
   return {
     ...parts,
     result: kind,
@@ -103,6 +105,7 @@ export function summarize(
     scope: [told.scope ?? '', count > 1 ? seeds : ''].filter(Boolean).join(' '),
     links: told.links ?? [],
     ...summarizeZones(observations?.listZones?.()),
+    ...(served && { served }),
     picture: told.picture ?? timelineOf({ ...run, services }, watched, shown.end),
   };
 }

@@ -5,6 +5,7 @@ import type { Explanation, Fact } from '../../../base/explanation/explanation.ts
 import type { Limit, ZoneCalls } from '../../../base/explanation/run-facts.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Result } from '../../../base/statement.ts';
+import type { Served } from './served-rows.ts';
 
 export interface RunSummary {
   readonly result: Result['kind'];
@@ -41,6 +42,8 @@ export interface RunSummary {
   readonly zones?: readonly ZoneCalls[];
   /** Each zone with enough calls to compare, whether or not they differ. Absent if there are none. */
   readonly allZones?: readonly ZoneCalls[];
+  /** The calls over time, by their callers. Absent without calls. */
+  readonly served?: Served;
   readonly picture: Timeline | HistoryPicture | Sweep | null;
 }
 

@@ -42,7 +42,7 @@ export class RequestLog {
     const first = record.sources.length;
     const line = this.sources.indexOf(source);
     for (const caller of source.clients.length > 0 ? source.clients : [-1])
-      record.addSource({ caller, choices: 1, line, workload: source.workload });
+      record.addSource({ caller, choices: 1, line, workload: source.workload, timeout: source.timeout });
     return first;
   }
 
