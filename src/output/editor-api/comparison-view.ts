@@ -2,6 +2,8 @@
 
 import type { OverviewCell } from '../../analysis/views/overview/system-overview.ts';
 import type { Unit } from '../../base/units.ts';
+import type { Served } from '../../execution/simulator/summary/served-rows.ts';
+import type { FaultPeriod } from '../../execution/simulator/summary/summary.ts';
 
 export interface ComparisonView {
   /** As it is declared. */
@@ -12,6 +14,8 @@ export interface ComparisonView {
   /** What ranks the protocols: the largest load that holds, or else the first expectation with a bound. */
   readonly measure: 'load' | { readonly metric: string; readonly best: 'lowest' | 'highest' } | null;
   readonly chart: LoadChart | null;
+  /** Those that the runs behind `served` have in common. */
+  readonly faults?: readonly FaultPeriod[];
   /** The table of `dsys run`, whose head comes first. */
   readonly table: readonly (readonly string[])[];
   readonly assumed: readonly string[];
@@ -28,6 +32,8 @@ export interface ComparedProtocol {
   readonly figure: { readonly value: number; readonly text: string; readonly isLeast: boolean } | null;
   /** The run that decides. */
   readonly run: RunChoice;
+  /** Its calls over time. Absent with `vary`, or without calls. */
+  readonly served?: Served;
 }
 
 export interface ComparedFailure {

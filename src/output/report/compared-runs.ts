@@ -5,6 +5,7 @@ import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { listed } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
 import { shareOfFailed } from '../../execution/simulator/summary/failed-calls.ts';
+import type { FaultPeriod } from '../../execution/simulator/summary/summary.ts';
 import { notCheckedIn, resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { ComparedFailure, ComparedProtocol, ComparisonView } from '../editor-api/comparison-view.ts';
 import { chooseRun } from './load-chart.ts';
@@ -27,6 +28,7 @@ export function listComparisons(reports: readonly ScenarioReport[], overviews: r
       failures: listFailures(checked),
       measure: table.columns.some(({ search }) => search) ? 'load' : describeMeasure(bounded),
       chart: chartLoads(table),
+      faults: listSharedFaults(firsts),
       table: listTableRows(table),
       assumed: joinNotes(own, (report) => [
         ...listCaveats({ ...report, caveats: [] }).map(({ text }) => text),
@@ -54,7 +56,28 @@ function describeProtocol(column: RunColumn, bounded: Verdict | undefined): Comp
   const { title, result, results } = column;
   const worst = results.find((each) => resultOfScenario(each) === result) ?? results[0]!;
   const failedShare = Math.max(...results.map(({ failedCalls }) => shareOfFailed(failedCalls)));
-  return { title, system: worst.system, result, failedShare, figure: findFigure(column, bounded), run: chooseRun(worst) };
+  const served = worst.variant === null ? worst.summary?.served : undefined;
+  return {
+    title,
+    system: worst.system,
+    result,
+    failedShare,
+    figure: findFigure(column, bounded),
+    run: chooseRun(worst),
+    ...(served && { served }),
+  };
+}
+
+/** Random faults differ with the seed, and the crash of a leader differs with the protocol. */
+function listSharedFaults(results: readonly ScenarioResult[]): FaultPeriod[] {
+  const [first = [], ...others] = results.map(({ variant, summary }) =>
+    variant === null && summary?.picture?.kind === 'timeline' ? summary.picture.faults : [],
+  );
+  return first.flatMap((fault): FaultPeriod | [] => {
+    const alike = others.map((own) => own.filter(({ from, to }) => from === fault.from && to === fault.to));
+    if (alike.some((own) => own.length === 0)) return [];
+    return alike.every((own) => own.some(({ label }) => label === fault.label)) ? fault : { ...fault, label: 'a fault' };
+  });
 }
 
 function findFigure({ search, results }: RunColumn, bounded: Verdict | undefined): ComparedProtocol['figure'] {

@@ -101,10 +101,16 @@ describe.skipIf(!hasBrowser)('in the panel', () => {
     expect(await read('i')).toEqual([]);
   });
 
-  test('without a search, it shows the table of `dsys run`', async () => {
+  test('without a search, it shows the calls of each protocol, and the table of `dsys run` below', async () => {
     const view = await compare('Calm');
     await show(view);
-    expect(await read('[aria-label=Results] tbody :is(th, td)')).toEqual(view.table.slice(1).flat());
+    await panel.expectTidyAtBothWidths();
+    expect(await read('.served-name')).toEqual(['Ship', 'Check']);
+    expect((await read('.served .fact-mark')).sort()).toEqual(['1', '2']);
+    await panel.page.getByRole('button', { name: 'Show the run of Ship' }).press('Enter');
+    expect(await lastOrigin()).toMatchObject({ system: 'Pair/Ship', scenario: 'Calm', compares: false });
+    await panel.page.getByText('Results', { exact: true }).click();
+    expect(await panel.page.locator('[aria-label=Results] tbody :is(th, td)').allTextContents()).toEqual(view.table.slice(1).flat());
     await panel.page.getByRole('button', { name: 'Calm' }).click();
     expect(await read('h1')).toEqual(['✓ Ship has the lowest p50(latency(Put))']);
     await panel.page.getByRole('button', { name: 'Check', exact: true }).first().click();

@@ -9,6 +9,7 @@ import { h, rich } from '../shared/dom.ts';
 import { sentence } from '../system/parts.ts';
 import { buildChart, type OpenRun } from './chart.ts';
 import { isDecisive, rank, sortFailures } from './ranking.ts';
+import { buildServed, hasServed } from './served.ts';
 import { buildResults, buildSurvivals } from './tables.ts';
 import { chooseTold, writeHeadline, writeStanding } from './words.ts';
 
@@ -35,19 +36,21 @@ export function buildComparison(view: ComparisonView, host: ComparisonHost): HTM
     const titles = told.map(({ title }) => title);
     const facts = told.map((protocol) => ({ content: rich(writeStanding(view, protocol)) }));
     words.replaceChildren(buildHeadline(...writeHeadline(view, ranking, chosen)), ...listFacts(facts));
-    picture.replaceChildren(
-      view.chart ? buildChart(view.chart, titles, open) : buildResults(view, open),
-      buildSurvivals(view, ranking.all, { chosen, choose, open }),
-    );
+    picture.replaceChildren(buildLead(view, titles, open), buildSurvivals(view, ranking.all, { chosen, choose, open }));
   };
   draw(sortFailures(view).find(isDecisive));
   const pages: DrawerPage[] = [
-    { title: 'Results', content: view.chart ? [buildResults(view, open)] : [] },
+    { title: 'Results', content: view.chart || hasServed(view) ? [buildResults(view, open)] : [] },
     listNotes('Not checked', view.notChecked),
     listNotes('Assumed', view.assumed),
   ];
   const frame = buildFrame({ bar: buildBar(view, host, [words, picture]), words: [words], picture });
   return h('div', { class: 'compare-page' }, frame, buildDrawer(pages, undefined, () => undefined).element);
+}
+
+function buildLead(view: ComparisonView, told: readonly string[], open: OpenRun): HTMLElement {
+  if (view.chart) return buildChart(view.chart, told, open);
+  return hasServed(view) ? buildServed(view, told, open) : buildResults(view, open);
 }
 
 function buildBar({ system, scenario, protocols }: ComparisonView, { rerun, savePicture }: ComparisonHost, parts: readonly Element[]): Bar {

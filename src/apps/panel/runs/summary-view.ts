@@ -6,8 +6,8 @@ import { listZoneCells } from '../../../words/zone-calls.ts';
 import { button, h, withCode } from '../shared/dom.ts';
 import { resultMark } from './figure.ts';
 import { historyFigure } from './history-figure.ts';
+import { buildServedFigure } from './served-figure.ts';
 import { sweepTable } from './sweep-table.ts';
-import { timelineFigure } from './timeline-figure.ts';
 
 export interface SummaryOptions {
   /** The element for the sentence. The default is `h1`. */
@@ -24,6 +24,7 @@ export interface SummaryOptions {
 export function summaryView(summary: RunSummary, options: SummaryOptions = {}): HTMLElement {
   const { result, sentence, detail, scope, picture } = summary;
   const hint = picture?.kind === 'sweep' && options.open ? `The run with ${options.current} is below. Choose a value to see another.` : '';
+  const served = buildServedFigure(summary);
   const muted = [scope, hint].filter(Boolean).join(' ');
   return h(
     'div',
@@ -37,7 +38,7 @@ export function summaryView(summary: RunSummary, options: SummaryOptions = {}): 
     ),
     ...(detail || muted ? [h('p', {}, ...linked(summary, options), ' ', h('span', { class: 'run-muted' }, ...withCode(muted)))] : []),
     ...(summary.zones ? [zoneTable(summary.zones)] : []),
-    ...(picture?.kind === 'timeline' ? [timelineFigure(picture)] : []),
+    ...(served ? [served] : []),
     ...(picture?.kind === 'history' ? [historyFigure(picture)] : []),
     ...(picture?.kind === 'sweep' ? [sweepTable(picture, options.open, options.current)] : []),
   );

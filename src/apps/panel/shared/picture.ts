@@ -38,7 +38,7 @@ function copy(element: Element, picture: SVGElement, dx: number, dy: number): vo
     return;
   }
   // A drawing that scrolls is saved whole, in the room of its frame.
-  if (element.matches('.sheet')) {
+  if (element.matches('.sheet, .served-rows')) {
     const content = (element.firstElementChild as Element).getBoundingClientRect();
     const scale = Math.min(1, box.width / content.width, box.height / content.height);
     const at = { x: Math.max(content.left, box.left) + dx, y: Math.max(content.top, box.top) + dy };

@@ -12,6 +12,8 @@ import { type Called, type CallLine, countServed } from './served.ts';
 import type { Served } from './served-rows.ts';
 import type { Watched } from './timeline.ts';
 
+const callMetrics: readonly Metric['kind'][] = ['success', 'throughput', 'latency', 'downtime'];
+
 /**
  * What the callers have got so far, in a run that goes on.
  * @param requests the log of the services' requests while those are being sent, and their own clock.
@@ -33,7 +35,8 @@ export function listCalled(
   log: RequestLog | undefined,
   watched: readonly Watched[],
 ): Called[] {
-  const listLines = (isAbout: (metric: Metric) => boolean): CallLine[] => watched.filter(({ metric }) => isAbout(metric)).map(toLine);
+  const listLines = (isAbout: (metric: Metric) => boolean): CallLine[] =>
+    watched.filter(({ metric }) => callMetrics.includes(metric.kind) && isAbout(metric)).map(toLine);
   const firsts = uniqueBy(records, ({ deployment, operation }) => `${deployment} ${operation}`);
   firsts.sort((a, b) => a.deployment - b.deployment || a.operation - b.operation);
   const operations = firsts.map(({ deployment, operation: index }): Called => {

@@ -7,6 +7,8 @@ export interface Served {
   readonly duration: number;
   /** `measure_from`. As in the verdicts, calls that end earlier don't count. */
   readonly from: number;
+  /** The name with the worst calls of those that a failed line counts or times. */
+  readonly missed?: string;
   readonly rows: readonly ServedRow[];
 }
 

@@ -12,7 +12,7 @@ import { addSteps, countSteps, createSteps, findStep, type Served, type ServedRo
 export interface Called {
   readonly name: string;
   readonly record: CallRecord;
-  /** The lines about it, the most important first. */
+  /** The lines that count or time them, the most important first. */
   readonly lines: readonly CallLine[];
 }
 
@@ -56,7 +56,8 @@ export function countServed(system: System, all: readonly Called[], duration: nu
   const rows = kept.flatMap((parts) => toRows(mergeOthers(parts, apart), now));
   const others = rest.map(({ whole }) => whole);
   if (others.length > 0) rows.push({ ...toRow(join(others, { others: others.length })), name: '' });
-  return { duration, from: all[0]?.record.run.from ?? 0, rows };
+  const missed = ranked.find(({ whole }) => whole.called.lines.some(({ fails }) => fails))?.whole.called.name;
+  return { duration, from: all[0]?.record.run.from ?? 0, ...(missed !== undefined && { missed }), rows };
 }
 
 function countParts(system: System, called: Called, duration: number, now: number): Part[] {

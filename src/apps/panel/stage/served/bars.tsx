@@ -20,15 +20,18 @@ export interface Scale {
 
 /** A single call must be visible among thousands. */
 const leastBar = 1.5;
-const tallestBar = 64;
+/** The share of a row that calls on one side of the line take at most. */
+const tallestShare = 0.85;
 
-/** One scale for some rows of this height. */
-export function fitBars(all: readonly Steps[], height: number, before?: Before): Scale {
+/** One scale for some rows of this height. At least `below` of it stays under the line. */
+export function fitBars(all: readonly Steps[], height: number, before?: Before, below: number = 0): Scale {
   const steps = [...all.flat(), ...(before ? rescale(before) : [])];
   const up = Math.max(0, ...steps.map(([good, late]) => good + late));
   const down = Math.max(0, ...steps.map(([, , failed]) => failed));
-  const unit = up + down > 0 ? Math.min((height - 3 * leastBar - 1) / (up + down), tallestBar / Math.max(up, down)) : 0;
-  return { unit, base: (height + (up - down) * unit + leastBar) / 2 };
+  if (up + down === 0) return { unit: 0, base: height / 2 };
+  const room = height - 3 * leastBar - 1;
+  const unit = Math.min(room / (up + down), (room - below) / up, (tallestShare * room) / Math.max(up, down));
+  return { unit, base: Math.min(height - below, (height + (up - down) * unit + leastBar) / 2) };
 }
 
 /** The steps of a longer run hold more calls at the same rate. */

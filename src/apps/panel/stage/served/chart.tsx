@@ -129,13 +129,14 @@ function drawStill(scene: ServedScene, size: Size, zoom: number, hasPlayer: bool
   const titles = runs.map(({ title }) => title ?? '');
   const marks = Math.max(0, ...callers.flatMap(({ rows }) => rows.map((row, run) => (row && scene.listFacts?.(row, run).length) ?? 0)));
   const keys = listKeys(scene, all);
+  const called = callers.length > 1 && all.every(({ name }) => name === all[0]?.name) ? (all[0]?.name ?? '') : '';
   const place = (width: number): Pick<Still, 'columns' | 'xOf' | 'room'> & { head: ReturnType<typeof placeHead>; rows: Rows } => {
     const columns = placeColumns(callers, titles, Math.max(leastWidth, width), hasPlayer ? gutter : 64, marks);
     const xOf = (timeMs: number): number => Math.max(0, Math.min(1, timeMs / durationMs)) * columns.plot;
-    const head = placeHead(scene, xOf, columns.plot);
+    const head = placeHead(scene, xOf, columns.plot, columns.right - columns.left);
     const keyLines = Math.ceil(keys.reduce((sum, { text }) => sum + measure(text) + 32, 0) / (columns.right - columns.left));
     const room = Math.max(92, size.height - head.height - axisHeight - 2 - keyLines * keyHeight);
-    return { columns, xOf, head, room, rows: placeRows(callers.length, runs.length, room * zoom) };
+    return { columns, xOf, head, room, rows: placeRows(callers.length, runs.length, room, zoom) };
   };
   const roomy = place(size.width);
   const { columns, xOf, head, room, rows } = roomy.rows.block * callers.length > roomy.room ? place(size.width - scrollbar) : roomy;
@@ -151,6 +152,7 @@ function drawStill(scene: ServedScene, size: Size, zoom: number, hasPlayer: bool
     head: (
       <svg width={columns.right} height={head.height} role="group" aria-label="Leaders and faults">
         {drawHead(scene, head, columns.left, xOf)}
+        {called !== '' && <Line text={called} x={0} y={head.height - 12} room={columns.left - 8} anchor="start" />}
         {all.length > 0 && <Line text={writeHeading(columns.statistic)} x={columns.right} y={head.height - 12} anchor="end" />}
       </svg>
     ),
@@ -202,7 +204,7 @@ function listKeys({ runs, findBefore }: ServedScene, rows: readonly ServedRow[])
     counts.late > 0 && { look: 'warn', text: limit === undefined ? [...causes].join(' or ') : 'later' },
     counts.failed > 0 && { look: 'bad', text: 'failed' },
     olds.some(({ late, failed }) => late + failed > 0) && { look: 'is-before', text: 'previous run' },
-    from > 0 && rows.length > 0 && { look: 'is-note', text: `measured from ${formatTime(from)}` },
+    rows.length > 0 && { look: 'is-note', text: `by their start${from > 0 ? `, measured from ${formatTime(from)}` : ''}` },
   ];
   return keys.filter((key) => key !== false);
 }

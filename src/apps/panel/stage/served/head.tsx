@@ -2,7 +2,7 @@
 
 import type { VNode } from 'preact';
 import type { FaultPeriod, Period } from '../../../../execution/simulator/summary/summary.ts';
-import { Line } from '../figure/figure.tsx';
+import { Line, shorten } from '../figure/figure.tsx';
 import { measure } from '../page.ts';
 import { drawMark, markHeight } from '../timeline/axis.tsx';
 import { type Mark, type PlacedMark, placeInRows } from '../timeline/marks.ts';
@@ -40,14 +40,20 @@ type XOf = (timeMs: number) => number;
 const laneHeight = 23;
 const maxNamedFaults = 40;
 
-export function placeHead({ faults = [], marks = [], lanes = [] }: Course, xOf: XOf, width: number): Head {
-  const onsets = faults
-    .slice(0, maxNamedFaults)
-    .map(({ from, to, label }): Mark => ({ kind: 'fault', timeMs: from / 1e6, untilMs: to / 1e6, text: label.replaceAll('`', '') }));
+/** Texts that need more than the width of the axis may take the `whole` one. The headings then get a row of their own. */
+export function placeHead({ faults = [], marks = [], lanes = [] }: Course, xOf: XOf, width: number, whole: number): Head {
+  const onsets = faults.slice(0, maxNamedFaults).map(({ from, to, label }): Mark => {
+    const x = xOf(from / 1e6);
+    return { kind: 'fault', timeMs: from / 1e6, untilMs: to / 1e6, text: shorten(label.replaceAll('`', ''), Math.max(x, whole - x) - 28) };
+  });
   const all = [...marks.filter(({ kind }) => kind === 'violation'), ...onsets, ...marks.filter(({ kind }) => kind !== 'violation')];
-  const rows = placeInRows(all, xOf, width).filter((row) => row.length > 0);
+  const place = (room: number): PlacedMark[][] => placeInRows(all, xOf, room).filter((row) => row.length > 0);
+  const countTold = (rows: readonly PlacedMark[][]): number =>
+    rows.flat().filter(({ kind, textX }) => kind !== 'event' && textX !== null).length;
+  const [narrow, wide] = [place(width), place(whole)];
+  const isWide = countTold(wide) > countTold(narrow);
   const top = lanes.length * laneHeight;
-  return { marks: rows, top, height: Math.max(laneHeight, top + rows.length * markHeight + (rows.length > 0 ? 4 : 0)) };
+  return { marks: isWide ? wide : narrow, top, height: top + Math.max(1, isWide ? wide.length + 1 : narrow.length) * markHeight + 4 };
 }
 
 export function drawHead(course: Course, { marks, top, height }: Head, left: number, xOf: XOf): VNode {

@@ -30,8 +30,8 @@ export interface Rows {
   readonly block: number;
 }
 
-export const leastPitch = 40;
-const mostPitch = 130;
+const leastPitch = 40;
+const mostPitch = 150;
 const gap = 16;
 
 /** @param marks the most facts that one row has. */
@@ -58,10 +58,10 @@ export function placeColumns(
   return { left, plot, gauge: left + plot + gap, gaugeLength: side - figure, right: left + plot + gap + side, slowest, statistic };
 }
 
-export function placeRows(callers: number, runs: number, room: number): Rows {
+export function placeRows(callers: number, runs: number, room: number, zoom: number): Rows {
   const lead = runs > 1 ? 20 : 3;
   const least = runs > 1 ? leastPitch - 4 : leastPitch;
-  const pitch = Math.floor(Math.max(least, Math.min(mostPitch, (room / Math.max(1, callers) - lead - 3) / runs)));
+  const pitch = Math.floor(zoom * Math.max(least, Math.min(mostPitch, (room / Math.max(1, callers) - lead - 3) / runs)));
   return { pitch, lead, block: lead + runs * pitch + 3 };
 }
 

@@ -10,7 +10,8 @@ import { nameNode } from '../figure/members.tsx';
 import type { Film } from '../film.ts';
 import type { Size } from '../geometry.ts';
 import { classes, measure } from '../page.ts';
-import { fullShare, type Pool, sum } from '../workers/pool.ts';
+import { Bars, fitBars } from '../served/bars.tsx';
+import { fullShare, type Pool } from '../workers/pool.ts';
 import { findPrevious, type Lane, type LaneOf } from './lanes.ts';
 
 export interface Track extends Size {
@@ -19,6 +20,7 @@ export interface Track extends Size {
 }
 
 const rowHeight = 19;
+const noteHeight = 15;
 
 export function measureLane(lane: Lane, isAlone: boolean): number {
   if (lane.kind === 'leaders') return lane.rows.length * rowHeight;
@@ -54,43 +56,20 @@ export function drawLane(lane: Lane, track: Track): VNode | VNode[] {
 
 function drawCalls(lane: LaneOf<'calls'>, track: Track): VNode {
   const { film, width, height } = track;
-  const before = findPrevious(film, lane);
-  const answered = thin(lane.answered, width);
-  const failed = thin(lane.failed, width);
-  const old = before?.failures ? thin(before.failed, width) : [];
+  const old = findPrevious(film, lane);
   const oldWidth = measurePrevious(track);
-  const oldFailed = old.map((count) => (count * old.length * width) / failed.length / oldWidth);
-  const most = Math.max(...answered, ...failed, ...oldFailed);
-  const base = lane.failures > 0 || old.length > 0 ? height / 2 : height;
+  const before = old?.steps.length === lane.steps.length ? { steps: old.steps, length: oldWidth / width } : undefined;
   const note = lane.failures > 0 ? counted(lane.failures, 'fails', 'fail') : '';
-  const oldNote = before?.failures ? `previous run: ${counted(before.failures, 'fails', 'fail')}` : '';
+  const oldNote = old?.failures ? `previous run: ${counted(old.failures, 'fails', 'fail')}` : '';
   const text = [note, oldNote].filter(Boolean).join(', ');
-  const taken = [findExtent(failed, width), findExtent(old, oldWidth)].flat();
-  const x = placeBeside(taken, measure(text), width);
+  const x = placeBeside([...findExtent(lane.failed, width), ...findExtent(old?.failed ?? [], oldWidth)], measure(text), width);
+  const scale = fitBars([lane.steps], height, before, text === '' ? 0 : noteHeight);
   return (
     <>
-      <path class="base" d={`M0 ${base}H${width}`} />
-      {old.length > 0 && (
-        <path
-          class="previous"
-          d={outline(
-            oldFailed.map((count) => base + base * Math.sqrt(count / most)),
-            oldWidth,
-            width,
-          )}
-        />
-      )}
-      <path class="bars good" d={barsOf(answered, most, width, base, 1 - base)} />
-      <path class="bars bad" d={barsOf(failed, most, width, base + 1, base - 1)} />
-      {text && <Line text={text} x={x ?? width} y={(x === null ? 0.5 : 1.5) * base} room={width} anchor="end" ink={note && 'bad'} />}
+      <Bars steps={lane.steps} width={width} before={before} {...scale} />
+      {text && <Line text={text} x={x ?? width} y={x === null ? 7 : height - 7} room={width} anchor="end" ink={note && 'bad'} />}
     </>
   );
-}
-
-/** Joins the same number of bins into each bar, so that an even load looks even. */
-function thin(counts: readonly number[], width: number): number[] {
-  const joined = Math.ceil((counts.length * 6) / width);
-  return Array.from({ length: Math.ceil(counts.length / joined) }, (_, at) => sum(counts.slice(at * joined, (at + 1) * joined)));
 }
 
 function findExtent(counts: readonly number[], width: number): number[] {

@@ -1,7 +1,8 @@
 // The lanes of the timeline: whatever the facts or the failed expectations of a run count.
 
-import { uniqueBy } from '../../../../base/group-by.ts';
+import { groupBy, uniqueBy } from '../../../../base/group-by.ts';
 import { formatCount, formatTime } from '../../../../base/units.ts';
+import { addSteps, countSteps, type ServedRow, type Step } from '../../../../execution/simulator/summary/served-rows.ts';
 import { isOut } from '../../../../output/diagram/story.ts';
 import type { CallCounts, Strip } from '../../../../output/editor-api/call-counts.ts';
 import type { CountedEvent } from '../../../../output/editor-api/scene.ts';
@@ -15,7 +16,7 @@ import type { Wave } from '../wave.ts';
 import { findPool, type Pool, sum } from '../workers/pool.ts';
 
 export type Lane = { readonly name: string } & (
-  | ({ readonly kind: 'calls'; readonly failures: number } & CallCounts)
+  | ({ readonly kind: 'calls'; readonly failures: number } & CallCounts & Pick<ServedRow, 'steps'>)
   | ({ readonly kind: 'latency' } & Pick<Strip, 'slowest' | 'latencyLimit' | 'fails'>)
   | ({ readonly kind: 'count' } & CountedEvent)
   | { readonly kind: 'leaders'; readonly rows: readonly (readonly Reign[])[] }
@@ -146,14 +147,26 @@ function chooseUsual(all: readonly Lane[]): Lane[] {
   return calls.length > 0 ? calls.slice(0, 2) : all.filter(({ kind }) => kind === 'count' || kind === 'messages').slice(0, 1);
 }
 
+/** The summary has the calls that the verdicts count. Without it, as for another seed, the trace and the strips have to do. */
 export function listCalls(film: Film): LaneOf<'calls'>[] {
-  const { subject, outcome } = film.account.explanation ?? {};
-  const all = uniqueBy([...film.run.scene.requests, ...listStrips(film).filter(({ shows }) => shows === 'calls')], ({ name }) => name);
-  return all.flatMap(({ name, answered, failed }) => {
-    // The headline leaves out the calls before `measure_from`.
-    const isTold = outcome?.kind === 'calls-fail' && subject?.name === name && !subject.callers && film.run.summary?.seed === undefined;
-    const failures = isTold ? outcome.count : sum(failed);
-    return failures > 0 || sum(answered) >= minCalls ? { kind: 'calls', name, answered, failed, failures } : [];
+  const { summary, scene } = film.run;
+  const rows = summary?.seed === undefined ? (summary?.served?.rows ?? []) : [];
+  const summed = [...groupBy(rows, ({ name }) => name)].map(([name, own]) => ({ name, steps: addSteps(own.map(({ steps }) => steps)) }));
+  const others = [...scene.requests, ...listStrips(film).filter(({ shows }) => shows === 'calls')].map(({ name, answered, failed }) => ({
+    name,
+    steps: answered.map((count, at): Step => [count, 0, failed[at] ?? 0]),
+  }));
+  return uniqueBy([...summed, ...others], ({ name }) => name).flatMap(({ name, steps }): LaneOf<'calls'> | [] => {
+    const { failed: failures, total } = countSteps(steps);
+    if (name === '' || (failures === 0 && total < minCalls)) return [];
+    return {
+      kind: 'calls',
+      name,
+      steps,
+      answered: steps.map(([good, late]) => good + late),
+      failed: steps.map((step) => step[2]),
+      failures,
+    };
   });
 }
 
@@ -179,10 +192,10 @@ function listDecided({ shown, account, run }: Film): LaneOf<'count'>[] {
 }
 
 /** A rival gets a second row. With more leaders at once, each has a shard. */
-function listLeaders({ shown, run }: Film): Lane[] {
+export function listLeaders({ shown, run }: Film, minReigns: number = 2): LaneOf<'leaders'>[] {
   if (shown.table.lines.filter(({ kind }) => kind === 'leader').length !== 1) return [];
   const reigns = shown.listReigns(run);
-  if (reigns.length < 2 || reigns.length > maxReigns) return [];
+  if (reigns.length < minReigns || reigns.length > maxReigns) return [];
   const rows: Reign[][] = [];
   for (const reign of reigns) {
     const free = rows.find((row) => (row.at(-1) as Reign).toMs <= reign.fromMs + run.durationMs / 500);
