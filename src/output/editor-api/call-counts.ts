@@ -1,10 +1,11 @@
 // How many calls and requests were answered over the time of a run. Times are in ns.
 
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import type { Period, Strip } from '../../execution/simulator/summary/summary.ts';
+import type { FaultPeriod, Period, Strip } from '../../execution/simulator/summary/summary.ts';
 import { type RequestTable, requestOutcomes } from '../../execution/simulator/trace/annex.ts';
 
-export type { Strip };
+export { addSteps, countSteps, type Served, type ServedRow, type Step } from '../../execution/simulator/summary/served-rows.ts';
+export type { FaultPeriod, Period, Strip };
 
 /** Both divide the run into bins of equal length. */
 export type CallCounts = Pick<Strip, 'name' | 'answered' | 'failed'>;

@@ -57,7 +57,7 @@ export function responsiveFigure(description: string, draw: (width: number) => D
 }
 
 /** Assigns each label, from left to right, to the first row in which it overlaps no other. -1 if all rows are taken. */
-export function stacked(labels: readonly { readonly left: number; readonly right: number }[], rows: number): number[] {
+function stacked(labels: readonly { readonly left: number; readonly right: number }[], rows: number): number[] {
   const taken: (typeof labels)[number][][] = Array.from({ length: rows }, () => []);
   return labels.map((box) => {
     const row = taken.findIndex((others) => others.every(({ left, right }) => box.right + 6 <= left || right + 6 <= box.left));

@@ -38,7 +38,6 @@ export function tellRun(run: RunView, film: Film | null, actions: Actions): RunW
     const place = summaryPlaces?.[link];
     if (place) actions.reveal(place);
   };
-  // The stage and the metrics tell what a report needs a timeline for.
   const details = summary ? [...summaryView({ ...summary, picture: null }, { reveal }).children].slice(1) : [];
   const history =
     summary?.picture?.kind === 'history' && !run.cause ? [h('div', { class: 'run-summary' }, historyFigure(summary.picture))] : [];

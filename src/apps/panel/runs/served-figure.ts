@@ -9,12 +9,12 @@ import type { Mark } from '../stage/timeline/marks.ts';
 /** A page scrolls by itself, and prints all rows. */
 const rowHeight = 64;
 
-/** Null if the run has neither calls nor an outage. */
-export function buildServedFigure({ served, picture }: RunSummary): HTMLElement | null {
-  if (picture?.kind !== 'timeline') return null;
+/** Empty if the run has neither calls nor an outage. */
+export function buildServedFigure({ served, picture }: RunSummary): HTMLElement[] {
+  if (picture?.kind !== 'timeline') return [];
   const { duration, strips, faults, events } = picture;
   const lanes = listOutageLanes(strips);
-  if (!served && lanes.length === 0) return null;
+  if (!served && lanes.length === 0) return [];
   const marks = events.map(({ time, text }): Mark => ({ kind: 'event', timeMs: time / 1e6, text }));
   const figure = h('div', { class: 'run-served' });
   const runs = [{ served: served ?? { duration, from: 0, rows: [] } }];
@@ -23,5 +23,5 @@ export function buildServedFigure({ served, picture }: RunSummary): HTMLElement 
     { runs, faults, marks, lanes, subject: served?.missed },
     160 + 23 * lanes.length + rowHeight * (served?.rows.length ?? 0),
   );
-  return figure;
+  return [figure];
 }

@@ -1,4 +1,4 @@
-// The sentence and the picture of a run, a history or a sweep. It needs no editor, so reports mount it as well.
+// The sentence of a run, and the picture of a history or a sweep. It needs no editor, so reports mount it as well.
 
 import type { Span } from '../../../base/source.ts';
 import type { RunSummary, SweepRow } from '../../../execution/simulator/summary/summary.ts';
@@ -6,7 +6,6 @@ import { listZoneCells } from '../../../words/zone-calls.ts';
 import { button, h, withCode } from '../shared/dom.ts';
 import { resultMark } from './figure.ts';
 import { historyFigure } from './history-figure.ts';
-import { buildServedFigure } from './served-figure.ts';
 import { sweepTable } from './sweep-table.ts';
 
 export interface SummaryOptions {
@@ -24,7 +23,6 @@ export interface SummaryOptions {
 export function summaryView(summary: RunSummary, options: SummaryOptions = {}): HTMLElement {
   const { result, sentence, detail, scope, picture } = summary;
   const hint = picture?.kind === 'sweep' && options.open ? `The run with ${options.current} is below. Choose a value to see another.` : '';
-  const served = buildServedFigure(summary);
   const muted = [scope, hint].filter(Boolean).join(' ');
   return h(
     'div',
@@ -38,7 +36,6 @@ export function summaryView(summary: RunSummary, options: SummaryOptions = {}): 
     ),
     ...(detail || muted ? [h('p', {}, ...linked(summary, options), ' ', h('span', { class: 'run-muted' }, ...withCode(muted)))] : []),
     ...(summary.zones ? [zoneTable(summary.zones)] : []),
-    ...(served ? [served] : []),
     ...(picture?.kind === 'history' ? [historyFigure(picture)] : []),
     ...(picture?.kind === 'sweep' ? [sweepTable(picture, options.open, options.current)] : []),
   );

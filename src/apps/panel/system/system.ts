@@ -4,6 +4,7 @@ import type { ConcreteFailure } from '../../../analysis/views/overview/system-ov
 import type { NamedRun, Preview, SystemView } from '../../../output/editor-api/system-view.ts';
 import { buildDrawer, type DrawerPage } from '../frame/drawer.ts';
 import { buildFrame } from '../frame/frame.ts';
+import { buildServedFigure } from '../runs/served-figure.ts';
 import { summaryView } from '../runs/summary-view.ts';
 import { h } from '../shared/dom.ts';
 import { chooseCase, listCases, modelOf } from './cases.ts';
@@ -184,6 +185,7 @@ function runsView(name: string, runs: readonly NamedRun[], choices: SystemChoice
       ],
       () => [
         summaryView(summary, { heading: 'h3' }),
+        ...buildServedFigure(summary),
         ...(played ? [playerView(played)] : []),
         ...(repeat === undefined ? [] : [h('p', { class: 'note' }, 'To repeat it, run ', h('code', {}, repeat), '.')]),
       ],

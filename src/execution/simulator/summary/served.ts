@@ -65,7 +65,7 @@ function countParts(system: System, called: Called, duration: number, now: numbe
   const parts = listParts(system, called);
   const partOf = new Map(parts.flatMap((part) => part.sources.map((source) => [source, part] as const)));
   for (let row = 0; row < record.length; row++) {
-    if (!record.isMeasured(row)) continue;
+    if (!record.isMeasured(row) || record.startOf(row) > now) continue;
     const source = record.sourceOf(row);
     const part = partOf.get(source) as Part;
     const size = record.sizeOf(row);

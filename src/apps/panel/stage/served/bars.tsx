@@ -1,7 +1,7 @@
 // One row of calls. Answered calls stand on a line, and failed ones hang from it. The timeline's lane is the same.
 
 import type { VNode } from 'preact';
-import type { ServedRow } from '../../../../execution/simulator/summary/served-rows.ts';
+import type { ServedRow } from '../../../../output/editor-api/call-counts.ts';
 
 type Steps = ServedRow['steps'];
 

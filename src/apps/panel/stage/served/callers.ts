@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../../base/group-by.ts';
 import { counted } from '../../../../base/units.ts';
-import { addSteps, countSteps, type Served, type ServedRow } from '../../../../execution/simulator/summary/served-rows.ts';
+import { addSteps, countSteps, type Served, type ServedRow } from '../../../../output/editor-api/call-counts.ts';
 
 export interface ServedRun {
   /** The protocol, in a comparison. */

@@ -3,7 +3,7 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { formatTime } from '../../../../base/units.ts';
-import { countSteps, type ServedRow } from '../../../../execution/simulator/summary/served-rows.ts';
+import { countSteps, type ServedRow } from '../../../../output/editor-api/call-counts.ts';
 import { Line } from '../figure/figure.tsx';
 import type { Size } from '../geometry.ts';
 import { classes, measure } from '../page.ts';
@@ -204,7 +204,7 @@ function listKeys({ runs, findBefore }: ServedScene, rows: readonly ServedRow[])
     counts.late > 0 && { look: 'warn', text: limit === undefined ? [...causes].join(' or ') : 'later' },
     counts.failed > 0 && { look: 'bad', text: 'failed' },
     olds.some(({ late, failed }) => late + failed > 0) && { look: 'is-before', text: 'previous run' },
-    rows.length > 0 && { look: 'is-note', text: `by their start${from > 0 ? `, measured from ${formatTime(from)}` : ''}` },
+    rows.length > 0 && { look: 'is-note', text: `counted at their start${from > 0 ? `, from ${formatTime(from)}` : ''}` },
   ];
   return keys.filter((key) => key !== false);
 }

@@ -1,7 +1,7 @@
 // What stands above the rows of calls, on their time axis: who leads, what is down, and the faults. Times are in ns.
 
 import type { VNode } from 'preact';
-import type { FaultPeriod, Period } from '../../../../execution/simulator/summary/summary.ts';
+import type { FaultPeriod, Period } from '../../../../output/editor-api/call-counts.ts';
 import { Line, shorten } from '../figure/figure.tsx';
 import { measure } from '../page.ts';
 import { drawMark, markHeight } from '../timeline/axis.tsx';

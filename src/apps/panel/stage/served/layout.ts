@@ -1,7 +1,7 @@
 // The columns and rows of the Served picture, and the texts that decide their widths.
 
 import { counted, formatCount, formatTime, formatWholeShare } from '../../../../base/units.ts';
-import { countSteps, type ServedRow } from '../../../../execution/simulator/summary/served-rows.ts';
+import { countSteps, type ServedRow } from '../../../../output/editor-api/call-counts.ts';
 import { markSize } from '../fact-mark.tsx';
 import { fonts } from '../figure/figure.tsx';
 import { measure } from '../page.ts';

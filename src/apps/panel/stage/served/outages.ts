@@ -1,4 +1,4 @@
-import type { Strip } from '../../../../execution/simulator/summary/summary.ts';
+import type { Strip } from '../../../../output/editor-api/call-counts.ts';
 import type { SpanLane } from './head.tsx';
 
 /** A lane for each service that is down at some time, and for each operation whose callers get no answer. */

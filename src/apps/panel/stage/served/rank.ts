@@ -1,5 +1,5 @@
 import type { Explanation, Fact, Outcome } from '../../../../base/explanation/explanation.ts';
-import type { Served } from '../../../../execution/simulator/summary/served-rows.ts';
+import type { Served } from '../../../../output/editor-api/call-counts.ts';
 import type { Footage, Rank } from '../figure/footage.ts';
 
 const callOutcomes: readonly Outcome['kind'][] = ['calls-fail', 'calls-overdue', 'calls-answered', 'latency', 'stalls'];

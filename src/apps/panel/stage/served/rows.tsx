@@ -2,7 +2,7 @@
 
 import type { VNode } from 'preact';
 import { formatCount } from '../../../../base/units.ts';
-import { countSteps, type ServedRow } from '../../../../execution/simulator/summary/served-rows.ts';
+import { countSteps, type ServedRow } from '../../../../output/editor-api/call-counts.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import { Line } from '../figure/figure.tsx';
 import { Bars, type Before, fitBars } from './bars.tsx';

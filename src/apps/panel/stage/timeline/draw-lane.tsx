@@ -61,8 +61,10 @@ function drawCalls(lane: LaneOf<'calls'>, track: Track): VNode {
   const before = old?.steps.length === lane.steps.length ? { steps: old.steps, length: oldWidth / width } : undefined;
   const note = lane.failures > 0 ? counted(lane.failures, 'fails', 'fail') : '';
   const oldNote = old?.failures ? `previous run: ${counted(old.failures, 'fails', 'fail')}` : '';
-  const text = [note, oldNote].filter(Boolean).join(', ');
-  const x = placeBeside([...findExtent(lane.failed, width), ...findExtent(old?.failed ?? [], oldWidth)], measure(text), width);
+  const taken = [...findExtent(lane.failed, width), ...findExtent(old?.failed ?? [], oldWidth)];
+  const both = [note, oldNote].filter(Boolean).join(', ');
+  const text = placeBeside(taken, measure(both), width) === null ? note || oldNote : both;
+  const x = placeBeside(taken, measure(text), width);
   const scale = fitBars([lane.steps], height, before, text === '' ? 0 : noteHeight);
   return (
     <>

@@ -2,9 +2,9 @@
 
 import { groupBy, uniqueBy } from '../../../../base/group-by.ts';
 import { formatCount, formatTime } from '../../../../base/units.ts';
-import { addSteps, countSteps, type ServedRow, type Step } from '../../../../execution/simulator/summary/served-rows.ts';
 import { isOut } from '../../../../output/diagram/story.ts';
 import type { CallCounts, Strip } from '../../../../output/editor-api/call-counts.ts';
+import { addSteps, countSteps, type ServedRow, type Step } from '../../../../output/editor-api/call-counts.ts';
 import type { CountedEvent } from '../../../../output/editor-api/scene.ts';
 import type { Playback } from '../components/playback.ts';
 import { type Branch, listBranches } from '../decisions/branches.ts';
