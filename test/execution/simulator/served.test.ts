@@ -112,10 +112,10 @@ test('of many zones and services, the harmed keep their rows, and the summary st
     workload users on app { ${list(20, (at) => `call S${at} with (rate: 1/s, timeout: 100ms)`, '\n')} }
     scenario Run (duration: 2s) { at 1s crash(db)  expect success(S17) >= 99% }
   }`);
-  const { rows, missed } = summary!.served!;
+  const { rows } = summary!.served!;
   expect(JSON.stringify(summary!.served).length).toBeLessThan(20_000);
   expect(add(rows, 0, 1, 2)).toBe(shown!.trace!.annex!.requests!.client.length);
-  expect(missed).toBe('S17');
+  expect(new Set(rows.filter(({ isMissed }) => isMissed).map(({ name }) => name))).toEqual(new Set(['S17']));
   expect(new Set(rows.filter(({ zone }) => zone).map(({ name }) => name))).toEqual(new Set(['S17']));
   expect(rows.at(-1)).toMatchObject({ name: '', others: 9, p99: null });
 });

@@ -18,10 +18,6 @@ export function buildServedFigure({ served, picture }: RunSummary): HTMLElement[
   const marks = events.map(({ time, text }): Mark => ({ kind: 'event', timeMs: time / 1e6, text }));
   const figure = h('div', { class: 'run-served' });
   const runs = [{ served: served ?? { duration, from: 0, rows: [] } }];
-  mountServed(
-    figure,
-    { runs, faults, marks, lanes, subject: served?.missed },
-    160 + 23 * lanes.length + rowHeight * (served?.rows.length ?? 0),
-  );
+  mountServed(figure, { runs, faults, marks, lanes }, 160 + 23 * lanes.length + rowHeight * (served?.rows.length ?? 0));
   return [figure];
 }

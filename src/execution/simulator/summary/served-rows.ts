@@ -7,8 +7,6 @@ export interface Served {
   readonly duration: number;
   /** `measure_from`. As in the verdicts, calls that end earlier don't count. */
   readonly from: number;
-  /** The name with the worst calls of those that a failed line counts or times. */
-  readonly missed?: string;
   readonly rows: readonly ServedRow[];
 }
 
@@ -25,6 +23,8 @@ export interface ServedRow {
   readonly group?: string;
   /** How many rows were merged into it. */
   readonly others?: number;
+  /** Set if a line that counts or times its calls has failed. */
+  readonly isMissed?: boolean;
   /** The first of the nodes that call, and the number of all. */
   readonly callers: readonly number[];
   readonly callerCount: number;

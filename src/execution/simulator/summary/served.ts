@@ -56,8 +56,7 @@ export function countServed(system: System, all: readonly Called[], duration: nu
   const rows = kept.flatMap((parts) => toRows(mergeOthers(parts, apart), now));
   const others = rest.map(({ whole }) => whole);
   if (others.length > 0) rows.push({ ...toRow(join(others, { others: others.length })), name: '' });
-  const missed = ranked.find(({ whole }) => whole.called.lines.some(({ fails }) => fails))?.whole.called.name;
-  return { duration, from: all[0]?.record.run.from ?? 0, ...(missed !== undefined && { missed }), rows };
+  return { duration, from: all[0]?.record.run.from ?? 0, rows };
 }
 
 function countParts(system: System, called: Called, duration: number, now: number): Part[] {
@@ -94,7 +93,8 @@ function listParts({ nodes, zones }: System, called: Called): Part[] {
   const findChoice = (source: CallSource): string =>
     callersText(called.lines.find(({ callers }) => callers && isAmong(source, callers))?.callers);
   const byZone = [...groupBy(sources, findZone)].sort(([a], [b]) => a - b);
-  const findGroup = (source: CallSource): string => findChoice(source) || (byZone.length > 1 ? '' : (source.workload ?? ''));
+  const isByWorkload = byZone.length === 1 && sources.some(({ workload }) => workload !== sources[0]?.workload);
+  const findGroup = (source: CallSource): string => findChoice(source) || (isByWorkload ? (source.workload ?? '') : '');
   return byZone.flatMap(([index, own]) => {
     const groups = [...groupBy(own, findGroup)];
     const zone = zones[index]?.name;
@@ -109,12 +109,15 @@ function findShared<Item>(items: readonly Item[]): Item | undefined {
   return items.every((item) => item === items[0]) ? items[0] : undefined;
 }
 
+function isMissed({ called, sources }: Part): boolean {
+  return called.lines.some(({ fails, callers }) => fails && sources.some((source) => isAmong(source, callers)));
+}
+
 /** The worst first: what a failed line is about, and then by failures, late answers and latency. */
 function compareHarm(first: Part, second: Part): number {
-  const rate = ({ called, sources, steps, waited }: Part): number[] => {
-    const { late, failed, total } = countSteps(steps);
-    const isJudged = called.lines.some(({ fails, callers }) => fails && sources.some((source) => isAmong(source, callers)));
-    return [Number(isJudged), ...[failed, late, waited].map((amount) => amount / Math.max(1, total))];
+  const rate = (part: Part): number[] => {
+    const { late, failed, total } = countSteps(part.steps);
+    return [Number(isMissed(part)), ...[failed, late, part.waited].map((amount) => amount / Math.max(1, total))];
   };
   const [a, b] = [rate(first), rate(second)];
   return b.map((value, at) => value - (a[at] as number)).find(Boolean) ?? 0;
@@ -154,7 +157,7 @@ function toRows(parts: readonly Part[], now: number): ServedRow[] {
     const { latencies, weights } =
       now === Infinity ? record.sortServed() : record.sortLatencies((row) => record.isServed(row) && record.endOf(row) <= now);
     const goal = part.goal && { ...part.goal, measured: statistic(latencies, part.goal.statistic, weights) };
-    return { ...toRow(part), p99: statistic(latencies, 'p99', weights), ...(goal && { goal }) };
+    return { ...toRow(part), p99: statistic(latencies, 'p99', weights), ...(goal && { goal }), ...(isMissed(part) && { isMissed: true }) };
   });
 }
 

@@ -82,16 +82,20 @@ export function readLatency({ goal, p99 }: ServedRow): { readonly statistic: str
   return goal ? { statistic: goal.statistic, time: goal.measured } : { statistic: 'p99', time: p99 };
 }
 
-/** The callers of the subject come first, and those of one name stay together. Merged ones come last. */
+/** The callers of the subject come first, and those of one name stay together. A failed line's come before the others. */
 export function sortByHarm(callers: readonly Caller[], subject: string | undefined): Caller[] {
   const rated = callers.map((caller) => {
     const rows = caller.rows.filter((row) => row !== undefined);
     const { failed, total } = countSteps(addSteps(rows.map(({ steps }) => steps)));
     const { name, others } = rows[0] as ServedRow;
     const slowest = Math.max(...rows.map((row) => readLatency(row).time ?? 0));
-    return { caller, name, isMerged: others !== undefined, share: failed / Math.max(1, total), slowest };
+    const isMissed = rows.some((row) => row.isMissed);
+    return { caller, name, isMissed, isMerged: others !== undefined, share: failed / Math.max(1, total), slowest };
   });
-  rated.sort((a, b) => Number(a.isMerged) - Number(b.isMerged) || b.share - a.share || b.slowest - a.slowest);
+  rated.sort(
+    (a, b) =>
+      Number(b.isMissed) - Number(a.isMissed) || Number(a.isMerged) - Number(b.isMerged) || b.share - a.share || b.slowest - a.slowest,
+  );
   const byName = [...groupBy(rated, ({ name }) => name)].sort(([a], [b]) => Number(b === subject) - Number(a === subject));
   return byName.flatMap(([, own]) => own.map(({ caller }) => caller));
 }

@@ -15,7 +15,7 @@ export function rankServed({ run: { summary }, account: { explanation }, isPredi
 }
 
 /** The outage of a whole service follows from its needs, and not from its calls. */
-function isAboutCalls({ subject, outcome }: Explanation, { rows, missed }: Served): boolean {
+function isAboutCalls({ subject, outcome }: Explanation, { rows }: Served): boolean {
   if (outcome.kind === 'down-for') return outcome.caller !== undefined && rows.some(({ name }) => name === subject.name);
-  return outcome.kind === 'figure' ? missed !== undefined : callOutcomes.includes(outcome.kind);
+  return outcome.kind === 'figure' ? rows.some(({ isMissed }) => isMissed) : callOutcomes.includes(outcome.kind);
 }

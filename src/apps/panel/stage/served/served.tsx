@@ -49,9 +49,9 @@ function buildScene(film: Film, choose: Choose): ServedScene {
 }
 
 /** A stall of writes has their deployment as its subject, and is the longest wait of any of its operations. */
-function findSubject({ account, run }: Film, { rows, missed }: Summary): string | undefined {
+function findSubject({ account, run }: Film, { rows }: Summary): string | undefined {
   const { subject, outcome } = account.explanation ?? {};
-  if (outcome?.kind !== 'stalls' || !outcome.isOfWrites) return rows.find(({ name }) => name === subject?.name)?.name ?? missed;
+  if (outcome?.kind !== 'stalls' || !outcome.isOfWrites) return rows.find(({ name }) => name === subject?.name)?.name;
   const strips = run.summary?.picture?.kind === 'timeline' ? run.summary.picture.strips : [];
   return strips.find(({ outages }) => outages.some(({ from, to }) => to - from === outcome.time))?.name;
 }
