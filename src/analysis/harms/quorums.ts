@@ -40,7 +40,7 @@ export function explainQuorumLoss(system: System, quorum: QuorumSystem, name: st
           total: weigh(all),
           needed,
           unit,
-          ...(unit === 'weight' && { weightName: nameWeights(system) }),
+          ...(unit === 'weight' && { weights: all.map((node) => weights.get(node) ?? 0), weightName: nameWeights(system) }),
           nodes,
           areFaulty,
           quorum: name,

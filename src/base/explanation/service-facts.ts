@@ -23,6 +23,8 @@ export type ServiceFact =
       readonly total: number;
       readonly needed: number;
       readonly unit: 'nodes' | 'weight';
+      /** Those of `nodes`, which differ from the declared ones in a step of a change. */
+      readonly weights?: readonly number[] | undefined;
       /** The protocol's word for the weight. */
       readonly weightName?: string | undefined;
       /** Set if some of the others are up, but Byzantine. */

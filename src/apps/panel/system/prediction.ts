@@ -44,6 +44,19 @@ export class Prediction {
     this.play(failure, tellHeadline(this.view.overview, this.map, this.diagram, failure));
   }
 
+  /** The map knows only the system before the change, so the facts alone tell what happens. */
+  showStep(failure: ConcreteFailure): void {
+    const { view, topology, host } = this;
+    const known = new Set(topology.nodes.map(({ name }) => name));
+    const names = view.overview.headline.explanation?.facts.flatMap((fact) => (fact.kind === 'too-few' && fact.nodes) || []) ?? [];
+    const added = names.filter((name) => !known.has(name)).map((name) => ({ name, group: name.replace(/\[.*/, ''), zone: -1 }));
+    const ofStep = { ...topology, nodes: [...topology.nodes, ...added], links: [], complete: true };
+    const film = predictFilm(view, ofStep, { failure, isOfHeadline: true });
+    const flip: StageHost['flip'] = (target) => (target.kind !== 'node' || target.node < known.size) && host.flip?.(target);
+    mountStage(this.stage, film, film.zeroMs, { ...host, flip, links: undefined });
+    this.steps.replaceChildren();
+  }
+
   private play(failure: ConcreteFailure, story: Story): void {
     const { view, topology, diagram, host } = this;
     const { rows, headline } = view.overview;

@@ -6,7 +6,14 @@ import type { MapRow, WhatIfMap } from '../../../analysis/services/what-if-map.t
 import { needNotes, noFailure } from '../../../analysis/views/overview/system-overview.ts';
 import { counted } from '../../../base/units.ts';
 import type { Box } from '../../../output/diagram/diagram.ts';
-import { addVerdicts, failedIn, findFailureBeyondMap, openingFailure, selectionOf } from '../../../output/diagram/opening.ts';
+import {
+  addVerdicts,
+  failedIn,
+  findFailureBeyondMap,
+  headlineFailure,
+  openingFailure,
+  selectionOf,
+} from '../../../output/diagram/opening.ts';
 import type { ConcreteFailure, SystemView } from '../../../output/editor-api/system-view.ts';
 import { button, h } from '../shared/dom.ts';
 import type { Target } from '../stage/fault-lines.ts';
@@ -228,6 +235,11 @@ export class WhatIf {
     }
     for (const [at, mode] of this.modes.entries()) setPressed(mode, Number(selection.isByzantine) === at);
     this.element.classList.toggle('is-byzantine', selection.isByzantine);
+    if (this.choices.failed === null && headline.explanation?.trigger.phase) {
+      this.prediction.showStep(headlineFailure(this.view.overview) ?? noFailure);
+      this.around.tell([this.clearButton()], []);
+      return;
+    }
     const beyond = this.choices.failed === null && findFailureBeyondMap(this.view.overview, map);
     if (beyond) {
       this.showBeyondMap(beyond);

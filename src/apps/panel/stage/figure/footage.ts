@@ -1,6 +1,6 @@
 // What the rules that choose a picture know of a film.
 
-import { type Fact, findFact } from '../../../../base/explanation/explanation.ts';
+import { type Fact, type FactOf, findFact } from '../../../../base/explanation/explanation.ts';
 import type { Box, Votes } from '../../../../output/diagram/diagram.ts';
 import type { SystemView } from '../../../../output/editor-api/system-view.ts';
 import type { PlayedRun, TopologyView } from '../../../../output/editor-api/view-model.ts';
@@ -35,11 +35,26 @@ export function findVotes(film: Footage): Votes | undefined {
   const lack = findFact(film.account.explanation?.facts ?? [], 'too-few');
   const names = new Set(lack?.nodes);
   const voters = film.topology.nodes.flatMap(({ name }, node) => (names.has(name) ? node : []));
+  if (lack?.weights && voters.length === names.size) return { voters, weights: weighVoters(film, lack, voters), needed: lack.needed };
   if (lack?.unit === 'nodes' && voters.length === lack.total) return { voters, needed: lack.needed };
   return (film.quorums.find(({ votes }) => `${votes.voters}` === `${voters}`) ?? findQuorum(film))?.votes;
 }
 
-const linkKinds: readonly Fact['kind'][] = ['no-path', 'dead-route', 'no-carrier', 'disconnected', 'too-far', 'connected-share', 'one-way'];
+function weighVoters({ topology }: Footage, { nodes = [], weights = [] }: FactOf<'too-few'>, voters: readonly number[]): number[] {
+  const byName = new Map(nodes.map((name, at) => [name, weights[at]]));
+  return voters.map((node) => byName.get(topology.nodes[node]?.name ?? '') ?? 0);
+}
+
+const linkKinds: readonly Fact['kind'][] = [
+  'no-path',
+  'wrong-side',
+  'dead-route',
+  'no-carrier',
+  'disconnected',
+  'too-far',
+  'connected-share',
+  'one-way',
+];
 
 /** Whether the words blame single links, or the shape of the declared ones. */
 export function isAboutLinks({ account: { explanation }, topology }: Footage): boolean {

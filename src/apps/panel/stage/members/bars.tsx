@@ -40,11 +40,18 @@ function drawBar(scene: Scene, side: Side, at: number): VNode {
         <tspan class={isMet ? look || '' : 'bad'}>{needs}</tspan>
       </text>
       {columns.map((column) => (
-        <rect class={classes('cell', column.rank === ranks.counts ? look : 'is-absent')} {...toCell(column.x, column.width)} />
+        <rect
+          class={classes('cell', column.rank === ranks.counts ? look : lookOfAbsent(scene, column))}
+          {...toCell(column.x, column.width)}
+        />
       ))}
       {at === 0 && needed !== undefined && drawMark(scene, columns, side, x + indent + measure(has + needs, `600 ${size}px`))}
     </g>
   );
+}
+
+function lookOfAbsent({ moment, needed }: Scene, { members }: Column): string {
+  return needed === undefined && members.every(({ node }) => moment.faults.conditionOf(node) === 'byzantine') ? 'byzantine' : 'is-absent';
 }
 
 function toCell(x: number, width: number): Record<string, number> {
@@ -68,17 +75,23 @@ interface Title {
 
 /** The fullest first. */
 function listTitles(scene: Scene, side: Side): Title[] {
-  const { film, roster, sides, needed } = scene;
-  const { noun, total, box } = roster;
+  const { roster, sides, needed } = scene;
+  const { noun, total } = roster;
   if (side.parts > 1) return [{ has: `${formatCount(side.parts)} more parts`, needs: '' }];
   const { weight, predicate } = describeSide(scene, side);
   const [part, least] = formatTally(roster, weight, needed ?? -1);
   const amount = noun ? part : `${part} of ${formatCount(total)}`;
   const whole = [amount, noun && `of the ${noun}`, predicate].filter(Boolean).join(' ');
-  const isOneOfMany = box && sides.length === 1 && (film.playback?.diagram.boxes.length ?? 0) > 1;
-  const plain = [...(isOneOfMany ? [`${box.name}: ${whole}`] : []), whole, amount];
+  const owner = sides.length === 1 && roster.nodes.length > roster.counted.size ? nameCounted(scene) : undefined;
+  const plain = [...(owner ? [`${owner}: ${whole}`] : []), whole, amount];
   const withNeeds = needed === undefined ? [] : plain.map((has) => ({ has: `${has}, `, needs: `needs ${least}` }));
   return [...withNeeds, ...[...plain, part].map((has) => ({ has, needs: '' }))];
+}
+
+/** Their role, or else their deployment or service. */
+function nameCounted({ film, roster }: Scene): string | undefined {
+  const [role, other] = new Set(Array.from(roster.counted.keys(), (node) => film.topology.nodes[node]?.role));
+  return other === undefined && role !== undefined ? role : roster.box?.name;
 }
 
 function formatTally({ noun, total }: Roster, weight: number, needed: number): [has: string, needs: string] {
@@ -95,7 +108,7 @@ function describeSide({ moment, roster, sides, needed }: Scene, side: Side): { r
   const agree = (weight: number, one: string, several: string): string => (roster.noun || weight === 1 ? one : several);
   if (needed === undefined && lying > 0) return { weight: lying, predicate: `${agree(lying, 'is', 'are')} Byzantine` };
   const { weight } = side;
-  const areSomeSilent = conditions.some(({ condition }) => silent.includes(condition));
+  const areSomeSilent = roster.absent.size > 0 || conditions.some(({ condition }) => silent.includes(condition));
   return { weight, predicate: areSomeSilent ? agree(weight, 'works', 'work') : agree(weight, 'is up', 'are up') };
 }
 

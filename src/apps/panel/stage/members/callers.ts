@@ -2,69 +2,108 @@
 
 import { findFact } from '../../../../base/explanation/explanation.ts';
 import { groupBy } from '../../../../base/group-by.ts';
-import { nameNodes } from '../../../../output/editor-api/band-words.ts';
+import { nodeLabel } from '../../../../base/node-label.ts';
+import { counted, formatCount } from '../../../../base/units.ts';
+import { countSteps, type ServedRow } from '../../../../execution/simulator/summary/served-rows.ts';
+import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import type { Film } from '../film.ts';
 
 export interface Caller {
   readonly name: string;
+  /** It is empty for calls that come from nowhere. */
   readonly nodes: readonly number[];
   /** Their zone, or -1 unless they share one. */
   readonly zone: number;
-  /** Empty if nothing is known. */
-  readonly fate: string;
-  readonly look: 'bad' | 'good' | 'plain';
+  /** The fullest version first. It is empty if nothing is known. */
+  readonly fates: readonly string[];
+  readonly look: 'bad' | 'warn' | 'good' | 'plain';
   /** The only nodes that it calls, if a fact names them. */
   readonly targets: readonly number[];
 }
 
-const maxCallers = 4;
-
-/** One for each zone, the hurt ones first. A caller that the words name stands alone. */
-export function listCallers(film: Film): Caller[] {
-  const { topology, account } = film;
-  const { nodes } = topology;
-  const all = [...nodes.keys()].filter((node) => nodes[node]?.isCaller);
-  if (all.length === nodes.length) return [];
-  const groups = groupBy(all, (node) => (account.named.has(node) ? `node ${node}` : `zone ${nodes[node]?.zone}`));
-  const callers = Array.from(groups.values(), (own) => describeCaller(film, own));
-  callers.sort((a, b) => Number(b.look === 'bad') - Number(a.look === 'bad'));
-  if (callers.length <= maxCallers) return callers;
-  const rest = callers.slice(maxCallers - 1).flatMap((caller) => caller.nodes);
-  return [...callers.slice(0, maxCallers - 1), describeCaller(film, rest)];
+/** Some callers, with their calls if it is a run. */
+interface Party {
+  readonly nodes: readonly number[];
+  readonly rows: readonly ServedRow[];
 }
 
-function describeCaller(film: Film, nodes: readonly number[]): Caller {
+type Fate = Pick<Caller, 'fates' | 'look'>;
+
+const maxCallers = 3;
+const minHurtShare = 0.02;
+const unknown: Fate = { fates: [], look: 'plain' };
+
+/** One for each zone, the hurt ones first. */
+export function listCallers(film: Film): Caller[] {
+  const parties = listParties(film).map((party) => ({ party, caller: describeCaller(film, party) }));
+  const weigh = ({ party, caller }: (typeof parties)[number]): number =>
+    Number(caller.look === 'bad') + countSteps(party.rows.flatMap(({ steps }) => steps)).failed;
+  parties.sort((a, b) => weigh(b) - weigh(a));
+  if (parties.length <= maxCallers) return parties.map(({ caller }) => caller);
+  const rest = parties.splice(maxCallers - 1).map(({ party }) => party);
+  const others = describeCaller(film, { nodes: rest.flatMap(({ nodes }) => nodes), rows: rest.flatMap(({ rows }) => rows) });
+  return [...parties.map(({ caller }) => caller), { ...others, name: 'others' }];
+}
+
+function listParties({ topology: { nodes }, account, run: { summary } }: Film): Party[] {
+  const all = summary?.seed === undefined ? (summary?.served?.rows ?? []) : [];
+  const ofSubject = all.filter(({ name }) => name === account.explanation?.subject.name);
+  const byPlace = groupBy(ofSubject.length > 0 ? ofSubject : all, ({ zone, callers, name }) => zone ?? (callers.join() || name));
+  const measured = Array.from(byPlace.values(), (rows) => ({ nodes: [...new Set(rows.flatMap(({ callers }) => callers))], rows }));
+  if (measured.length > 0) return measured;
+  const callers = [...nodes.keys()].filter((node) => nodes[node]?.isCaller);
+  if (callers.length === nodes.length) return [];
+  // A caller that the words name stands alone.
+  const groups = groupBy(callers, (node) => (account.named.has(node) ? `node ${node}` : `zone ${nodes[node]?.zone}`));
+  return Array.from(groups.values(), (own) => ({ nodes: own, rows: [] }));
+}
+
+function describeCaller(film: Film, party: Party): Caller {
   const { topology, account } = film;
-  const zones = new Set(nodes.map((node) => topology.nodes[node]?.zone ?? -1));
-  const names = nodes.flatMap((node) => [topology.nodes[node]?.name, topology.nodes[node]?.group]);
+  const { nodes, rows } = party;
+  const listNames = (node: number): string[] => [topology.nodes[node]?.name ?? '', topology.nodes[node]?.group ?? ''];
+  const [zone = -1, ...otherZones] = new Set(nodes.map((node) => topology.nodes[node]?.zone ?? -1));
+  const names = nodes.flatMap(listNames);
   const told = findFact(account.explanation?.facts ?? [], 'targets');
-  const isTarget = (node: number): boolean =>
-    [topology.nodes[node]?.name, topology.nodes[node]?.group].some((name) => told?.names.includes(name ?? ''));
+  const targets = told && names.includes(told.from) ? told.names : [];
   return {
-    name: nameCallers(film, nodes),
+    name: nameCallers(topology, party),
     nodes,
-    zone: zones.size === 1 ? ([...zones][0] as number) : -1,
-    targets: told && names.includes(told.from) ? [...topology.nodes.keys()].filter(isTarget) : [],
-    ...predictFate(film, names),
+    zone: otherZones.length === 0 ? zone : -1,
+    targets: [...topology.nodes.keys()].filter((node) => listNames(node).some((name) => targets.includes(name))),
+    ...(rows.length > 0 ? countCalls(rows) : predictFate(film, names)),
   };
 }
 
-function nameCallers({ topology }: Film, nodes: readonly number[]): string {
-  const { group } = topology.nodes[nodes[0] as number] ?? {};
-  const isWholeGroup = `${topology.nodes.flatMap((node, at) => (node.group === group ? at : []))}` === `${nodes}`;
-  return isWholeGroup
-    ? (group ?? '')
-    : nameNodes(nodes, { ...topology, zones: [], nodes: topology.nodes.map((node) => ({ ...node, zone: -1 })) }).replaceAll('`', '');
+function nameCallers(topology: TopologyView, { nodes, rows: [row] }: Party): string {
+  const own = nodes.flatMap((node) => topology.nodes[node] ?? []);
+  const [first] = own;
+  if (!first) return row?.name || 'others';
+  if (own.length === 1) return nodeLabel(first.name);
+  const zone = own.every((node) => node.zone === first.zone) ? topology.zones[first.zone]?.name : undefined;
+  const groups = new Set(own.map(({ group }) => group));
+  return `${groups.size === 1 ? first.group : 'callers'}${zone === undefined ? '' : ` in ${zone}`}`;
 }
 
-function predictFate(
-  { account: { explanation }, isPredicted }: Film,
-  names: readonly (string | undefined)[],
-): Pick<Caller, 'fate' | 'look'> {
-  if (!explanation || !isPredicted) return { fate: '', look: 'plain' };
-  const { subject, outcome, asides = [] } = explanation;
-  const hurt = subject.kind === 'caller' ? [subject.name, ...(subject.on ?? [])] : (findFact(asides, 'callers')?.clients ?? []);
-  if (!hurt.some((name) => names.includes(name))) return { fate: '', look: 'plain' };
-  const isCertain = subject.kind === 'caller' || (outcome.kind === 'harmed' && outcome.isCertain && outcome.outcomes.includes('stops'));
-  return { fate: isCertain ? 'gets no answer' : 'is at risk', look: 'bad' };
+/** Over the whole run. */
+function countCalls(rows: readonly ServedRow[]): Fate {
+  const { late, failed, total } = countSteps(rows.flatMap(({ steps }) => steps));
+  if (total === 0) return unknown;
+  const ofAll = (count: number, words: string): string[] => [
+    `${formatCount(count)} of ${counted(total, 'call')} ${words}`,
+    `${formatCount(count)} of ${formatCount(total)} ${words}`,
+    `${formatCount(count)} ${words}`,
+  ];
+  if (failed > 0) return { fates: ofAll(failed, failed === 1 ? 'fails' : 'fail'), look: failed < minHurtShare * total ? 'warn' : 'bad' };
+  return late > 0 ? { fates: ofAll(late, 'late'), look: 'warn' } : { fates: ofAll(total, 'answered'), look: 'good' };
+}
+
+function predictFate({ account: { explanation }, isPredicted }: Film, names: readonly string[]): Fate {
+  if (!explanation || !isPredicted) return unknown;
+  const { subject, outcome, facts, asides = [] } = explanation;
+  const isOfCaller = subject.kind === 'caller';
+  const hurt = isOfCaller ? facts.flatMap((fact) => ('from' in fact ? fact.from : [])) : (findFact(asides, 'callers')?.clients ?? []);
+  if (!hurt.some((name) => names.includes(`${name}`))) return unknown;
+  const isCertain = isOfCaller || (outcome.kind === 'harmed' && outcome.isCertain && outcome.outcomes.includes('stops'));
+  return { fates: isCertain ? ['gets no answer', 'no answer'] : ['is at risk'], look: 'bad' };
 }

@@ -92,10 +92,8 @@ function fitPill(scene: Scene, caller: Caller, room: number, whole: number): Pil
   const columns = listCalled(scene, caller);
   const marks = (scene.marks.get(`caller ${caller.name}`)?.length ?? 0) * markSize;
   const inner = room - marks - 28;
-  const fate =
-    [caller.fate, caller.fate.split(' ')[0] ?? ''].find(
-      (text) => measure(text) + Math.min(70, measure(caller.name, fonts.strong)) < inner,
-    ) ?? '';
+  const leastName = Math.min(90, measure(caller.name, fonts.strong));
+  const fate = caller.fates.find((text) => leastName + measure(text) <= inner) ?? '';
   const name = shorten(caller.name, inner - measure(fate), fonts.strong);
   const span = columns.length > 0 ? findSpan(columns) : { x: 0, width: whole };
   return { caller, columns, name, fate, width: marks + 28 + measure(name, fonts.strong) + measure(fate), x: span.x + span.width / 2 };
@@ -103,7 +101,7 @@ function fitPill(scene: Scene, caller: Caller, room: number, whole: number): Pil
 
 /** Those of its targets, or else of its zone, or else of its side. */
 function listCalled({ columns, sides, roster, moment }: Scene, { nodes, zone, targets }: Caller): Column[] {
-  const isSplit = moment.faults.sides.length > 0;
+  const isSplit = nodes.some((node) => moment.faults.conditionOf(node) !== 'crash') && moment.faults.parts.length > 1;
   const near = columns.filter(({ side }) => !isSplit || nodes.some((node) => sides[side]?.nodes.has(node)));
   const called = near.filter(({ members }) => members.some(({ node }) => targets.includes(node)));
   if (targets.length > 0) return called;
@@ -114,11 +112,11 @@ function listCalled({ columns, sides, roster, moment }: Scene, { nodes, zone, ta
   return near.some(isInZone) ? near.filter(isInZone) : near;
 }
 
-function drawPill({ film, moment, marks, choose, columns: all }: Scene, { caller, columns, name, fate, width, x }: Pill): VNode {
-  const [node = 0] = caller.nodes;
-  const condition = moment.faults.conditionOf(node);
+function drawPill({ moment, marks, choose, columns: all }: Scene, { caller, columns, name, fate, width, x }: Pill): VNode {
+  const [node = -1] = caller.nodes;
+  const condition = caller.nodes.length === 1 ? moment.faults.conditionOf(node) : undefined;
   const state = { condition, leads: false, camp: -1, isStranded: columns.length === 0, labels: [] };
-  const label = [describeNode(film.topology.nodes[node]?.name ?? '', state), caller.fate].filter(Boolean).join(', ');
+  const label = [describeNode(caller.name, state), caller.fates[0]].filter(Boolean).join(', ');
   const numbers = marks.get(`caller ${caller.name}`) ?? [];
   const span = findSpan(columns.length > 0 ? columns : all);
   const top = callerHeight - pillHeight - 2;
@@ -127,11 +125,11 @@ function drawPill({ film, moment, marks, choose, columns: all }: Scene, { caller
   const textX = left + 11 + numbers.length * markSize;
   const tip = { x: Math.max(span.x + 8, Math.min(x, span.x + span.width - 8)), y: columns.length > 1 ? 11 : 4 };
   return (
-    <g key={node} class={classes('stage-node caller', caller.look, condition)} {...ofFacts(numbers)}>
+    <g key={caller.name} class={classes('stage-node caller', caller.look, condition)} {...ofFacts(numbers)}>
       {columns.length > 1 && <path class="thread plain" d={`M${span.x + 2} 3v6H${span.x + span.width - 2}v-6`} />}
       <Arrow curve={straight({ x, y: top }, tip)} ink={caller.look} width={2} />
       {columns.length === 0 && drawCut(x, top / 2 + 4, 8)}
-      <g {...asButton(label, { kind: 'node', node }, choose)}>
+      <g {...(caller.nodes.length === 1 && asButton(label, { kind: 'node', node }, choose))}>
         <rect class="body" x={left} y={top} width={width} height={pillHeight} rx={pillHeight / 2} />
         <title>{label}</title>
       </g>

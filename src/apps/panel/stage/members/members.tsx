@@ -22,6 +22,8 @@ import { drawTiles } from './tiles.tsx';
 
 const headHeight = 88;
 const minTileHeight = 90;
+/** More groups that the bar doesn't count would take the room of those that it does. */
+const maxUncounted = 3;
 
 export function Members(props: PictureProps): VNode {
   const { film, moment, timeMs, size, view, selected, choose } = props;
@@ -37,7 +39,10 @@ export function Members(props: PictureProps): VNode {
   const height = Math.min(room.height - headHeight - below, view.k * Math.max(230, 36 * roster.nodes.length));
   const columns = useMemo(() => {
     const measureTitle = (stack: Stack): number => Math.min(150, measure(nameStack(film, roster, stack), fonts.strong) + 4);
-    return layOutColumns(listMembers(roster, sides, faults), { width: room.width, height, named: roster.named, measureTitle });
+    const members = listMembers(roster, sides, faults);
+    const uncounted = members.flatMap(({ rank, group }) => (rank === ranks.uncounted && group) || []);
+    const named = new Set([...roster.named, ...(new Set(uncounted).size <= maxUncounted ? uncounted : [])]);
+    return layOutColumns(members, { width: room.width, height, named, measureTitle });
   }, [sides, room.width, height]);
   const needed = agrees && isCountDecisive(props, roster, sides) ? roster.needed : undefined;
   return useMemo(() => {
@@ -99,7 +104,8 @@ function drawHead({ film, moment, roster, columns, marks, choose }: Scene, colum
   const name = shorten(whole, width - indent, fonts.strong);
   const isPart = columns.some((other) => other !== column && other.side === side && other.rank !== ranks.uncounted);
   const share = roster.noun && rank !== ranks.uncounted && isPart ? formatWeight(roster, weight) : '';
-  const state = condition ? bandWords[condition] : '';
+  const isAbsent = members.every(({ node }) => roster.absent.has(node));
+  const state = condition ? bandWords[condition] : (isAbsent && "doesn't count") || '';
   const nameEnd = indent + measure(name, fonts.strong) + 6;
   const more = [[share, state].filter(Boolean).join(', '), share, state].find((text) => text && nameEnd + measure(text) <= width) ?? '';
   const target = group === null ? null : roster.groups.get(members[0]?.node ?? -1)?.target;

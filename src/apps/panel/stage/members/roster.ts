@@ -27,6 +27,8 @@ export interface Roster {
   readonly groups: ReadonlyMap<number, Group | undefined>;
   /** The names in the headline and the facts. */
   readonly named: ReadonlySet<string>;
+  /** The members that a step of a change keeps from working. */
+  readonly absent: ReadonlySet<number>;
   /** Two that share too few members, or none. */
   readonly quorums: readonly ReadonlySet<number>[];
 }
@@ -43,11 +45,13 @@ function buildRoster(film: Footage): Roster {
   const box = findDeployment(film, votes);
   const quorums = listQuorums(film);
   const all = [...topology.nodes.keys()];
-  const serving = all.filter((node) => !topology.nodes[node]?.isCaller);
+  const callers = listOnlyCallers(film);
+  const serving = all.filter((node) => !callers.has(node));
   const nodes = serving.length > 0 ? serving : all;
   const voters = votes?.voters ?? box?.nodes ?? nodes;
   const weigh = (node: number, at: number): number => (votes ? votes.weights?.[at] : box && topology.nodes[node]?.weight) ?? 1;
   const counted = new Map(voters.map((node, at) => [node, weigh(node, at)]));
+  const absent = account.explanation?.facts.flatMap((fact) => (fact.kind === 'absent' ? fact.names : [])) ?? [];
   const named = new Set([
     ...(account.explanation?.trigger.faults.flatMap(({ names }) => names) ?? []),
     ...account.facts.flatMap(({ names }) => names),
@@ -62,8 +66,16 @@ function buildRoster(film: Footage): Roster {
     box,
     groups: groupNodes(topology, counted, named),
     named,
+    absent: new Set(all.filter((node) => absent.includes(topology.nodes[node]?.name ?? ''))),
     quorums,
   };
+}
+
+/** A scenario can call from nodes that have no workload. */
+function listOnlyCallers({ topology, run: { summary, playback } }: Footage): Set<number> {
+  const drawn = new Set(playback?.diagram.boxes.flatMap(({ nodes }) => nodes));
+  const measured = summary?.served?.rows.flatMap(({ callers }) => callers.filter((node) => playback && !drawn.has(node))) ?? [];
+  return new Set([...topology.nodes.flatMap(({ isCaller }, node) => (isCaller ? node : [])), ...measured]);
 }
 
 function findDeployment(film: Footage, votes: Votes | undefined): Box | undefined {
@@ -94,8 +106,10 @@ function groupNodes(topology: TopologyView, counted: ReadonlyMap<number, number>
     ...(namedZone >= 0 ? [groupByZone(topology, listOuterZones(topology, namedZone).length)] : []),
     ...[groupByZone(topology, Infinity), groupByDomain(topology, domains[0]?.kind)].filter(divides),
   ];
+  const votingGroups = new Set(voters.map((node) => nodes[node]?.group));
   const findGroup = (node: number): Group | undefined => {
     const { role, group = '' } = nodes[node] ?? {};
+    if (!counted.has(node) && role === undefined && votingGroups.has(group)) return { name: 'no vote', target: null };
     return chosen && counted.has(node) ? chosen(node) : { name: role ?? group, target: null };
   };
   return new Map(nodes.map((_, node) => [node, findGroup(node)]));

@@ -42,7 +42,9 @@ function findPlace({ roster, sides, columns, callers, moment }: Omit<Scene, 'mar
     const side = sides.findLastIndex(({ weight }) => Math.abs(weight / roster.total - fact.left / fact.total) < 1e-6);
     return `side ${Math.max(0, side)}`;
   }
-  const caller = callers.find((each) => each.nodes.includes(nodes[0] ?? -1) || each.name === names[0]);
+  const caller = callers.find(
+    (each) => nodes.some((node) => each.nodes.includes(node) && !roster.counted.has(node)) || each.name === names[0],
+  );
   if (caller) return `caller ${caller.name}`;
   const whole = columns.find(({ members }) => members.length === nodes.length && members.every(({ node }) => nodes.includes(node)));
   const column = whole ?? columns.find(({ group }) => names.includes(group ?? ''));

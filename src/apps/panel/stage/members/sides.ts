@@ -23,9 +23,10 @@ const uncountedShare = 0.6;
 const maxMoments = 40;
 
 /** The heaviest first. A part without counted members is no side. */
-export function listSides({ counted }: Roster, faults: Faults): Side[] {
+export function listSides(roster: Roster, faults: Faults): Side[] {
+  const { counted } = roster;
   const weigh = (nodes: readonly number[]): number =>
-    nodes.reduce((sum, node) => sum + (works(faults, node) ? (counted.get(node) ?? 0) : 0), 0);
+    nodes.reduce((sum, node) => sum + (works(roster, faults, node) ? (counted.get(node) ?? 0) : 0), 0);
   const divided = faults.sides.length > 0 && faults.parts.length <= faults.sides.length ? faults.sides : faults.parts;
   const parts = divided.filter((part) => part.some((node) => counted.has(node)));
   if (parts.length === 0) return [{ nodes: new Set(), weight: 0, parts: 1 }];
@@ -52,16 +53,17 @@ export function listMembers(roster: Roster, sides: readonly Side[], faults: Faul
   }));
 }
 
-function findRank({ counted, quorums: [first, second] }: Roster, faults: Faults, node: number): number {
+function findRank(roster: Roster, faults: Faults, node: number): number {
+  const [first, second] = roster.quorums;
   if (first && second && (first.has(node) || second.has(node))) return ranks.counts + Number(second.has(node)) - Number(first.has(node));
-  if (!counted.get(node)) return ranks.uncounted;
+  if (!roster.counted.get(node)) return ranks.uncounted;
   if (faults.conditionOf(node) === 'crash') return ranks.down;
-  return works(faults, node) && !first ? ranks.counts : ranks.faulty;
+  return works(roster, faults, node) && !first ? ranks.counts : ranks.faulty;
 }
 
-function works(faults: Faults, node: number): boolean {
+function works({ absent }: Roster, faults: Faults, node: number): boolean {
   const condition = faults.conditionOf(node);
-  return condition !== 'crash' && !silent.includes(condition);
+  return condition !== 'crash' && !silent.includes(condition) && !absent.has(node);
 }
 
 /** False if the words count other members than the faults leave, for example because some lack what they need. */
