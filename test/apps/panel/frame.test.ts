@@ -116,7 +116,7 @@ describe.runIf(hasBrowser)('the first screen', () => {
     expect(await styleOf('.stage-link', '--glow')).not.toBe('');
     expect(await styleOf('.halo', '--glow')).toBe('');
     await moveCursor(5);
-    expect(await texts('.tally')).toEqual(['6 of 7, needs 5']);
+    expect(await texts('.stage-node.crash')).toHaveLength(1);
     await moveCursor(0);
     await node(4).click({ modifiers: ['Control'] });
     expect((await lastPosted('mark')).range).toMatchObject({ line: 2, character: 2 });

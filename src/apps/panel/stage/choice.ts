@@ -52,7 +52,8 @@ function listGeneral(film: Footage): PictureName[] {
   const boxes = run.playback?.diagram.boxes ?? [];
   const ofComponents: PictureName[] = run.playback && hasCards(run.playback.diagram) ? ['Services'] : [];
   if (topology.nodes.length === 0) return run.playback ? ['Services'] : ['Members'];
-  const hasShape = !isCrowded(topology) && ((topology.links.length > 0 && !isGroupedByZone(topology)) || isAboutLinks(film));
+  const hasShape =
+    !isCrowded(topology) && ((topology.links.length > 0 && !isGroupedByZone(topology)) || isAboutLinks(film) || film.pointers !== null);
   const ofNodes: PictureName[] = hasShape ? ['Network', 'Members'] : ['Members'];
   // A service that only stands for one protocol, as the probe of a replay does, adds nothing to its nodes.
   const [first, second, ...others] = boxes.toSorted((a, b) => Number(b.isService) - Number(a.isService));

@@ -1,4 +1,4 @@
-// How each quorum that a fact counts stands in each part of the network.
+// How each quorum stands in each part of the network.
 
 import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { Account } from './account.ts';
@@ -25,6 +25,12 @@ const maxQuorums = 3;
 const maxParts = 3;
 const countingKinds: readonly Fact['kind'][] = ['too-few', 'quorum-lost', 'quorum-split', 'quorum-away', 'no-quorum', 'no-side'];
 
+/** A tally needs a fact that counts the same quorum. */
+export function listToldStandings(film: Film, timeMs: number): Standing[] {
+  const all = listStandings(film, timeMs);
+  return all.filter(({ name }) => all.some((other) => other.name === name && other.facts.length > 0));
+}
+
 export function listStandings(film: Film, timeMs: number): Standing[] {
   const { faults } = film.momentAt(timeMs);
   // Nobody relays in a mesh, so after a cut each node reaches other voters.
@@ -37,13 +43,12 @@ export function listStandings(film: Film, timeMs: number): Standing[] {
     const parts = faults.parts
       .map((part) => ({ part, nodes: part.filter((node) => working.has(node)) }))
       .filter(({ nodes }) => nodes.length > 0);
-    const standings = parts.slice(0, maxParts).map(({ part, nodes }, at): Standing => {
+    return parts.slice(0, maxParts).map(({ part, nodes }, at): Standing => {
       const own = new Set(nodes);
       const facts = findCountingFacts(film, name, part, at === 0);
       const count = countVotes(votes, (node) => own.has(node));
       return { name, part, nodes, count, facts, isUp: tone === 'ok', isMinor: at > 0 && facts.length === 0 && !count.isMet };
     });
-    return standings.some(({ facts }) => facts.length > 0) ? standings : [];
   });
 }
 

@@ -1,4 +1,4 @@
-// The pictures of services and places in Chromium, 600 pixels wide, with the data of the real server.
+// The pictures of services in Chromium, 600 pixels wide, with the data of the real server.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -81,7 +81,8 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
   test('a prediction draws a pause as a pause', async () => {
     await showSystem('paused', storm);
     expect(await page.locator('h1').innerText()).toContain('pause');
-    expect(await page.locator('.stage-status').innerText()).toContain('are paused');
+    await page.getByRole('button', { name: 'Members', exact: true }).click();
+    expect((await page.locator('.column-head').allTextContents()).join()).toContain('paused');
   });
 
   test('a prediction ends with the missed goal, and opens on its store and the standby', async () => {
@@ -98,9 +99,8 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
     await box('Basket').waitFor();
     await expectTidy();
     await page.setViewportSize({ ...screen, width: 460 });
-    await page.getByRole('button', { name: 'Places' }).click();
+    await page.getByRole('button', { name: 'Members', exact: true }).click();
     await box('east, a zone: down').waitFor();
-    await box('west, a zone: up').waitFor();
     await expectTidy();
     await page.setViewportSize(screen);
   });
@@ -140,12 +140,13 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
     await showSystem('web3', reported('web3'));
     await page.getByRole('button', { name: 'What if' }).click();
     expect((await steps())[0]).toMatch(/^0:00 operator foundation turns Byzantine/);
-    await box('foundation, 38% of the votes').waitFor();
-    expect(await page.locator('.stage').textContent()).toContain('2 of 5 votes Byzantine');
+    await page.getByRole('button', { name: 'Members', exact: true }).click();
+    await box('foundation, a domain: Byzantine').waitFor();
     await expectTidy();
     await showReplay('web3-run', reported('web3'));
-    await page.getByRole('button', { name: 'Places' }).click();
-    expect(await page.locator('.stage').textContent()).toContain('38% of the stake Byzantine');
+    await page.getByRole('button', { name: 'Members', exact: true }).click();
+    expect(await page.locator('.stage .heading').textContent()).toMatch(/38% of the stake is Byzantine/);
+    await page.getByRole('button', { name: 'Services' }).click();
     expect(await box('ledger').getAttribute('aria-label')).toMatch(/("[^"]+"): validator\[\d\].*(?!\1)"[^"]+": validator\[\d\]/);
     await expectTidy();
   });
@@ -210,13 +211,16 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
     await page.setViewportSize(screen);
   });
 
-  test("the README's shop has the same places in its prediction and its run, and only its cause is solid", async () => {
+  test("the README's shop has the same cards and members in its prediction and its run, and only its cause is solid", async () => {
     for (const show of [showSystem, showReplay]) {
       await show('shop', shop);
-      expect(await namesOf('.card.bad')).toEqual(['Checkout', 'db', 'Etcd']);
+      expect(await namesOf('.card.bad')).toEqual(['Checkout', 'Etcd', 'db']);
       expect(await namesOf('.origin')).toEqual(['Etcd']);
       expect(await box('db').getAttribute('aria-label')).toMatch(/down \(needs etcd\)$/i);
-      expect(await page.locator('.crash .tile-name').allTextContents()).toEqual(['api[0]', 'api[3]', 'pg[0]', 'etcd[0]', 'etcd[1]']);
+      await page.getByRole('button', { name: 'Members', exact: true }).click();
+      const down = (await page.locator('.tile.crash title').allTextContents()).map((title: string) => title.split(':')[0]);
+      expect(down).toEqual(['api[0]', 'api[3]', 'pg[0]', 'etcd[0]', 'etcd[1]']);
+      await page.getByRole('button', { name: 'Services' }).click();
     }
   });
 
@@ -241,7 +245,7 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
 
   test.each(realisticSystems(root))('no label of the broken twin of $name is clipped or overlaps', async ({ name, broken }) => {
     await showSystem(name, broken);
-    const harm = page.locator('.card.origin, .stage-status .bad').first();
+    const harm = page.locator('.card.origin, .heading .bad, .tile.byzantine').first();
     const { y, height } = await harm.boundingBox();
     expect(y + height).toBeLessThan(screen.height);
     expect(await page.locator('.walkthrough li', { hasText: 'must survive' }).count()).toBeGreaterThan(0);

@@ -36,16 +36,13 @@ describe.runIf(hasBrowser)('the first picture of', () => {
   }
 
   test('a partition has the votes and the failed calls of each side', async () => {
-    const { scene } = await play('sides', partition);
-    expect(await read('.side .tally')).toEqual(['2 of 5, needs 3', '3 of 5, needs 3']);
-    const texts = (await read('.side text')).join('|');
-    const [here, lost, all] = /(\d+) fail here\|(\d+)\|are lost\|app\|(\d+) calls fail/.exec(texts)!.slice(1).map(Number);
-    expect(here! + lost!).toBe(all);
-    expect(await panel.page.locator('h1').innerText()).toContain(`${sum(scene!.failures!.map(({ count }) => count))} of`);
-    expect(texts).toMatch(/server\[[012]\] leads/);
-    expect(await read('.counted-votes .pointer.good')).toHaveLength(2);
+    await play('sides', partition);
+    expect(await read('.heading')).toEqual(['3 of 5, needs 3', '2 of 5, needs 3']);
+    const [, counts] = /(\d+ of \d+) Submit calls fail/.exec(await panel.page.locator('h1').innerText())!;
+    expect(await read('.caller.bad .line')).toEqual(['app', `${counts} calls fail`]);
+    expect((await read('.tile.leader')).join()).toMatch(/server\[[012]\]leads/);
     await slider().press('End');
-    expect(await read('.side .tally')).toEqual(['5 of 5, needs 3', '5 of 5, needs 3']);
+    expect(await read('.heading')).toEqual(['5 of 5 are up, needs 3']);
   });
 
   test('a predicted partition has its sides', async () => {
@@ -53,7 +50,7 @@ describe.runIf(hasBrowser)('the first picture of', () => {
       'halves',
       partition.replace('[5] in [east, ', '[4] in [').replace('run Raft', 'faults F { partition }  run Raft'),
     );
-    expect(await read('.side .tally')).toEqual(['2 of 4, needs 3', '2 of 4, needs 3']);
+    expect(await read('.heading')).toEqual(['2 of 4, needs 3', '2 of 4, needs 3']);
     await panel.expectTidy();
   });
 
@@ -66,11 +63,10 @@ describe.runIf(hasBrowser)('the first picture of', () => {
     await (await tool('accessibility')).expectAccessible(panel.page.mainFrame(), 'light');
   });
 
-  test('a bridge has its roles in the order of their messages, and counts the expected event, also after a fix', async () => {
+  test('a bridge has its roles beside its guardians, and counts the expected event, also after a fix', async () => {
     const minted = (await play('roles', bridge)).verdicts[0]!.measured![0]!.value;
-    expect(await read('.role > text:first-child')).toEqual(['client', 'source', 'guardian', 'target']);
-    expect(await read('.bundle')).toEqual(['Lock', 'Seen', 'Signature']);
-    expect((await read('.role'))[2]).toContain('2 of 4, needs 3acme');
+    expect(await read('.column-head .is-strong')).toEqual(['others', 'acme', 'target', 'source']);
+    expect(await read('.heading')).toEqual(['guardian: 2 of 4 are up, needs 3']);
     expect(await read('.track text')).toEqual(['expected: 12', `stays at ${minted}`]);
     const now = (await play('roles', bridge.replace('k: 3', 'k: 2'))).verdicts[0]!.measured![0]!.value;
     expect(await read('.of-count text')).toEqual(['expected: 12', `previous run: ${minted}`, `now: ${now}`]);
@@ -78,11 +74,11 @@ describe.runIf(hasBrowser)('the first picture of', () => {
 
   test('a fork has what is behind its hashes, and only Byzantine nodes in both quorums', async () => {
     const { digest } = await play('decisions', fork);
-    expect(await read('.branch')).toEqual(['A', 'B'].map((camp) => expect.stringMatching(`^quorum for ${camp}15.*requests: `)));
+    expect(await read('.branch')).toEqual(['A', 'B'].map((camp) => expect.stringMatching(`^decided ${camp}15.*requests: `)));
     expect(await read('.between .stage-node title')).toEqual(['bank[0]: Byzantine', 'bank[1]: Byzantine']);
-    // Without the recording, the run is the same, and no quorum is claimed.
+    // Without the recording, the run is the same, and nobody is said to back both.
     expect((await panel.showScenario('plain', { keepsEvents: false }))!.digest).toBe(digest);
-    expect((await read('.branch'))[0]).toMatch(/^decided A15/);
+    expect((await read('.between')).join()).not.toContain('both');
   });
 
   test('a ring of successors has an arrow to the crashed node, until it is repaired', async () => {

@@ -75,9 +75,9 @@ describe.runIf(hasBrowser)('the panel', () => {
     await panel.expectTidyAtBothWidths();
   });
 
-  test('labels the node that the headline names in a swarm', async () => {
+  test('labels the node that the headline names in a crowd', async () => {
     await showGrowing('line', 'system Long { node p[600]  link line(p)  faults One { crash 1 of p[300] } }');
-    expect(await texts('.stage-frame .title')).toContain('p[300]');
+    expect(await texts('.column-head .is-strong')).toContain('p[300]');
     await panel.expectTidy();
   });
 });

@@ -70,12 +70,16 @@ describe.runIf(hasBrowser)('the stage', () => {
   const slider = () => page.locator('.stage').getByRole('slider', { name: 'Time' });
   const timeMs = async () => Number(await slider().getAttribute('aria-valuenow'));
 
+  const pick = (picture: string) => page.getByRole('button', { name: picture, exact: true }).click();
   const expectTidy = () => panel.expectTidyAtBothWidths();
 
   test('opens during a partition, with the votes of each side, until it heals', async () => {
     await play('split', split);
     expect(await timeMs()).toBeGreaterThan(3000);
-    expect(await page.locator('.tally, .plate .title').allTextContents()).toEqual(['3 of 5, needs 3', 'Raft', '2 of 5']);
+    expect(await page.locator('.heading').allTextContents()).toEqual(['3 of 5, needs 3', '2 of 5, needs 3']);
+    await expectTidy();
+    await (await tool('accessibility')).expectAccessible(page.mainFrame(), 'light');
+    await pick('Network');
     expect(await page.locator('.stage-link.cut').count()).toBe(6);
     await expectTidy();
     await (await tool('accessibility')).expectAccessible(page.mainFrame(), 'light');
@@ -89,8 +93,9 @@ describe.runIf(hasBrowser)('the stage', () => {
       .replace('link mesh(v)', 'link v[0] -- v[1]  link v[1] -- v[2]  link mesh(v[2..4])')
       .replace(/partition\(.*/, 'disconnect(v[1], v[2])');
     await play('bridge', text.replaceAll('Raft', 'Pbft').replace('/raft', '/pbft'));
-    expect(await page.locator('.tally, .plate .title').allTextContents()).toEqual(['3 of 5, needs 4', 'Pbft', '2 of 5']);
     expect(await page.locator('.stage-node.stranded').count()).toBe(2);
+    await pick('Members');
+    expect(await page.locator('.heading').allTextContents()).toEqual(['3 of 5, needs 4', '2 of 5, needs 4']);
   });
 
   test('a run that loses writes opens while two members lead', async () => {
@@ -194,6 +199,7 @@ system Field {
 
   test('in the system view, clicks fail nodes and move none', async () => {
     await panel.showSystem('clicked', split.replace('run Raft', 'timing synchronous(delay: 50ms)  run Raft'));
+    await pick('Network');
     const place = () => page.getByRole('button', { name: /^v\[4\]:/ }).boundingBox();
     const before = await place();
     for (const at of [0, 1, 2]) {
@@ -201,13 +207,23 @@ system Field {
       await panel.settle();
       expect(await place()).toEqual(before);
     }
-    expect(await page.locator('.stage-status').innerText()).toMatch(/^Raft: down \(2 of 5/);
+    expect(await page.locator('.outcome').innerText()).toContain('Raft is down');
     await page.getByRole('button', { name: 'link v[3] to v[4]' }).press('Enter');
     await page.getByRole('menuitem').click();
     expect(await page.evaluate("posted.findLast(({ type }) => type === 'simulate').failure")).toMatchObject({
       crashed: ['v[0]', 'v[1]', 'v[2]'],
       cut: [['v[3]', 'v[4]']],
     });
+    await page.getByRole('button', { name: 'Clear the failures' }).click();
+  });
+
+  test('a member that the keyboard fails keeps the focus, and the bar counts without it', async () => {
+    await panel.showSystem('pressed', split.replace('Split', 'Pressed').replace('run Raft', 'timing synchronous(delay: 50ms)  run Raft'));
+    await pick('Members');
+    await page.getByRole('button', { name: 'v[0]: up' }).press('Enter');
+    await panel.settle();
+    expect(await page.evaluate("document.activeElement.getAttribute('aria-label')")).toMatch(/^v\[0\]: crashed/);
+    expect(await page.locator('.heading').textContent()).toBe('4 of 5 are up, needs 3');
     await page.getByRole('button', { name: 'Clear the failures' }).click();
   });
 

@@ -5,6 +5,7 @@ import type { Box, Votes } from '../../../../output/diagram/diagram.ts';
 import type { SystemView } from '../../../../output/editor-api/system-view.ts';
 import type { PlayedRun, TopologyView } from '../../../../output/editor-api/view-model.ts';
 import type { Account } from '../account.ts';
+import type { Pointers } from '../pointers.ts';
 import type { Fork, Shown } from '../shown.ts';
 import type { Wave } from '../wave.ts';
 
@@ -16,6 +17,7 @@ export interface Footage {
   readonly shown: Shown;
   readonly isPredicted: boolean;
   readonly system: SystemView | undefined;
+  readonly pointers: Pointers | null;
   readonly wave: Wave | null;
   readonly fork: Fork | null;
   readonly previous: Footage | undefined;
@@ -24,10 +26,16 @@ export interface Footage {
 /** Whether a picture explains the headline best, is only offered, or doesn't suit a film. */
 export type Rank = 'leads' | 'follows' | null;
 
-/** The deployment that the words name, or else the only one with a quorum. */
-export function findQuorum({ quorums, account }: Footage): Footage['quorums'][number] | undefined {
+/** The deployment with a quorum that the words name, or that the run is about, or that its faults touch. */
+export function findQuorum({ quorums, account, run }: Footage): Footage['quorums'][number] | undefined {
+  if (quorums.length <= 1) return quorums[0];
   const names = [account.explanation?.subject.name, ...account.facts.flatMap((fact) => fact.names)];
-  return quorums.length === 1 ? quorums[0] : quorums.find(({ name }) => names.includes(name));
+  const faulty = new Set(run.bands.flatMap(({ nodes }) => nodes));
+  return (
+    quorums.find(({ name }) => names.includes(name)) ??
+    quorums.find(({ component }) => component === run.playback?.subject) ??
+    quorums.find(({ nodes }) => nodes.some((node) => faulty.has(node)))
+  );
 }
 
 /** The votes that the words count, or else those of that deployment. */

@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { formatApart, formatCount, formatShare } from '../../../../base/units.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import { silent } from '../faults.ts';
-import { Line } from '../figure/figure.tsx';
+import { fonts, Line } from '../figure/figure.tsx';
 import { classes, measure } from '../page.ts';
 import { asButton } from '../picture.ts';
 import type { Column } from './layout.ts';
@@ -151,13 +151,14 @@ export function drawQuorums({ roster, columns, marks }: Scene): VNode[] {
     const amount = `${formatWeight(roster, weight)} of ${roster.noun ? `the ${roster.noun}` : formatCount(roster.total)}`;
     const own = at === 0 ? numbers : [];
     const indent = 10 + own.length * markSize;
+    const fits = (text: string): boolean => measure(text, fonts.strong) <= width - indent - 6;
     const y = 17 + 27 * at;
     return (
       <g class={`quorum-bar camp-${at}`} {...ofFacts(own)}>
         <rect class="quorum" x={x + 1.5} y={y - 11.5} width={width - 3} height="23" rx="4" />
         <FactMarks numbers={own} x={x + 15} y={y} />
         <Line
-          text={`${at === 0 ? 'a' : 'another'} quorum: ${amount}`}
+          text={[`${at === 0 ? 'a' : 'another'} quorum: ${amount}`, `quorum: ${amount}`].find(fits) ?? amount}
           x={at === 0 ? x + indent : x + width - indent}
           y={y}
           room={width - indent - 6}

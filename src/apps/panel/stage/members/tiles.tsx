@@ -112,12 +112,12 @@ function listRows(scene: Scene, tile: Tile, state: NodeState, isNamed: boolean, 
 }
 
 function listDetails({ film, roster, sides, needed }: Scene, node: number, { leads, condition, labels }: NodeState): string[] {
-  const { role } = film.topology.nodes[node] ?? {};
+  const { role, group } = film.topology.nodes[node] ?? {};
   const own = sides.find(({ nodes }) => nodes.has(node));
   const isInMinority = sides.length > 1 && (own?.weight ?? 0) < (needed ?? 0);
   const isShared = roster.quorums.length > 0 && roster.quorums.every((quorum) => quorum.has(node));
   return [
-    role !== undefined && role !== roster.groups.get(node)?.name ? role : '',
+    role !== undefined && role !== roster.groups.get(node)?.name && role !== group ? role : '',
     leads ? `${isInMinority ? 'still ' : ''}leads` : '',
     isShared ? `${condition === 'byzantine' ? 'can vote ' : ''}in both` : '',
     ...(roster.noun ? [] : labels.map(({ name, text }) => `${name} ${text}`)),

@@ -10,7 +10,7 @@ import { icons, Key } from '../icons.tsx';
 import { Legend } from '../legend.tsx';
 import { classes, prefersStillness } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
-import { listStandings } from '../standings.ts';
+import { listToldStandings } from '../standings.ts';
 import { drawArrows, listArrowKeys } from './arrows.tsx';
 import { drawBacking } from './backing.tsx';
 import { listEvidence } from './evidence.tsx';
@@ -42,7 +42,7 @@ export function Network(props: PictureProps): VNode {
     () => new NetworkLayout({ topology, shape, room: { width: size.width * view.k, height: size.height * view.k } }),
     [shape, size, view.k],
   );
-  const standings = useMemo(() => listStandings(film, timeMs), [faults, film.playback?.situationAt(timeMs)]);
+  const standings = useMemo(() => listToldStandings(film, timeMs), [faults, film.playback?.situationAt(timeMs)]);
   const labels = useMemo(
     () => new NetworkLabels(film, layout, faults, standings, [...newLinks, ...links]),
     [layout, faults, standings.map(({ isUp }) => isUp).join()],
