@@ -11,6 +11,7 @@ import {
 } from '../../../base/units.ts';
 import { type Between, minPlottedNodes } from '../../../theory/graphs/profile.ts';
 import type { BusyLink, TopologyOverview, TopologyUnderFaults } from './system-overview.ts';
+import { hasHubs } from './system-overview.ts';
 
 /** The percentage of failed nodes at which the text compares luck with an attack. */
 const comparedLoss = 20;
@@ -87,11 +88,9 @@ function formatBetween({ least, most }: Between, format: (value: number) => stri
   return least === most ? format(most) : `${format(least)} to ${format(most)}`;
 }
 
-/** Where no node has twice the usual neighbors, only their order would decide which count as hubs. */
 function describePercolation({ percolation: { random, hubs }, neighbors, hasOneWayLinks }: TopologyOverview): string {
   const byLuck = `${formatShareDown(random[comparedLoss]!)} after ${comparedLoss}% fail at random`;
-  const byAttack =
-    neighbors.most < 2 * neighbors.median ? '' : `; ${formatShareDown(hubs[comparedLoss]!)} without the top ${comparedLoss}% of hubs`;
+  const byAttack = hasHubs({ neighbors }) ? `; ${formatShareDown(hubs[comparedLoss]!)} without the top ${comparedLoss}% of hubs` : '';
   return `${byLuck}${byAttack}${hasOneWayLinks ? ', ignoring directions' : ''}`;
 }
 

@@ -20,7 +20,7 @@ export interface Roster {
   readonly total: number;
   /** Set if a threshold decides. */
   readonly needed: number | undefined;
-  /** What the weights stand for, or null if all are equal. */
+  /** What the weights stand for, or null if members are counted. */
   readonly noun: string | null;
   /** The deployment whose members are counted. */
   readonly box: Box | undefined;
@@ -51,6 +51,7 @@ function buildRoster(film: Footage): Roster {
   const voters = votes?.voters ?? box?.nodes ?? nodes;
   const weigh = (node: number, at: number): number => (votes ? votes.weights?.[at] : box && topology.nodes[node]?.weight) ?? 1;
   const counted = new Map(voters.map((node, at) => [node, weigh(node, at)]));
+  const isWeighted = new Set(counted.values()).size > 1 || findFact(account.explanation?.facts ?? [], 'too-few')?.unit === 'weight';
   const absent = account.explanation?.facts.flatMap((fact) => (fact.kind === 'absent' ? fact.names : [])) ?? [];
   const named = new Set([
     ...(account.explanation?.trigger.faults.flatMap(({ names }) => names) ?? []),
@@ -62,7 +63,7 @@ function buildRoster(film: Footage): Roster {
     counted,
     total: [...counted.values()].reduce((sum, weight) => sum + weight, 0),
     needed: votes?.needed,
-    noun: new Set(counted.values()).size > 1 ? (topology.weightName ?? 'weight') : null,
+    noun: isWeighted ? (topology.weightName ?? 'weight') : null,
     box,
     groups: groupNodes(topology, counted, named),
     named,

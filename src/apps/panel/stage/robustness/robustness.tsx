@@ -1,6 +1,7 @@
 // What is left of a network as more and more nodes fail, with its goal, its fault models and its fix.
 
 import type { VNode } from 'preact';
+import { hasHubs } from '../../../../analysis/views/overview/system-overview.ts';
 import { findFact } from '../../../../base/explanation/explanation.ts';
 import { counted, formatRatio, formatShareDown } from '../../../../base/units.ts';
 import { CaptionRoom } from '../captions.ts';
@@ -93,17 +94,18 @@ function findGoal({ system, account }: Film, { place, most }: Plot): Line | null
 }
 
 function listLines({ system }: Film, [first]: readonly ModelOutcome[], { place, most }: Plot): Line[] {
-  const curves = system?.overview.topology?.percolation;
-  if (!curves) return [];
+  if (!system?.overview.topology) return [];
+  const curves = system.overview.topology.percolation;
   const names = { random: 'at random', hubs: 'hubs first' };
   const toLine = (shares: readonly number[], text: string, look: string, labelled: number): Line => {
     const points = shares.slice(0, most + 1).map((share, percent) => place(percent / 100, share));
     return { text, look, points, point: points[Math.floor(labelled * (points.length - 1))]! };
   };
   const kind = (first?.mean ?? null) === null ? 'hubs' : 'random';
-  const fixed = system.overview.headline.fix?.percolation?.[kind];
+  const showsHubs = hasHubs(system.overview.topology);
+  const fixed = (showsHubs || kind === 'random') && system.overview.headline.fix?.percolation?.[kind];
   return [
-    toLine(curves.hubs, names.hubs, 'bad', 0.5),
+    ...(showsHubs ? [toLine(curves.hubs, names.hubs, 'bad', 0.5)] : []),
     toLine(curves.random, names.random, 'hue-0', 0.9),
     ...(fixed ? [toLine(fixed, `${names[kind]}, with the fix`, 'good', 0.65)] : []),
   ];
