@@ -13,7 +13,7 @@ const rowHeight = 64;
 export function buildServedFigure({ served, picture }: RunSummary): HTMLElement[] {
   if (picture?.kind !== 'timeline') return [];
   const { duration, strips, faults, events } = picture;
-  const lanes = listOutageLanes(strips);
+  const lanes = listOutageLanes(strips, true);
   if (!served && lanes.length === 0) return [];
   const marks = events.map(({ time, text }): Mark => ({ kind: 'event', timeMs: time / 1e6, text }));
   const figure = h('div', { class: 'run-served' });

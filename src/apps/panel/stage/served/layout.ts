@@ -32,6 +32,7 @@ export interface Rows {
 
 const leastPitch = 40;
 const mostPitch = 150;
+const lonePitch = 240;
 const gap = 16;
 
 /** @param marks the most facts that one row has. */
@@ -61,7 +62,9 @@ export function placeColumns(
 export function placeRows(callers: number, runs: number, room: number, zoom: number): Rows {
   const lead = runs > 1 ? 20 : 3;
   const least = runs > 1 ? leastPitch - 4 : leastPitch;
-  const pitch = Math.floor(zoom * Math.max(least, Math.min(mostPitch, (room / Math.max(1, callers) - lead - 3) / runs)));
+  const pitch = Math.floor(
+    zoom * Math.max(least, Math.min(callers * runs > 1 ? mostPitch : lonePitch, (room / Math.max(1, callers) - lead - 3) / runs)),
+  );
   return { pitch, lead, block: lead + runs * pitch + 3 };
 }
 

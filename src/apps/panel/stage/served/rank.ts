@@ -1,17 +1,27 @@
 import type { Explanation, Fact, Outcome } from '../../../../base/explanation/explanation.ts';
-import type { Served } from '../../../../output/editor-api/call-counts.ts';
+import { countSteps, type Served } from '../../../../output/editor-api/call-counts.ts';
 import type { Footage, Rank } from '../figure/footage.ts';
 
 const callOutcomes: readonly Outcome['kind'][] = ['calls-fail', 'calls-overdue', 'calls-answered', 'latency', 'stalls'];
-/** Other pictures show members and the loads of links. */
+/** Fewer calls say nothing, unless some fail or are late. */
+export const minCalls = 20;
 const otherFacts: readonly Fact['kind'][] = ['too-few', 'overlap', 'quorum-split', 'wrong-side', 'link-load', 'line-load'];
 
-export function rankServed({ run: { summary }, account: { explanation }, isPredicted }: Footage): Rank {
+export function rankServed({ run: { summary }, account: { explanation }, isPredicted, wave }: Footage): Rank {
   if (isPredicted || !summary?.served) return null;
   if (!explanation || !isAboutCalls(explanation, summary.served)) return 'follows';
+  const { good, total } = countSteps(summary.served.rows.flatMap(({ steps }) => steps));
+  if (good === total && total < minCalls) return 'follows';
+  // The headline of a calm run with a wave is about that wave.
+  if (wave && summary.result === 'holds' && !summary.isWarning) return 'follows';
   // The author of a protocol that works wants to see its messages.
   if (summary.hasOwnProtocol && summary.result === 'holds') return 'follows';
-  return explanation.facts.some(({ kind, links }) => otherFacts.includes(kind) || links?.length) ? 'follows' : 'leads';
+  return explanation.facts.some(needsOtherPicture) ? 'follows' : 'leads';
+}
+
+/** Other pictures show members, links, and the services in the middle of a chain of needs. */
+function needsOtherPicture(fact: Fact): boolean {
+  return otherFacts.includes(fact.kind) || Boolean(fact.links?.length) || (fact.kind === 'needs' && fact.chain.length > 2);
 }
 
 /** The outage of a whole service follows from its needs, and not from its calls. */

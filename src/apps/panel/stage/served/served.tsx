@@ -71,7 +71,7 @@ function tellCourse(film: Film, subject: string | undefined, choose: Choose): Co
   const timeline = summary?.picture?.kind === 'timeline' ? summary.picture : undefined;
   const { kind } = film.account.explanation?.outcome ?? {};
   const told = kind === 'stalls' || kind === 'down-for' ? timeline?.strips.filter(({ name }) => name === subject) : undefined;
-  const outages = listOutageLanes(told ?? []);
+  const outages = listOutageLanes(told ?? [], false);
   if (summary?.seed !== undefined) return { faults: timeline?.faults, lanes: outages };
   return {
     faults: groupBands(bands)

@@ -11,6 +11,7 @@ import { type Branch, listBranches } from '../decisions/branches.ts';
 import { nameNode } from '../figure/members.tsx';
 import type { Film } from '../film.ts';
 import { countStale } from '../pointers.ts';
+import { minCalls } from '../served/rank.ts';
 import type { Reign } from '../shown.ts';
 import type { Wave } from '../wave.ts';
 import { findPool, type Pool, sum } from '../workers/pool.ts';
@@ -38,8 +39,6 @@ export interface FinalCount {
 }
 
 const maxLanes = 3;
-/** Fewer calls say nothing, unless some fail. */
-const minCalls = 20;
 /** Leaders that take turns are no event. */
 const maxReigns = 10;
 
