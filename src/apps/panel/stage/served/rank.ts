@@ -21,7 +21,7 @@ export function rankServed({ run: { summary }, account: { explanation }, isPredi
 
 /** Other pictures show members, links, and the services in the middle of a chain of needs. */
 function needsOtherPicture(fact: Fact): boolean {
-  return otherFacts.includes(fact.kind) || Boolean(fact.links?.length) || (fact.kind === 'needs' && fact.chain.length > 2);
+  return otherFacts.includes(fact.kind) || Boolean(fact.links?.length) || (fact.kind === 'needs' && fact.chain.length > 1);
 }
 
 /** The outage of a whole service follows from its needs, and not from its calls. */
