@@ -1,7 +1,6 @@
 // Chooses the most important thing that happened in the shown run, and says it in one sentence.
 
 import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
-import { isLibraryUri } from '../../../base/source.ts';
 import { enumerated, formatDuration, integerRanges } from '../../../base/units.ts';
 import { asksForOneRun, type Expectation } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
@@ -106,14 +105,9 @@ export function summarize(
     scope: [told.scope ?? '', count > 1 ? seeds : ''].filter(Boolean).join(' '),
     links: told.links ?? [],
     ...summarizeZones(observations?.listZones?.()),
-    ...(hasOwnProtocol(system) && { hasOwnProtocol: true }),
     ...(served && { served }),
     picture: told.picture ?? timelineOf({ ...run, services }, watched, shown.end),
   };
-}
-
-function hasOwnProtocol({ deployments, protocols }: System): boolean {
-  return deployments.some(({ protocol }) => !isLibraryUri(protocols[protocol]?.span.uri ?? ''));
 }
 
 /** The summary of a passing scenario's worst seed. If not every seed was measured, the sentence says which ones it covers. */

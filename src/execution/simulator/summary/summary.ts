@@ -42,8 +42,6 @@ export interface RunSummary {
   readonly zones?: readonly ZoneCalls[];
   /** Each zone with enough calls to compare, whether or not they differ. Absent if there are none. */
   readonly allZones?: readonly ZoneCalls[];
-  /** Set if a protocol of the run isn't from the library. */
-  readonly hasOwnProtocol?: boolean;
   /** The calls over time, by their callers. Absent without calls. */
   readonly served?: Served;
   readonly picture: Timeline | HistoryPicture | Sweep | null;

@@ -6,6 +6,7 @@ import { frameAt } from '../../../../src/output/diagram/story.ts';
 import type { RunView } from '../../../../src/output/editor-api/view-model.ts';
 import { isSample, someOf } from '../../../support/tries.ts';
 import { hasBrowser, narrow, openPanel, type Panel, uri } from '../browser-panel.ts';
+import { expectHonestPictures } from './picture-judge.ts';
 
 const folder = new URL('../../../../examples/', import.meta.url);
 const read = (name: string) => readFileSync(new URL(name, folder), 'utf8');
@@ -41,13 +42,15 @@ describe.runIf(hasBrowser)('is drawn tidily:', () => {
   afterAll(() => panel.close());
 
   test.each(isSample ? someOf(examples, 12) : examples)('the system view of %s', async (name) => {
-    const { topology, overview } = await panel.showSystem(`${name}-system`, read(name));
-    expect(await panel.page.locator('.stage-frame [role=group] :is(.stage-node, .card, .disc-name)').count()).toBeGreaterThan(0);
+    const view = await panel.showSystem(`${name}-system`, read(name));
+    const { topology, overview } = view;
+    expect(await panel.page.locator('.stage-frame [role=group] :is(.stage-node, .card, .tile)').count()).toBeGreaterThan(0);
     await panel.expectTidy();
     await panel.expectLabelled(
       topology!,
       overview.rows.filter(({ isGoal, kind }) => !isGoal && kind !== 'group'),
     );
+    await expectHonestPictures(panel, view);
   });
 
   test.each(examples)('the first run of %s, which agrees with its calls', async (name) => {
@@ -57,14 +60,9 @@ describe.runIf(hasBrowser)('is drawn tidily:', () => {
     await panel.expectTidyAtBothWidths();
     await panel.expectLabelled(run.topology, run.playback?.diagram.boxes ?? []);
     expect(listContradictions(run)).toEqual([]);
-    if (run.playback?.diagram.boxes.some(({ isService }) => isService)) return;
-    // The picture of one harm leaves out the bystanders.
-    if (await panel.page.locator('.figure').count())
-      await panel.page
-        .getByRole('button', { name: /^(Network|Swarm)$/ })
-        .first()
-        .click();
-    const isSwarm = (await panel.page.locator('canvas.picture').count()) > 0;
-    expect(await panel.page.locator('.stage-node').count()).toBe(isSwarm ? 0 : run.topology.nodes.length);
+    await expectHonestPictures(panel, run);
+    if (run.topology.nodes.length === 0 || run.topology.nodes.length > 500) return;
+    await panel.page.locator('.switch').getByRole('button', { name: 'Network' }).click();
+    expect(await panel.page.locator('.stage-node').count()).toBe(run.topology.nodes.length);
   });
 });

@@ -13,7 +13,9 @@ import { drawCalls, drawGossip, drawValidators, type Sized } from './sized-syste
 const sizes = isSample ? [1, 4, 13, 300, 10_000] : [1, 2, 3, 4, 7, 13, 40, 100, 300, 2_000, 10_000];
 
 const sized = [drawValidators, drawGossip, drawCalls].flatMap((draw) =>
-  sizes.map((count) => {
+  sizes.map((size) => {
+    // Checking so many stakes takes half a minute.
+    const count = isSample && draw === drawValidators ? Math.min(size, 1_500) : size;
     const [drawn] = fc.sample(
       drawnBy((dice) => draw(dice, count)),
       { numRuns: 1, seed: generatorSeed + count },

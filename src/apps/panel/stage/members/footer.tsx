@@ -93,7 +93,8 @@ function fitPill(scene: Scene, caller: Caller, room: number, whole: number): Pil
   const marks = (scene.marks.get(`caller ${caller.name}`)?.length ?? 0) * markSize;
   const inner = room - marks - 28;
   const leastName = Math.min(90, measure(caller.name, fonts.strong));
-  const fate = caller.fates.find((text) => leastName + measure(text) <= inner) ?? '';
+  const isGone = scene.film.isPredicted && caller.nodes.every((node) => scene.moment.faults.conditionOf(node) === 'crash');
+  const fate = (isGone ? ['is down'] : caller.fates).find((text) => leastName + measure(text) <= inner) ?? '';
   const name = shorten(caller.name, inner - measure(fate), fonts.strong);
   const span = columns.length > 0 ? findSpan(columns) : { x: 0, width: whole };
   return { caller, columns, name, fate, width: marks + 28 + measure(name, fonts.strong) + measure(fate), x: span.x + span.width / 2 };

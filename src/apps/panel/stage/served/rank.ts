@@ -14,8 +14,6 @@ export function rankServed({ run: { summary }, account: { explanation }, isPredi
   if (good === total && total < minCalls) return 'follows';
   // The headline of a calm run with a wave is about that wave.
   if (wave && summary.result === 'holds' && !summary.isWarning) return 'follows';
-  // The author of a protocol that works wants to see its messages.
-  if (summary.hasOwnProtocol && summary.result === 'holds') return 'follows';
   return explanation.facts.some(needsOtherPicture) ? 'follows' : 'leads';
 }
 
