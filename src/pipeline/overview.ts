@@ -48,8 +48,9 @@ function listStatedGoals({ claims = [], estimates = [], services }: CheckedSyste
   const goals = statements.flatMap((statement): StatedGoal | [] => {
     const { kind, text, service } = statement;
     const estimate = estimates.find((each) => each.text === text);
+    const { doubt, explanation, help } = estimate ?? {};
     const isStated = estimate || claims.includes(text) || services.some(({ name, statesGoals }) => statesGoals && name === service);
-    return isStated && (kind === 'holds' || (kind === 'not-checked' && estimate?.doubt)) ? { statement, doubt: estimate?.doubt } : [];
+    return isStated && (kind === 'holds' || (kind === 'not-checked' && doubt)) ? { statement, doubt, explanation, help } : [];
   });
   return goals.sort((a, b) => Number(!a.doubt) - Number(!b.doubt));
 }

@@ -1,7 +1,7 @@
 import type { CheckOutcome, GoalName } from '../base/explanation/check-outcomes.ts';
 import type { Outcome } from '../base/explanation/explanation.ts';
 import { predicateOf } from '../base/outcomes.ts';
-import { counted, enumerated, formatTime } from '../base/units.ts';
+import { counted, enumerated, formatRatio, formatTime } from '../base/units.ts';
 import type { OutcomeTable } from './grammar.ts';
 import { agree, listNames, quote } from './grammar.ts';
 
@@ -36,6 +36,8 @@ export const checkOutcomes: OutcomeTable<CheckOutcome> = {
   'missed-goal': (subject, { goals }) => `${subject} misses its ${enumerated(goals.map((goal) => goalNames[goal]))}`,
   'needs-relays': (subject, { names, stops }) =>
     `${subject} ${stops ? 'can stop' : 'misses a goal'} unless ${listNames(names)} ${agree(names, 'forwards', 'forward')} its messages`,
+  'estimated-spread': (subject, { scenario, share, time, limit }) =>
+    `${subject} needs about ${formatTime(time, 2)} to reach ${formatRatio(share)} in ${quote(scenario)}, and the goal is ${formatTime(limit, 6)}`,
   'misses-members': (subject) => `${subject} can miss some members`,
   split: (subject) => `${subject} splits`,
   overloaded: (subject) => `${subject} is overloaded`,

@@ -78,6 +78,10 @@ export const networkFacts: FactTable<NetworkFact> = {
     sentence: ({ event, share, takes, limit }) =>
       `${quote(event)} takes about ${formatTime(takes, 2)} to reach ${formatRatio(share)} of the members${limit === null ? '' : `, and the goal is ${formatTime(limit)}`}`,
   },
+  'spread-margin': {
+    sentence: ({ low, high, isOpen }) =>
+      `the estimate's margin, ${formatTime(low)} to ${formatTime(high)}, ${isOpen ? 'includes the goal, so only a run can decide' : 'meets the goal'}`,
+  },
   'spread-uplink': {
     sentence: ({ name, uplink, needed }) =>
       `${quote(name)} has an \`uplink\` of ${formatBandwidth(uplink)}, and needs about ${formatBandwidth(needed)}`,

@@ -1,3 +1,4 @@
+import type { HopPart } from '../base/explanation/arrivals.ts';
 import type { FactOf } from '../base/explanation/explanation.ts';
 import type { RunFact, UnjudgedHarm } from '../base/explanation/run-facts.ts';
 import { counted, formatApart, formatCount, formatTime } from '../base/units.ts';
@@ -16,6 +17,14 @@ const unjudged: Readonly<Record<UnjudgedHarm, (name: string) => string>> = {
   'stuck-client': (name) => `a client stops calling ${quote(name)}, because its last call has no \`timeout\` that expires in the run`,
 
   'no-expectation': () => 'the scenario passes only because it has no `expect` line',
+};
+
+/** To follow a time. */
+export const hopPartWords: Readonly<Record<HopPart, string>> = {
+  waiting: 'waiting to be sent',
+  uplinks: 'in uplinks and downlinks',
+  flight: 'in flight',
+  handlers: 'in inboxes and handlers',
 };
 
 export const runFacts: FactTable<RunFact> = {
@@ -47,11 +56,15 @@ export const runFacts: FactTable<RunFact> = {
     label: (fact) => `${countFailed(fact)} to ${listNames(fact.names)}${fact.count < fact.failed ? ' meanwhile' : ''}`,
   },
   'failover-setting': { sentence: ({ name, value }) => `its failover time depends on ${quote(name)}, which is ${formatTime(value, 6)}` },
-  unreached: { sentence: ({ names }) => `it never reaches ${listNames(names)}` },
+  unreached: { sentence: phraseUnreached },
   'last-reached': {
-    sentence: ({ name, origin, distance }) =>
-      `the last of them is ${quote(name)}${distance === null ? '' : `, whose fastest path from ${quote(origin)} takes ${formatTime(distance)}`}`,
+    sentence({ name, origin, distance, last }) {
+      const hops = last?.hops.length ? ` and ${counted(last.hops.length, 'hop')}` : '';
+      if (last) return `the last to get it is ${quote(last.name)}, after ${formatTime(last.time)}${hops}`;
+      return `the last of them is ${quote(name)}${distance === null ? '' : `, whose fastest path from ${quote(origin)} takes ${formatTime(distance)}`}`;
+    },
   },
+  'way-time': { sentence: ({ part, time }) => `its copy spends ${formatTime(time)} ${hopPartWords[part]}` },
   'uplink-time': {
     sentence: ({ time, name }) =>
       `each value keeps ${name ? `the \`uplink\` of ${quote(name)}` : "a sender's `uplink`"} busy for ${formatTime(time)} on average`,
@@ -128,6 +141,22 @@ export const runFacts: FactTable<RunFact> = {
   },
   'beyond-models': { sentence: () => 'these faults exceed every fault model' },
 };
+
+function phraseUnreached({ names, down, byzantine = [] }: FactOf<'unreached'>): string {
+  if (!down) return `it never reaches ${listNames(names)}`;
+  const faulty = new Set([...down, ...byzantine]);
+  const states = [
+    { some: names.filter((name) => !faulty.has(name)), state: 'running' },
+    { some: down, state: 'down' },
+    { some: byzantine, state: 'Byzantine' },
+  ].filter(({ some }) => some.length > 0);
+  const phrases = states.map(({ some, state }) =>
+    some.length === 1 || states.length === 1
+      ? `${listNames(some)}, which ${agree(some, 'is', 'are')} ${state}`
+      : `${formatCount(some.length)} members that are ${state}`,
+  );
+  return `it never reaches ${phrases.join(', or ')}`;
+}
 
 function countFailed({ count, failed }: FactOf<'faulty-target'>): string {
   if (failed === 1) return 'the failed call goes';

@@ -1,5 +1,13 @@
+import type { HopPart } from '../base/explanation/arrivals.ts';
 import type { Explanation, Fact } from '../base/explanation/explanation.ts';
 import { listNames, quote } from './grammar.ts';
+
+const wayHelp: Readonly<Record<HopPart, string>> = {
+  waiting: 'Let the members pass a value on sooner, or to more of their neighbors.',
+  uplinks: 'Raise `uplink`, or send smaller or fewer copies.',
+  flight: 'Add links or lower their `latency`.',
+  handlers: 'Let the members take less time for each value, or add links so that it takes fewer hops.',
+};
 
 /** What to change about the root cause of a failed expectation. */
 export function writeRunHelp(explanation: Explanation): string {
@@ -43,10 +51,12 @@ function helpWith(fact: Fact): string | null {
     case 'failover-setting':
       return `Lower ${quote(fact.name)}, or relax the expectation.`;
     case 'last-reached':
-      return 'Add links or lower their `latency`.';
+      return wayHelp.flight;
+    case 'way-time':
+      return wayHelp[fact.part];
     case 'full-uplink':
     case 'uplink-time':
-      return 'Raise `uplink`, or send smaller or fewer copies.';
+      return wayHelp.uplinks;
     default:
       return null;
   }

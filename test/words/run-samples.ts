@@ -1,4 +1,5 @@
 /* Every kind of fact and outcome of a run, for the page of snapshots. The tables don't compile until they have each kind. */
+import { hopParts } from '../../src/base/explanation/arrivals.ts';
 import type { Fact, FactOf } from '../../src/base/explanation/explanation.ts';
 import type { Limit, RunFact, RunOutcome, UnjudgedHarm } from '../../src/base/explanation/run-facts.ts';
 import type { ViolationRemark } from '../../src/base/explanation/violation-facts.ts';
@@ -31,8 +32,17 @@ export function runFactSamples(count: number): Fact[] {
     'wrong-side': [{ client: 'app', name: 'db' }],
     'faulty-target': [some, some + 3].map((failed) => ({ names, count: some, failed })),
     'failover-setting': [{ name: 'ttl', value: 30e9 }],
-    unreached: [{ names: ['a[0]', 'a[1]'] }],
-    'last-reached': [90e6, null].map((distance) => ({ name: 'far', origin: 'near', distance })),
+    unreached: [{ names: ['a[0]', 'a[1]'] }, { names: ['a', 'b', 'c', 'd'], down: ['b', 'c'], byzantine: ['d'] }],
+    'last-reached': [
+      ...[90e6, null].map((distance) => ({ name: 'far', origin: 'near', distance })),
+      ...[[], [{ from: 'near', to: 'farthest', waiting: 0, uplinks: 1e9, flight: 560e6, handlers: 0 }]].map((hops) => ({
+        name: 'far',
+        origin: 'near',
+        distance: null,
+        last: { name: 'farthest', time: 1.56e9, hops },
+      })),
+    ],
+    'way-time': hopParts.map((part) => ({ part, time: 1.26e9 })),
     'uplink-time': [{ time: 474e6 }],
     injected: [
       ...(['crash', 'due-crash', 'leave', 'drift'] as const).map((kind) => ({ fault: { kind, names }, at: 3e9 })),

@@ -1,3 +1,4 @@
+import type { Explanation } from '../../base/explanation/explanation.ts';
 import type { Finding } from '../../base/finding.ts';
 import { type GapId, type GapName, gapId } from '../../base/gap-names.ts';
 import type { Caveat } from '../../base/statement.ts';
@@ -28,6 +29,9 @@ export interface EstimatedLine {
   /** For the overview, if the estimate is too close to the limit. */
   readonly doubt?: string;
   readonly advice?: string | undefined;
+  /** For the overview, if the line limits a time and has no finding. `help` is the advice as a full sentence. */
+  readonly explanation?: Explanation | undefined;
+  readonly help?: string | undefined;
 }
 
 /** What the goals say about one subject, as plain data. */

@@ -9,6 +9,8 @@ export type CheckOutcome =
   | { readonly kind: 'harmed'; readonly outcomes: Outcomes; readonly isCertain?: boolean }
   /** It goes on, but not everything that it spreads arrives. */
   | { readonly kind: 'misses-members' }
+  /** The estimate for the share of the members that an `expect` line of the scenario limits. */
+  | { readonly kind: 'estimated-spread'; readonly scenario: string; readonly share: number; readonly time: number; readonly limit: number }
   /** A `time` of null lasts until a repair. */
   | { readonly kind: 'outage'; readonly time: number | null; readonly isBound?: boolean }
   /** An `amount` of null isn't known. */

@@ -4,6 +4,7 @@
  */
 
 import type { Span } from '../source.ts';
+import type { Arrivals } from './arrivals.ts';
 import type { CheckOutcome } from './check-outcomes.ts';
 import type { LinkLoadFact } from './link-load-facts.ts';
 import type { LoadFact } from './load-facts.ts';
@@ -24,6 +25,8 @@ export interface Explanation {
   readonly facts: readonly Fact[];
   /** What else the reader should know, although it is no cause. */
   readonly asides?: readonly Fact[];
+  /** Of the value whose spread the outcome measures. */
+  readonly arrivals?: Arrivals | undefined;
 }
 
 export interface Subject {

@@ -43,6 +43,8 @@ export type NetworkFact =
   | { readonly kind: 'other-cuts'; readonly count: number; readonly noun: 'node' | 'link' }
   /** Estimates of how a value spreads. */
   | { readonly kind: 'spread-time'; readonly event: string; readonly share: number; readonly takes: number; readonly limit: number | null }
+  /** Every run should measure a time in this range. `isOpen` if the goal lies within it, and otherwise it is met. */
+  | { readonly kind: 'spread-margin'; readonly low: number; readonly high: number; readonly isOpen: boolean }
   /** The slowest uplink in a node group, and the one that would meet the goal, in bits per second. */
   | { readonly kind: 'spread-uplink'; readonly name: string; readonly uplink: number; readonly needed: number }
   | { readonly kind: 'spread-upload'; readonly bytes: number }

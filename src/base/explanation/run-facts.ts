@@ -1,5 +1,6 @@
 /* What only a run can tell. Times are in ns. */
 import type { Unit } from '../units.ts';
+import type { Hop, HopPart } from './arrivals.ts';
 import type { Fault } from './trigger.ts';
 import type { ViolationFact, ViolationOutcome } from './violation-facts.ts';
 
@@ -129,10 +130,24 @@ type RunCause =
   | { readonly kind: 'wrong-side'; readonly client: string; readonly name: string }
   | { readonly kind: 'faulty-target'; readonly names: readonly string[]; readonly count: number; readonly failed: number }
   | { readonly kind: 'failover-setting'; readonly name: string; readonly value: number }
-  /** The members that never emit an event. */
-  | { readonly kind: 'unreached'; readonly names: readonly string[] }
+  /** The members that never emit an event. Some of them may be `down` or `byzantine` at the end of the run. */
+  | {
+      readonly kind: 'unreached';
+      readonly names: readonly string[];
+      readonly down?: readonly string[];
+      readonly byzantine?: readonly string[];
+    }
   /** The node that completes the share of a spread, and how long the fastest path to it is. */
-  | { readonly kind: 'last-reached'; readonly name: string; readonly origin: string; readonly distance: number | null }
+  | {
+      readonly kind: 'last-reached';
+      readonly name: string;
+      readonly origin: string;
+      readonly distance: number | null;
+      /** The last node of all that get the value, and its way from the origin. That has no hops if it isn't known. */
+      readonly last?: { readonly name: string; readonly time: number; readonly hops: readonly Hop[] };
+    }
+  /** The part that takes longest on the way to that last node. */
+  | { readonly kind: 'way-time'; readonly part: HopPart; readonly time: number }
   /** For each value, on average over the members that send anything. */
   | { readonly kind: 'uplink-time'; readonly time: number; readonly name?: string };
 

@@ -135,6 +135,7 @@ export class DeploymentHost implements Host {
     const due = status.clockRate[node] === 1 ? now + length : Math.max(now, status.momentOf(node, status.localTime(node, now) + length));
     const at = node * this.timerCount + timer;
     if (this.kernel.paths !== null) this.settings[at] = this.kernel.paths.step;
+    if (this.kernel.hops !== null) this.kernel.hops.timerSet(this.index, at, node);
     this.setDue(node, timer, at, due);
   }
 
@@ -161,7 +162,7 @@ export class DeploymentHost implements Host {
     if (kernel.recorder !== null) kernel.recorder.emitted(this.index, node, event, payload);
     if (!this.undigestedEvents.includes(event)) kernel.digest.add(kernel.now, event, node);
     if (kernel.status.has(node, Flag.byzantine)) return;
-    if (this.spreads !== null) this.spreads.emitted(node, event, payload, kernel.now);
+    if (this.spreads !== null) this.spreads.emitted(node, event, payload, kernel.now, kernel.hops?.findCause(node));
     const tally = this.tallies[event] as EventTally;
     tally.count += 1;
     if (tally.firstAt < 0) tally.firstAt = kernel.now;
@@ -298,6 +299,7 @@ export class DeploymentHost implements Host {
       return false;
     }
     this.due[at] = -1;
+    if (this.kernel.hops !== null) this.kernel.hops.timerFired(this.index, at, node);
     return true;
   }
 

@@ -1,5 +1,6 @@
 // Builds the scene of a run from its trace.
 
+import { isLibraryUri } from '../../base/source.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import { EventKind, type EventKindValue, type Trace } from '../../execution/simulator/trace/trace.ts';
 import type { System } from '../../language/model/system.ts';
@@ -30,7 +31,14 @@ export function buildScene(system: System, result: ScenarioResult, trace: Trace,
     disputed: findBackers(trace),
     roles: isDeclared ? listRoles(system, trace) : [],
     members: isDeclared ? system.deployments.map(({ members }) => members) : [],
+    isLibrarySpread: isDeclared && isLibrarySpread(system, trace),
   };
+}
+
+function isLibrarySpread({ deployments, protocols }: System, { annex }: Trace): boolean {
+  const line = annex?.shown?.lines.find(({ kind }) => kind === 'spread');
+  const protocol = protocols[deployments[line?.deployment ?? -1]?.protocol ?? -1];
+  return protocol !== undefined && isLibraryUri(protocol.span.uri);
 }
 
 function tally({ kind: kinds, time, length }: Trace, kind: EventKindValue, maxTallied: number): Tally {

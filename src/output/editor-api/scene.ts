@@ -40,6 +40,8 @@ export interface Scene {
   readonly quorum?: Votes | null;
   /** By deployment. */
   readonly members: readonly (readonly number[])[];
+  /** Whether a protocol of the library shows the first thing that spreads. */
+  readonly isLibrarySpread?: boolean;
 }
 
 /** One row for each link that a message crosses, and one for each loss, in order of their start. */

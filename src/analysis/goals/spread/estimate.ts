@@ -1,5 +1,6 @@
 /* Judges the `expect` lines of a scenario by the `spreads` line of its protocol, without a run. */
 import { lastWhere } from '../../../base/bisect.ts';
+import type { Arrivals } from '../../../base/explanation/arrivals.ts';
 import { once } from '../../../base/once.ts';
 import { ifDecided, type Work } from '../../../base/work.ts';
 import type { Expression } from '../../../language/model/code.ts';
@@ -14,6 +15,7 @@ import { spreadWave } from '../../../theory/wave.ts';
 import { truthWithin } from '../../facts/ranges/conditions.ts';
 import { between } from '../../facts/ranges/range.ts';
 import { ifEvaluable, type Spread, spreadsOf } from '../../facts/spreads.ts';
+import { followEstimate } from './arrivals.ts';
 import { type Margin, marginOf, type Question, valueIn } from './figures.ts';
 import { type Samples, sampleWaves } from './samples.ts';
 import type { Obstacle } from './starts.ts';
@@ -26,6 +28,8 @@ export interface Estimate {
   readonly figures: readonly Figure[];
   /** Searches for the least uplink with which the figures meet the line. */
   readonly findUplink: () => Uplink | null;
+  /** Set if the line is a plain upper limit on a time. */
+  readonly arrivals?: Arrivals | undefined;
 }
 
 interface Asked {
@@ -73,9 +77,16 @@ export function estimateScenario(system: System, scenario: Scenario, work: Work)
       const obstacle = asked.length < all.length ? 'metric' : figures.find((each) => each.obstacle)?.obstacle;
       const verdict = judge(samples, condition, figures) ?? obstacle ?? 'close';
       const findUplink = once(() => ifDecided(() => leastUplink(samples, condition, asked, work)));
-      return [{ spread, scenario, expectation, verdict, figures, findUplink }];
+      return [{ spread, scenario, expectation, verdict, figures, findUplink, arrivals: followLine(samples, figures, verdict) }];
     });
   });
+}
+
+function followLine(samples: Samples, [figure]: readonly Figure[], verdict: Estimate['verdict']): Arrivals | undefined {
+  if (!figure || figure.limit === null || !['holds', 'fails', 'close'].includes(verdict)) return undefined;
+  const arrivals = followEstimate(samples, figure);
+  const isMet = verdict === 'close' ? undefined : verdict === 'holds';
+  return arrivals && { ...arrivals, limit: { value: figure.limit, unit: 'duration', operator: '<=' }, isMet };
 }
 
 function findLimit(system: System, condition: Expression): number | null {

@@ -29,7 +29,7 @@ const quantiles: Readonly<Record<Statistic, number>> = { mean: 1, p50: 0.5, p90:
 /** @param waves by start. */
 export function valueIn(samples: Samples, question: Question, waves: readonly (readonly Wave[])[]): number {
   const { every } = samples.spread;
-  const values = waves.map((some) => some.map((wave) => measure(samples, question, wave)));
+  const values = waves.map((some) => some.map((wave) => measureWave(samples, question, wave)));
   if (question.kind === 'repeats') return meanOf(values.flat());
   if (question.kind === 'upload') return expectedCount(samples) * sumOf(samples.starts.map(({ bytes }, at) => bytes * meanOf(values[at]!)));
   const times = every === null ? values.map(meanOf) : values.flat();
@@ -49,7 +49,7 @@ export function marginOf(samples: Samples, question: Question): Margin {
 }
 
 /** A time, a share of repeats, or the copies per node. */
-function measure({ system, spread }: Samples, question: Question, { times, copies }: Wave): number {
+export function measureWave({ system, spread }: Samples, question: Question, { times, copies }: Wave): number {
   const { members } = spread.deployment;
   if (question.kind === 'upload') return meanOf(question.nodes.map((node) => copies[node]!));
   if (question.kind === 'time_to_reach')
@@ -127,11 +127,11 @@ function uploadMargin(samples: Samples, question: Question & { readonly kind: 'u
 }
 
 function lowest(samples: Samples, question: Question, { fast }: SampledStart): number {
-  return lowFactor * Math.min(...fast.map((wave) => measure(samples, question, wave)));
+  return lowFactor * Math.min(...fast.map((wave) => measureWave(samples, question, wave)));
 }
 
 function highest(samples: Samples, question: Question, { slow }: SampledStart): number {
-  return highFactor * Math.max(...slow.map((wave) => measure(samples, question, wave)));
+  return highFactor * Math.max(...slow.map((wave) => measureWave(samples, question, wave)));
 }
 
 /** How often each start happens in a run. */

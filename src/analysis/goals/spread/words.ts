@@ -1,6 +1,7 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
 import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
+import { fixedSpan } from '../../../base/source.ts';
 import type { Suggestion } from '../../../base/suggestion.ts';
 import { formatBandwidth, formatQuantity, formatSize, roundTo } from '../../../base/units.ts';
 import { metrics } from '../../../language/model/builtins/metrics.ts';
@@ -42,15 +43,35 @@ export function describeEstimate(estimate: Estimate): EstimatedLine {
   const uplink = estimate.findUplink();
   const advice = uplink ? `\`${uplink.group}\` needs uplinks of about ${formatBandwidth(uplink.bandwidth)}` : undefined;
   const brief = `≈ ${figures.map(roughly).join(', ')}`;
+  const explanation = explainEstimate(estimate);
   if (verdict === 'close') {
     const text = `${subject}, which needs a run, because ${reasons.close} (${about})`;
     const doubt = `${subject} may be missed: the estimate is ${about}, so it needs a run`;
-    return { ...place, verdict: 'open', text, doubt, brief: `${brief}, needs a run`, advice };
+    const help = uplink ? adviseUplink({ kind: 'uplink', group: uplink.group, bandwidth: uplink.bandwidth }) : undefined;
+    return { ...place, verdict: 'open', text, doubt, brief: `${brief}, needs a run`, advice, explanation, help };
   }
-  return { ...place, verdict, text: `${subject} ${verdict}, by an estimate of ${about}`, brief, advice };
+  return { ...place, verdict, text: `${subject} ${verdict}, by an estimate of ${about}`, brief, advice, explanation };
 }
 
-export function missedFinding({ spread, scenario, expectation, figures, findUplink }: Estimate): Finding {
+/** Of a time that may meet its limit. A miss has a finding. */
+function explainEstimate({ spread, scenario, expectation: { span }, verdict, arrivals }: Estimate): Explanation | undefined {
+  if (!arrivals?.estimate || !arrivals.limit || arrivals.share === null || verdict === 'fails') return undefined;
+  const { time, low, high } = arrivals.estimate;
+  const limit = arrivals.limit.value;
+  return {
+    subject: { kind: 'event', name: spread.code.event },
+    outcome: { kind: 'estimated-spread', scenario: scenario.name, share: arrivals.share, time, limit },
+    trigger: noTrigger,
+    facts: [{ kind: 'spread-margin', low, high, isOpen: verdict === 'close', span: fixedSpan(span) }],
+    arrivals,
+  };
+}
+
+function adviseUplink(suggestion: Suggestion): string {
+  return `${phraseSuggestion(suggestion)}, and confirm it with a run.`;
+}
+
+export function missedFinding({ spread, scenario, expectation, figures, findUplink, arrivals }: Estimate): Finding {
   const uplink = findUplink();
   const suggestion: Suggestion | null = uplink && { kind: 'uplink', group: uplink.group, bandwidth: uplink.bandwidth };
   const lack: Fact[] = uplink ? [{ kind: 'spread-uplink', name: uplink.group, uplink: uplink.present, needed: uplink.bandwidth }] : [];
@@ -64,9 +85,10 @@ export function missedFinding({ spread, scenario, expectation, figures, findUpli
       outcome: { kind: 'missed-goal', goals: ['expectation'] },
       trigger: noTrigger,
       facts: [...lack, ...figures.map((figure) => explainFigure(figure, spread))],
+      ...(arrivals && { arrivals }),
     }),
     why: `This is an estimate from the \`spreads\` line of \`${spread.deployment.called}\`, and it misses the limit by more than its margin of error.`,
-    help: suggestion ? `${phraseSuggestion(suggestion)}, and confirm it with a run.` : otherwise,
+    help: suggestion ? adviseUplink(suggestion) : otherwise,
     ...(suggestion && { suggestion }),
   };
 }

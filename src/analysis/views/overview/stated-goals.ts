@@ -1,6 +1,6 @@
-import { findFact } from '../../../base/explanation/explanation.ts';
 // What the overview says about the goals that the user has written down.
 
+import { type Explanation, findFact } from '../../../base/explanation/explanation.ts';
 import { fixedSpan } from '../../../base/source.ts';
 import type { Statement } from '../../../base/statement.ts';
 import { ifDecided } from '../../../base/work.ts';
@@ -20,6 +20,9 @@ import type { Headline, OverviewRow } from './system-overview.ts';
 export interface StatedGoal {
   readonly statement: Statement;
   readonly doubt?: string | undefined;
+  /** Of an estimated time. */
+  readonly explanation?: Explanation | undefined;
+  readonly help?: string | undefined;
 }
 
 /** Goals come before the risks of protocols and general claims, but not before findings. The verdict never gets better by this. */
@@ -31,11 +34,12 @@ export function leadWithGoals(
 ): readonly Headline[] {
   const { verdict, code, harm } = headlines[0]!;
   const isRisk = verdict === 'at-risk' && code === null && harm !== undefined;
-  const [first, ...others] = goals.map(({ statement, doubt }): Headline => {
+  const [first, ...others] = goals.map(({ statement, doubt, explanation, help = null }): Headline => {
     const { text, span, service, namesSystem } = statement;
     const row = rows.find(({ kind, name }) => kind === 'service' && name === service)?.id ?? null;
     const own = doubt ? 'not-checked' : signOf(statement, statements);
-    return { ...plainHeadline, verdict: own, text: doubt ?? text, namesSystem, span: fixedSpan(span), row, isGoal: true };
+    const told = explanation && { explanation, help, text: writeHeadline(explanation), cause: phraseReasons(explanation.facts) };
+    return { ...plainHeadline, verdict: own, text: doubt ?? text, namesSystem, span: fixedSpan(span), row, isGoal: true, ...told };
   });
   if (!first || !(isRisk || (verdict === 'holds' && first.verdict === 'not-checked'))) return headlines;
   const rest = headlines.filter(({ text }) => !goals.some(({ statement }) => statement.text === text));

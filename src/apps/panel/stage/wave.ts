@@ -1,7 +1,9 @@
 // How one item spreads over the nodes.
 
+import type { Arrivals } from '../../../base/explanation/arrivals.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { PlayedRun } from '../../../output/editor-api/view-model.ts';
+import { explainRun } from './account.ts';
 
 export interface Wave {
   /** By node: when it first heard, or Infinity. */
@@ -15,10 +17,44 @@ export interface Wave {
   readonly isOneOfMany: boolean;
   /** For this long, a node counts as having just heard. */
   readonly freshMs: number;
+  /** All nodes that run the protocol. Faulty ones may not count for the audience. */
+  readonly members: readonly number[];
+  /** Set if it is the one that the explanation measures. */
+  readonly arrivals?: Arrivals;
+}
+
+export function findWave(run: PlayedRun): Wave | null {
+  const { arrivals } = explainRun(run) ?? {};
+  return (arrivals && toWave(arrivals, run.topology.nodes.length)) ?? findShownWave(run);
+}
+
+/** Null if no node that counts ever hears. */
+export function toWave(arrivals: Arrivals, nodeCount: number): Wave | null {
+  const { nodes, times, missed, down, byzantine, share, values } = arrivals;
+  const uncounted = new Set(share === null ? [] : [...down, ...byzantine]);
+  const timesMs = times.flatMap((time, at) => (uncounted.has(nodes[at] as number) ? [] : time / 1e6));
+  const members = [...nodes, ...missed].sort((a, b) => a - b);
+  if (timesMs.length === 0 || (members.at(-1) as number) >= nodeCount) return null;
+  const heardMs = new Array<number>(nodeCount).fill(Infinity);
+  for (const [at, node] of nodes.entries()) heardMs[node] = (times[at] as number) / 1e6;
+  return {
+    heardMs,
+    timesMs,
+    audience: members.length - uncounted.size,
+    missed: missed.filter((node) => !uncounted.has(node)),
+    isOneOfMany: values > 1,
+    freshMs: measureFreshness(timesMs),
+    members,
+    arrivals,
+  };
+}
+
+function measureFreshness(timesMs: readonly number[]): number {
+  return ((timesMs[timesMs.length >> 1] as number) - (timesMs[0] as number)) / 8;
 }
 
 /** The item that reaches the fewest nodes although it has had time. Among equals, it is the first since the first fault. */
-export function findWave({ scene, bands, topology, durationMs }: PlayedRun): Wave | null {
+function findShownWave({ scene, bands, topology, durationMs }: PlayedRun): Wave | null {
   const table = scene.shown;
   const line = table?.lines.findIndex(({ kind }) => kind === 'spread') ?? -1;
   if (!table || line < 0) return null;
@@ -33,10 +69,9 @@ export function findWave({ scene, bands, topology, durationMs }: PlayedRun): Wav
   const heardMs = new Array<number>(topology.nodes.length).fill(Infinity);
   for (const row of chosen.toReversed()) heardMs[table.node[row] as number] = timeOf(row);
   const timesMs = heardMs.filter(Number.isFinite).sort((a, b) => a - b);
-  const halfMs = (timesMs[timesMs.length >> 1] as number) - (timesMs[0] as number);
   const members = scene.members[table.lines[line]?.deployment ?? -1] ?? [...heardMs.keys()];
   const missed = members.filter((node) => heardMs[node] === Infinity);
-  return { heardMs, timesMs, audience: members.length, missed, isOneOfMany: items.length > 1, freshMs: halfMs / 8 };
+  return { heardMs, timesMs, audience: members.length, missed, isOneOfMany: items.length > 1, freshMs: measureFreshness(timesMs), members };
 }
 
 export type Hearing = 'not-yet' | 'fresh' | 'heard';

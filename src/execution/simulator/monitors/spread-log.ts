@@ -1,12 +1,15 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Payload, PayloadInfo, Program } from '../../../compiler/program.ts';
 import { NodeSet } from '../../../compiler/runtime/node-set.ts';
+import type { Delivery } from './hop-log.ts';
 
 /** The nodes that have emitted a value, and when each first did, in ns and in the order of time. */
 export interface Reach {
   readonly nodes: number[];
   readonly times: number[];
   readonly reached: NodeSet;
+  /** The message that has led each to it. Empty unless the run has a `HopLog`. */
+  readonly causes: (Delivery | null)[];
 }
 
 export interface EventLog {
@@ -45,22 +48,23 @@ export class SpreadLog {
     return this.messages[at];
   }
 
-  emitted(node: number, event: number, payload: Payload, now: number): void {
-    for (const log of this.events[event]!) this.addEmission(log, node, event, payload, now);
+  emitted(node: number, event: number, payload: Payload, now: number, cause?: Delivery | null): void {
+    for (const log of this.events[event]!) this.addEmission(log, node, event, payload, now, cause);
   }
 
-  private addEmission(log: EventLog, node: number, event: number, payload: Payload, now: number): void {
+  private addEmission(log: EventLog, node: number, event: number, payload: Payload, now: number, cause?: Delivery | null): void {
     const { program } = this;
     const values = program.fieldsOfEvent(event, payload).slice(0, log.fields);
     const { fields } = program.events[event] as PayloadInfo;
     const isPlain = values.length === 1 && typeof values[0] === 'number';
     const key = isPlain ? values[0] : values.map((value, at) => program.canonical(value, fields[at]!.type)).join();
-    const { nodes, times, reached } = getOrInsert(log.values, key, (): Reach => ({ nodes: [], times: [], reached: NodeSet.of([]) }));
+    const { nodes, times, reached, causes } = getOrInsert(log.values, key, startReach);
     log.emissions += 1;
     if (reached.has(node)) return;
     reached.add(node);
     nodes.push(node);
     times.push(now);
+    if (cause !== undefined) causes.push(cause);
   }
 
   delivered(sender: number, node: number, message: number, payload: Payload): void {
@@ -75,6 +79,10 @@ export class SpreadLog {
     if (hops.has(node)) log.duplicates += 1;
     else hops.set(node, before + 1);
   }
+}
+
+export function startReach(): Reach {
+  return { nodes: [], times: [], reached: NodeSet.of([]), causes: [] };
 }
 
 function indexOf(declared: readonly PayloadInfo[], wanted: string): number {

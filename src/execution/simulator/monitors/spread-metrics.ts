@@ -1,4 +1,5 @@
 import { valueIfAny } from '../../../analysis/wording/expression-text.ts';
+import type { Arrivals } from '../../../base/explanation/arrivals.ts';
 import type { Fact } from '../../../base/explanation/explanation.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { formatRatio } from '../../../base/units.ts';
@@ -16,10 +17,12 @@ import type { DeploymentHost } from '../deployment-host.ts';
 import type { Kernel } from '../kernel.ts';
 import { Flag } from '../node-status.ts';
 import type { Utilization } from '../result.ts';
+import { listAskedMetrics } from '../verdicts/asked-metrics.ts';
 import type { Estimate } from '../verdicts/metrics.ts';
 import { statistic } from '../verdicts/statistic.ts';
-import { explainSpread } from './spread-facts.ts';
-import { type EventLog, type MessageLog, SpreadLog } from './spread-log.ts';
+import { HopLog } from './hop-log.ts';
+import { explainSpread, listArrivals } from './spread-facts.ts';
+import { type EventLog, type MessageLog, type Reach, SpreadLog, startReach } from './spread-log.ts';
 import { watchTimeBetween, watchTimeToAll } from './time-between.ts';
 
 interface Asked {
@@ -45,6 +48,25 @@ export function spreadMetricsOf({ expectations }: Scenario): readonly Asked[] {
 export function watchSpreads(kernel: Kernel): () => [string, Estimate][] {
   const watched = spreadMetricsOf(kernel.scenario).map((asked) => ({ text: metricText(asked.metric), measure: watch(kernel, asked) }));
   return () => watched.map(({ text, measure }) => [text, measure()]);
+}
+
+/** Starts to log what only the explanation of a spread needs. */
+export function logSpreadCauses(kernel: Kernel): void {
+  for (const metric of listAskedMetrics(kernel.scenario)) {
+    if (metric.kind === 'time_to_reach') kernel.hops ??= new HopLog(kernel);
+    if (metric.kind === 'reach') watchFirstEmissions(kernel.hosts[metric.deployment] as DeploymentHost, metric.event);
+  }
+}
+
+/** When each member first emits an event whose `reach` was observed, whatever its value. */
+export function followReach(host: DeploymentHost, event: string): Arrivals {
+  const [reach = startReach()] = watchFirstEmissions(host, event).values.values();
+  return listArrivals(host, reach, null, 1);
+}
+
+function watchFirstEmissions(host: DeploymentHost, event: string): EventLog {
+  host.spreads ??= new SpreadLog(host.program);
+  return host.spreads.watchEvent(event, 0);
 }
 
 function watch(kernel: Kernel, { metric, argument }: Asked): () => Estimate {
@@ -87,27 +109,35 @@ function measureNodes(kernel: Kernel, kind: NodeMetric, nodes: readonly number[]
   return { value: cpu, doubt: cpu === null ? 'nothing takes time on these nodes; give them a `cpu` or `signatures`' : null };
 }
 
-function timeToReach({ kernel, members }: DeploymentHost, { values }: EventLog, share: number, kind: Statistic): Estimate {
+function timeToReach(host: DeploymentHost, { values }: EventLog, share: number, kind: Statistic): Estimate {
+  const { kernel, members } = host;
   const correct = new Set(members.filter((node) => !kernel.status.has(node, Flag.down | Flag.byzantine)));
   if (correct.size === 0) return { value: null, doubt: null };
   const needed = Math.max(1, Math.ceil(share * correct.size - 1e-9));
-  const spreads = [...values.values()].map(({ nodes, times }) => {
+  const spreads = [...values.values()].map((reach) => {
+    const { nodes, times } = reach;
     const [start = 0] = times;
     const reached = times.filter((_, at) => correct.has(nodes[at] as number));
-    return { nodes, start, reached: reached.length, time: (reached[needed - 1] ?? Infinity) - start };
+    return { reach, start, reached: reached.length, time: (reached[needed - 1] ?? Infinity) - start };
   });
   const longest = spreads.reduce((most, { time }) => (time < Infinity ? Math.max(most, time) : most), -1);
   // A value that has had no more time than another one needed is still on its way.
   const judged = spreads.filter(({ start, time }) => time < Infinity || kernel.end - start > longest);
   const value = statistic(Float64Array.from(judged, ({ time }) => time).sort(), kind);
-  const explain = (): Fact[] => {
-    const [typical] = judged.filter(({ time }) => time >= (value ?? 0)).sort((a, b) => a.time - b.time);
-    const last = typical?.nodes.filter((node) => correct.has(node))[needed - 1];
-    return last === undefined ? [] : explainSpread(kernel, members, [typical?.nodes[0] ?? last, last], values.size);
+  const findDecisive = (): Reach | undefined =>
+    judged.filter(({ time }) => time >= (value ?? 0)).sort((a, b) => a.time - b.time || a.reached - b.reached)[0]?.reach;
+  const follow = (): Arrivals | undefined => {
+    const reach = findDecisive();
+    return reach && listArrivals(host, reach, share, judged.length);
   };
-  if (value !== Infinity) return { value, doubt: null, explain };
+  const explain = (): Fact[] => {
+    const reach = findDecisive();
+    const counted = reach?.nodes.filter((node) => correct.has(node)) ?? [];
+    return reach ? explainSpread(host, reach, counted, needed, values.size) : [];
+  };
+  if (value !== Infinity) return { value, doubt: null, explain, follow };
   const fewest = judged.reduce((least, { reached }) => Math.min(least, reached), needed);
-  return { value, doubt: null, cause: `(a value had reached ${formatRatio(fewest / correct.size)} when the run ended)` };
+  return { value, doubt: null, follow, cause: `(a value had reached ${formatRatio(fewest / correct.size)} when the run ended)` };
 }
 
 function listHops({ contents }: MessageLog): number[] {

@@ -140,6 +140,7 @@ export class AccessLines {
     const received = receiving < 0 ? now : Math.max(now, this.lines[node * Line.count + Line.downFreeAt] as number) + receiving;
     if (receiving >= 0) this.lines[node * Line.count + Line.downFreeAt] = received;
     const arrival = Math.max(received, now + (figures[at + Figure.lead] as number));
+    kernel.hops?.heldByLine(slot, arrival - now - (figures[at + Figure.lead] as number));
     figures[at + Figure.lead] = 0;
     figures[at + Figure.receiving] = -1;
     // If the sender can still crash before it is done, the message comes back here when it is complete.

@@ -53,6 +53,7 @@ export class Arrivals {
     const at = slot << 3;
     const node = store.cells[at + Cell.node] as number;
     this.kernel.network.crashIfDue(node);
+    this.kernel.hops?.arrived(slot);
     if (cut.active && this.kernel.network.isCutOff(slot)) this.lose(slot);
     else if (status.has(node, Flag.catchesUp)) held.hold(slot, node);
     else if (status.isDown(node)) this.reject(slot, node);

@@ -333,6 +333,7 @@ export class Network {
       arrival = Math.max(arrival, firstByte);
       this.lastArrival.set(at, via, arrival, copy);
     }
+    this.kernel.hops?.heldByLine(slot, arrival - now - latency);
     access?.track(slot, at, via, bytes, arrival - firstByte);
     return arrival;
   }

@@ -38,7 +38,7 @@ export function explainMiss(run: ObservedRun, figure: Figure, { span }: Expectat
   const { metric, value, limit } = figure;
   const isTooHigh = !limit.operator.startsWith('>') && value >= limit.value;
   const specific = isTooHigh ? explainExcess(run, figure) : explainShortage(run, figure);
-  const explanation = nameCallers(specific ?? explainReach(run, metric) ?? explainFigure(run, figure, false), metric);
+  const explanation = nameCallers(specific ?? explainReach(run, metric, limit, false) ?? explainFigure(run, figure, false), metric);
   if (metric.kind === 'stays_connected') return explanation;
   const facts: Fact[] = [
     metric.kind === 'latency' && value === Infinity

@@ -1,12 +1,14 @@
 // What a figure of a network, a spread or a whole run says.
 
-import type { Explanation, Outcome, Subject } from '../../../base/explanation/explanation.ts';
+import type { Arrivals } from '../../../base/explanation/arrivals.ts';
+import type { Explanation, Fact, Outcome, Subject } from '../../../base/explanation/explanation.ts';
 import type { Limit } from '../../../base/explanation/run-facts.ts';
 import { isNetworkMetric, type Metric } from '../../../language/model/metric.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { type Blame, explainHarm, explainHarmless, type ObservedRun } from './account.ts';
 import { blameAt, blameOutage, listFaultsBehindSpread, listOutagesOf } from './blame.ts';
+import type { ObservedSpread } from './observe.ts';
 
 /** The only metric of an expectation, with its value. */
 export interface Figure {
@@ -17,26 +19,48 @@ export interface Figure {
 
 export function explainFigure(run: ObservedRun, figure: Figure, isMet: boolean): Explanation {
   const [subject, outcome] = interpret(run, figure);
+  const arrivals = run.followSpread?.(figure.metric);
   const isPartial = outcome.kind === 'connected' && outcome.share < 1;
-  if (isMet && !isPartial) return explainHarmless(run, subject, outcome);
+  if (isMet && !isPartial) return addArrivals(explainHarmless(run, subject, outcome), arrivals, figure.limit, isMet);
   const { faults, causes: facts } = blameFigure(run, figure);
   const victims = facts.filter(({ kind }) => kind === 'carried');
-  return explainHarm(run, subject, outcome, { faults, causes: facts.filter((fact) => !victims.includes(fact)) }, victims);
+  const unreached = arrivals && figure.value === Infinity ? [tellUnreached(run, arrivals.missed, arrivals)] : [];
+  const causes = facts.filter((fact) => !victims.includes(fact));
+  return addArrivals(explainHarm(run, subject, outcome, { faults, causes }, [...victims, ...unreached]), arrivals, figure.limit, isMet);
 }
 
 /** Null unless the metric is the `reach` of an event among several members. */
-export function explainReach(run: ObservedRun, metric: Metric): Explanation | null {
+export function explainReach(run: ObservedRun, metric: Metric, limit: Limit | undefined, isMet: boolean): Explanation | null {
   if (metric.kind !== 'reach') return null;
   const spread = run.spreads.find(({ deployment, event }) => deployment === metric.deployment && event === metric.event);
   if (!spread || spread.members < 2) return null;
-  const subject: Subject = { kind: 'event', name: metric.event };
+  const arrivals = run.followSpread?.(metric);
+  return addArrivals(explainReached(run, metric, spread, arrivals), arrivals, limit, isMet);
+}
+
+function explainReached(run: ObservedRun, metric: Metric, spread: ObservedSpread, arrivals: Arrivals | undefined): Explanation {
+  const subject: Subject = { kind: 'event', name: spread.event };
   const outcome: Outcome = { kind: 'reaches', count: spread.reached, total: spread.members, by: spread.reachedAt };
   if (spread.reached === spread.members) return explainHarmless(run, subject, outcome);
   const causes = spread.explainUnreached();
   if (causes.length > 0) return explainHarm(run, subject, outcome, blameAt(run, causes, run.faults, spread.reachedAt));
-  const names = nodeNames(run.system, spread.unreached);
   const faults = listFaultsBehindSpread(run, metric, spread.unreached);
-  return explainHarm(run, subject, outcome, { faults, causes }, [{ kind: 'unreached', names, nodes: names }]);
+  return explainHarm(run, subject, outcome, { faults, causes }, [tellUnreached(run, spread.unreached, arrivals)]);
+}
+
+function tellUnreached({ system }: ObservedRun, unreached: readonly number[], arrivals: Arrivals | undefined): Fact {
+  const names = nodeNames(system, unreached);
+  const missed = new Set(unreached);
+  const nameMissed = (nodes: readonly number[] = []): string[] =>
+    nodeNames(
+      system,
+      nodes.filter((node) => missed.has(node)),
+    );
+  return { kind: 'unreached', names, down: nameMissed(arrivals?.down), byzantine: nameMissed(arrivals?.byzantine), nodes: names };
+}
+
+function addArrivals(explanation: Explanation, arrivals: Arrivals | undefined, limit: Limit | undefined, isMet: boolean): Explanation {
+  return arrivals ? { ...explanation, arrivals: { ...arrivals, limit, isMet } } : explanation;
 }
 
 function interpret({ system }: ObservedRun, { metric, value, limit }: Figure): [Subject, Outcome] {

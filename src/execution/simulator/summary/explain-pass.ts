@@ -1,7 +1,8 @@
 // The worst that happened in a run that met its expectations.
 
 import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
-import { isNetworkMetric } from '../../../language/model/metric.ts';
+import type { Limit } from '../../../base/explanation/run-facts.ts';
+import { isNetworkMetric, type Metric } from '../../../language/model/metric.ts';
 import { type RowFilter, sumEnded } from '../clients/call-record.ts';
 import { isDuring, listSilences } from '../clients/caller-outages.ts';
 import type { RunResult } from '../result.ts';
@@ -47,7 +48,8 @@ function explainWorst(run: PassedRun): Explanation {
   if (!requests?.failures && operations.some(({ overdue }) => overdue.length > 0)) return explainAnswers(run, operations);
   if (run.services[0] && !requests?.failures) return explainMetDowntime(run, run.services[0], goals);
   if (requests) return explainRequests(run, requests);
-  const [reach] = run.watched.flatMap(({ metric }) => explainReach(run, metric) ?? []);
+  const findLimit = (metric: Metric): Limit | undefined => goals.find((goal) => goal.metric === metric)?.limit;
+  const [reach] = run.watched.flatMap(({ metric }) => explainReach(run, metric, findLimit(metric), true) ?? []);
   if (reach) return reach;
   const figure = goals.find(({ metric }) => isNetworkMetric(metric) || metric.kind === 'time_to_reach' || metric.kind === 'repeats');
   if (figure) return explainFigure(run, figure, true);

@@ -1,5 +1,6 @@
 // Collects, at the end of a run, what its summary needs beyond the result: how each operation and service fared over time.
 
+import type { Arrivals } from '../../../base/explanation/arrivals.ts';
 import type { Fact, FactOf } from '../../../base/explanation/explanation.ts';
 import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import type { ZoneCalls } from '../../../base/explanation/run-facts.ts';
@@ -15,6 +16,7 @@ import type { Call, Calls, OperationCalls } from '../clients/calls.ts';
 import { errorReplies } from '../clients/operation-calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import { explainFullUplink } from '../monitors/full-uplink.ts';
+import { followReach } from '../monitors/spread-metrics.ts';
 import type { ServiceRequests } from '../result.ts';
 import { listAskedMetrics } from '../verdicts/asked-metrics.ts';
 import { doubtBundles } from '../verdicts/bundles.ts';
@@ -50,6 +52,8 @@ export interface Observations {
   listZones?(): readonly ZoneCalls[];
   /** What decides the value of a metric of a network or a spread. */
   explainMetric(metric: Metric): readonly Fact[];
+  /** The arrivals that decide a `reach` or a `time_to_reach` of the scenario. */
+  followSpread?(metric: Metric): Arrivals | undefined;
   /** The member whose uplink is full at the end of the run, if any. */
   explainCongestion(deployment: number): readonly Fact[];
   /** Whether the verdict on a metric qualifies its value in a way that no fact does. */
@@ -213,9 +217,16 @@ export function observe(
   };
 }
 
-function observeMetrics({ kernel }: Calls, sample: RunSample): Pick<Observations, 'explainMetric' | 'explainCongestion' | 'hasCaveats'> {
+function observeMetrics(
+  { kernel }: Calls,
+  sample: RunSample,
+): Pick<Observations, 'explainMetric' | 'followSpread' | 'explainCongestion' | 'hasCaveats'> {
   return {
     explainMetric: (metric) => estimateIn(metric, sample)?.explain?.() ?? [],
+    followSpread: (metric) =>
+      metric.kind === 'reach'
+        ? followReach(kernel.hosts[metric.deployment] as DeploymentHost, metric.event)
+        : estimateIn(metric, sample)?.follow?.(),
     explainCongestion: (deployment) => explainFullUplink(kernel, kernel.system.deployments[deployment]?.members ?? []),
     hasCaveats(metric) {
       const { doubt = null, declared, cause, explain } = estimateIn(metric, sample) ?? {};

@@ -24,7 +24,8 @@ test('a goal that an estimate puts in doubt comes first, and is told once', () =
     gossip(`requires stays_connected  scenario Blob (duration: 12s) { at 3s call Publish(payload(250KB)) from home[0] to home[0]
       expect max(time_to_reach(Heard, 95%)) <= 2s }`),
   );
-  expect(overview.headline.text).toMatch(/<= 2s` in `Blob` may be missed: the estimate is about /);
+  expect(overview.headline.text).toMatch(/^`Heard` needs about \S+ to reach 95% in `Blob`, and the goal is 2s$/);
+  expect(overview.headline.cause).toMatch(/includes the goal, so only a run can decide$/);
   expect(overview.others.map(({ verdict }) => verdict)).toEqual(['holds', 'at-risk']);
   expect(JSON.stringify(overview.notChecked)).toContain('time_to_reach');
   expect(JSON.stringify(premiseLists(overview, shortLimits))).not.toContain('time_to_reach');

@@ -14,7 +14,19 @@ const lullRunMs = 30_000;
 const storyMs = 12_000;
 /** A run that would take longer at the pace of its messages plays like one without them. */
 const longestPlayMs = 3_600_000;
+/** And an excerpt this long. */
+const excerptMs = 6_000;
 const stillFrameMs = 500;
+
+/** The part of a run that a picture with its own axis shows. */
+export interface Excerpt {
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** Where a step can stop, ascending. */
+  readonly stopsMs: ArrayLike<number>;
+  /** At this time, the picture shows all of the excerpt, as it does at its end. */
+  readonly restMs: number;
+}
 
 export interface Player {
   readonly isPlaying: boolean;
@@ -25,6 +37,8 @@ export interface Player {
   seek(timeMs: number): void;
   /** Goes to the next or previous message, or mark. */
   step(direction: 1 | -1, byMarks: boolean): void;
+  /** Keeps the player within an excerpt, until it is called with null. */
+  confine(excerpt: Excerpt | null): void;
 }
 
 /** @param showsMessages whether the picture has single messages, which then set the pace. */
@@ -39,7 +53,10 @@ export function usePlayer(
   const [isPlaying, setPlaying] = useState(false);
   const [chosenSpeed, setSpeed] = useState<number | null>(null);
   const isPaced = showsMessages && scene.flights.type.length > 0;
-  const speed = chosenSpeed ?? chooseSpeed(film, isPaced);
+  const [excerpt, confine] = useState<Excerpt | null>(null);
+  const { fromMs, toMs } = excerpt ?? { fromMs: 0, toMs: durationMs };
+  const speed = excerpt ? (toMs - fromMs) / excerptMs : (chosenSpeed ?? chooseSpeed(film, isPaced));
+  const shownMs = !isPlaying && timeMs === excerpt?.restMs ? toMs : timeMs;
   const now = useRef(timeMs);
   now.current = timeMs;
   const markTimes = useMemo(() => Float64Array.from(marks, (mark) => mark.timeMs).sort(), [marks]);
@@ -55,26 +72,26 @@ export function usePlayer(
       last = clock;
       const lullEnd = (isPaced && film.flights.endOfLull(now.current)) || 0;
       const skipped = Math.min(lullEnd, now.current + (elapsed * durationMs) / lullRunMs);
-      now.current = Math.min(durationMs, Math.max(skipped, now.current + elapsed * speed));
-      setTime(now.current, now.current < durationMs);
-      if (now.current >= durationMs) setPlaying(false);
+      now.current = Math.min(toMs, Math.max(skipped, now.current + elapsed * speed));
+      setTime(now.current, now.current < toMs);
+      if (now.current >= toMs) setPlaying(false);
     });
     return () => cancelAnimationFrame(frame);
-  }, [isPlaying, speed, isPaced, film]);
+  }, [isPlaying, speed, isPaced, film, toMs]);
 
   const seek = (time: number): void => {
     setPlaying(false);
-    setTime(Math.max(0, Math.min(durationMs, time)), false);
+    setTime(Math.max(fromMs, Math.min(toMs, time)), false);
   };
   const toggle = (): void => {
-    setTime(!isPlaying && timeMs >= durationMs ? 0 : timeMs, false);
+    setTime(!isPlaying && (shownMs >= toMs || shownMs < fromMs) ? fromMs : timeMs, false);
     setPlaying(!isPlaying);
   };
   const step = (direction: 1 | -1, byMarks: boolean): void => {
-    const times = byMarks || !isPaced ? markTimes : allTimes;
-    seek(direction > 0 ? (times[countUpTo(times, timeMs)] ?? durationMs) : (times[countUpTo(times, timeMs - 1e-7) - 1] ?? 0));
+    const times = byMarks ? markTimes : (excerpt?.stopsMs ?? (isPaced ? allTimes : markTimes));
+    seek(direction > 0 ? (times[countUpTo(times, shownMs)] ?? toMs) : (times[countUpTo(times, shownMs - 1e-7) - 1] ?? fromMs));
   };
-  return { isPlaying, speed, setSpeed, toggle, seek, step };
+  return { isPlaying, speed, setSpeed, toggle, seek, step, confine };
 }
 
 /** A wave takes some seconds to watch, and a message most of one. */

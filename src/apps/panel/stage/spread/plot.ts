@@ -1,0 +1,152 @@
+// What the picture of a spread tells, read from the explanation and the run. Times are in ms of the run.
+
+import { type Arrivals, type Hop, type HopPart, hopParts, sumHops } from '../../../../base/explanation/arrivals.ts';
+import { findFact } from '../../../../base/explanation/explanation.ts';
+import type { Limit } from '../../../../base/explanation/run-facts.ts';
+import { groupBy } from '../../../../base/group-by.ts';
+import { nodeLabel } from '../../../../base/node-label.ts';
+import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
+import type { Footage } from '../figure/footage.ts';
+import type { Wave } from '../wave.ts';
+import { findDrawnWave } from './rank.ts';
+
+export interface Member {
+  readonly node: number;
+  readonly name: string;
+  /** Infinity if it never hears. */
+  readonly timeMs: number;
+  /** At the end of the run. */
+  readonly fault: 'down' | 'Byzantine' | undefined;
+}
+
+export interface Band {
+  readonly name: string;
+  /** Set if it is a zone. */
+  readonly zone?: number | undefined;
+  /** In the order of arrival. */
+  readonly members: readonly Member[];
+  readonly uplink?: number | undefined;
+}
+
+export interface Way {
+  /** From the origin to the last node. */
+  readonly stops: readonly Pick<Member, 'name' | 'timeMs'>[];
+  readonly stretches: readonly { readonly part: HopPart; readonly fromMs: number; readonly toMs: number }[];
+  /** In ns, the longest first. */
+  readonly sums: ReturnType<typeof sumHops>;
+}
+
+/** Ascending times, each of which adds one of `audience` nodes. */
+export type Curve = Pick<Wave, 'timesMs' | 'audience'>;
+
+export interface Plot extends Curve, Pick<Arrivals, 'limit' | 'isMet' | 'estimate' | 'values'> {
+  /** In the order of arrival. The first is the origin. */
+  readonly members: readonly Member[];
+  /** The largest first. */
+  readonly bands: readonly Band[];
+  readonly startMs: number;
+  /** The time that the axis calls 0. Like the headline, it counts a `time_to_reach` from the origin, and all else as the run does. */
+  readonly zeroMs: number;
+  /** The share whose time is measured. */
+  readonly share: number | null;
+  /** When that is complete. Infinity if it never is, or if there is none. */
+  readonly reachedMs: number;
+  /** The time that the limit names. */
+  readonly goalMs: number | null;
+  /** Nodes that hear after this time miss the goal. */
+  readonly lateMs: number;
+  /** The name of the last node, if a fact has it. */
+  readonly last: string | undefined;
+  readonly way: Way | null;
+  /** The run before the last edit, moved to the same start. */
+  readonly previous: Curve | null;
+  /** The numbers of the facts. */
+  readonly facts: Readonly<Record<'last' | 'way' | 'never' | 'margin' | 'reached' | 'uplink', readonly number[]>>;
+}
+
+const maxBands = 8;
+
+export function readPlot(film: Footage): Plot | null {
+  const wave = findDrawnWave(film);
+  if (!wave) return null;
+  const { account, topology, previous } = film;
+  const { timesMs, audience, arrivals } = wave;
+  const { share = null, limit, isMet, estimate, values = 1, uplinks = [] } = arrivals ?? {};
+  const members = listMembers(film, wave);
+  const startMs = (members[0] as Member).timeMs;
+  const zeroMs = share === null || estimate ? 0 : startMs;
+  const goalMs = share !== null && limit ? zeroMs + limit.value / 1e6 : null;
+  const measuredMs = share === null ? undefined : timesMs[Math.max(1, Math.ceil(share * audience - 1e-9)) - 1];
+  const { last } = findFact(account.explanation?.facts ?? [], 'last-reached') ?? {};
+  return {
+    ...{ members, timesMs, audience, startMs, zeroMs, share, goalMs, limit, isMet, estimate, values },
+    bands: listBands(members, topology, new Map(uplinks)),
+    reachedMs: estimate ? estimate.time / 1e6 : (measuredMs ?? Infinity),
+    lateMs: goalMs !== null && isUpperLimit(limit) ? goalMs : Infinity,
+    last: last && nodeLabel(last.name),
+    way: last?.hops.length ? followHops(last.hops, startMs) : null,
+    previous: previous?.wave ? moveCurve(previous.wave, startMs) : null,
+    facts: {
+      last: account.numbersOf('last-reached'),
+      way: account.numbersOf('way-time', 'uplink-time'),
+      never: account.numbersOf('unreached', 'split'),
+      margin: account.numbersOf('spread-margin'),
+      reached: account.numbersOf('spread-time'),
+      uplink: account.numbersOf('spread-uplink'),
+    },
+  };
+}
+
+export function isUpperLimit(limit: Limit | undefined): boolean {
+  return limit?.operator === '<=' || limit?.operator === '<';
+}
+
+function listMembers({ topology, run }: Footage, { members, heardMs, arrivals }: Wave): Member[] {
+  const lasting = run.bands.filter(({ toMs }) => toMs >= run.durationMs);
+  const listHit = (...kinds: readonly string[]): number[] => lasting.flatMap(({ kind, nodes }) => (kinds.includes(kind) ? nodes : []));
+  const down = new Set(arrivals?.down ?? listHit('crash', 'outage'));
+  const byzantine = new Set(arrivals?.byzantine ?? listHit('byzantine'));
+  // Nodes that hear in the same instant keep the order of their steps.
+  const places = new Map(arrivals?.nodes.map((node, place) => [node, place]));
+  const placeOf = ({ node }: Member): number => places.get(node) ?? node;
+  const toMember = (node: number): Member => ({
+    node,
+    name: nodeLabel(topology.nodes[node]?.name ?? ''),
+    timeMs: heardMs[node] ?? Infinity,
+    fault: down.has(node) ? 'down' : byzantine.has(node) ? 'Byzantine' : undefined,
+  });
+  return members.map(toMember).sort((a, b) => a.timeMs - b.timeMs || placeOf(a) - placeOf(b));
+}
+
+/** The groups if there are several, and otherwise the zones. */
+function listBands(members: readonly Member[], { nodes, zones }: TopologyView, uplinks: ReadonlyMap<string, number>): Band[] {
+  const groups = groupBy(members, ({ node }) => nodes[node]?.group ?? '');
+  const byZone = groupBy(members, ({ node }) => nodes[node]?.zone ?? -1);
+  const all: Band[] =
+    groups.size > 1 || byZone.size === 1
+      ? Array.from(groups, ([name, own]) => ({ name, members: own, uplink: uplinks.get(name) }))
+      : Array.from(byZone, ([zone, own]) => ({ name: zones[zone]?.name ?? 'no zone', zone: zone < 0 ? undefined : zone, members: own }));
+  all.sort((a, b) => b.members.length - a.members.length);
+  if (all.length <= maxBands) return all;
+  const rest = new Set(all.slice(maxBands - 1).flatMap((band) => band.members));
+  return [...all.slice(0, maxBands - 1), { name: 'others', members: members.filter((member) => rest.has(member)) }];
+}
+
+function followHops(hops: readonly Hop[], startMs: number): Way {
+  const stops = [{ name: nodeLabel(hops[0]?.from ?? ''), timeMs: startMs }];
+  const stretches: Way['stretches'][number][] = [];
+  let timeMs = startMs;
+  for (const hop of hops) {
+    for (const part of hopParts.filter((each) => hop[each] > 0)) {
+      stretches.push({ part, fromMs: timeMs, toMs: timeMs + hop[part] / 1e6 });
+      timeMs += hop[part] / 1e6;
+    }
+    stops.push({ name: nodeLabel(hop.to), timeMs });
+  }
+  return { stops, stretches, sums: sumHops(hops) };
+}
+
+function moveCurve({ timesMs, audience, heardMs }: Wave, startMs: number): Curve {
+  const firstMs = heardMs.reduce((first, timeMs) => Math.min(first, timeMs));
+  return { timesMs: timesMs.map((timeMs) => timeMs - firstMs + startMs), audience };
+}

@@ -1,0 +1,45 @@
+/* When each member gets one value: the witness of an outcome about a spread. Nodes are indices of the system's, and times are in ns. */
+import type { Limit } from './run-facts.ts';
+
+export interface Arrivals {
+  /** The members that get it, in the order of time. */
+  readonly nodes: readonly number[];
+  /** Since the start of the run, or in an estimate since the value sets out. */
+  readonly times: readonly number[];
+  /** The other members. */
+  readonly missed: readonly number[];
+  /** The members that are down, and those that are Byzantine, at the end of the run. */
+  readonly down: readonly number[];
+  readonly byzantine: readonly number[];
+  /** Set if the time to this share is measured. Faulty members then don't count. Otherwise the share itself is measured. */
+  readonly share: number | null;
+  /** Of how many values this is the one that decides. */
+  readonly values: number;
+  /** In bits per second, for the node groups whose members all have the same. */
+  readonly uplinks: readonly (readonly [group: string, uplink: number])[];
+  /** On what is measured. */
+  readonly limit?: Limit | undefined;
+  /** Absent if that is open. */
+  readonly isMet?: boolean | undefined;
+  /** The time to the share, and its margin. The arrivals are those of the sampled wave that is nearest to it. */
+  readonly estimate?: { readonly time: number; readonly low: number; readonly high: number };
+}
+
+/** In the order in which they follow each other. */
+export const hopParts = ['waiting', 'uplinks', 'flight', 'handlers'] as const;
+export type HopPart = (typeof hopParts)[number];
+
+/**
+ * How long a value takes from one member to the next: `waiting` until it is sent, in `uplinks`, downlinks and links with a bandwidth,
+ * in `flight`, and in the inbox and the `handlers` of its receiver.
+ */
+export interface Hop extends Readonly<Record<HopPart, number>> {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** The parts that take any time, the longest first. */
+export function sumHops(hops: readonly Hop[]): { readonly part: HopPart; readonly time: number }[] {
+  const sums = hopParts.map((part) => ({ part, time: hops.reduce((sum, hop) => sum + hop[part], 0) }));
+  return sums.filter(({ time }) => time > 0).sort((a, b) => b.time - a.time);
+}
