@@ -97,6 +97,7 @@ const nameFields: readonly string[] = [
 ];
 
 function listNames(fact: Fact): string[] {
+  if (fact.kind === 'last-reached' && fact.last) return [fact.last.name];
   const fields = new Map<string, unknown>(Object.entries(fact));
   return nameFields.flatMap((field) => fields.get(field)).flatMap((value) => (typeof value === 'string' ? splitLink(value) : []));
 }
