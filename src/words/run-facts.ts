@@ -142,18 +142,18 @@ export const runFacts: FactTable<RunFact> = {
   'beyond-models': { sentence: () => 'these faults exceed every fault model' },
 };
 
-function phraseUnreached({ names, down, byzantine = [] }: FactOf<'unreached'>): string {
+function phraseUnreached({ names, down, byzantine = [], away = [] }: FactOf<'unreached'>): string {
   if (!down) return `it never reaches ${listNames(names)}`;
-  const faulty = new Set([...down, ...byzantine]);
+  const faulty = new Set([...down, ...byzantine, ...away]);
+  const running = names.filter((name) => !faulty.has(name));
   const states = [
-    { some: names.filter((name) => !faulty.has(name)), state: 'running' },
-    { some: down, state: 'down' },
-    { some: byzantine, state: 'Byzantine' },
+    { some: running, state: `${agree(running, 'is', 'are')} running` },
+    { some: away, state: `${agree(away, 'was', 'were')} down at the time` },
+    { some: down, state: `${agree(down, 'is', 'are')} down` },
+    { some: byzantine, state: `${agree(byzantine, 'is', 'are')} Byzantine` },
   ].filter(({ some }) => some.length > 0);
   const phrases = states.map(({ some, state }) =>
-    some.length === 1 || states.length === 1
-      ? `${listNames(some)}, which ${agree(some, 'is', 'are')} ${state}`
-      : `${formatCount(some.length)} members that are ${state}`,
+    some.length === 1 || states.length === 1 ? `${listNames(some)}, which ${state}` : `${formatCount(some.length)} members that ${state}`,
   );
   return `it never reaches ${phrases.join(', or ')}`;
 }

@@ -32,7 +32,11 @@ export function runFactSamples(count: number): Fact[] {
     'wrong-side': [{ client: 'app', name: 'db' }],
     'faulty-target': [some, some + 3].map((failed) => ({ names, count: some, failed })),
     'failover-setting': [{ name: 'ttl', value: 30e9 }],
-    unreached: [{ names: ['a[0]', 'a[1]'] }, { names: ['a', 'b', 'c', 'd'], down: ['b', 'c'], byzantine: ['d'] }],
+    unreached: [
+      { names: ['a[0]', 'a[1]'] },
+      { names: ['a', 'b', 'c', 'd'], down: ['b', 'c'], byzantine: ['d'] },
+      { names: ['a'], down: [], away: ['a'] },
+    ],
     'last-reached': [
       ...[90e6, null].map((distance) => ({ name: 'far', origin: 'near', distance })),
       ...[[], [{ from: 'near', to: 'farthest', waiting: 0, uplinks: 1e9, flight: 560e6, handlers: 0 }]].map((hops) => ({

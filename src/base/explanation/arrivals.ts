@@ -11,6 +11,8 @@ export interface Arrivals {
   /** The members that are down, and those that are Byzantine, at the end of the run. */
   readonly down: readonly number[];
   readonly byzantine: readonly number[];
+  /** Other missed members that were down at some time between the first arrival and the last. */
+  readonly away?: readonly number[];
   /** Set if the time to this share is measured. Faulty members then don't count. Otherwise the share itself is measured. */
   readonly share: number | null;
   /** Of how many values this is the one that decides. */

@@ -130,12 +130,13 @@ type RunCause =
   | { readonly kind: 'wrong-side'; readonly client: string; readonly name: string }
   | { readonly kind: 'faulty-target'; readonly names: readonly string[]; readonly count: number; readonly failed: number }
   | { readonly kind: 'failover-setting'; readonly name: string; readonly value: number }
-  /** The members that never emit an event. Some of them may be `down` or `byzantine` at the end of the run. */
+  /** The members that never emit an event. Some of them may be `down` or `byzantine` at the end of the run, or `away` while it spread. */
   | {
       readonly kind: 'unreached';
       readonly names: readonly string[];
       readonly down?: readonly string[];
       readonly byzantine?: readonly string[];
+      readonly away?: readonly string[];
     }
   /** The node that completes the share of a spread, and how long the fastest path to it is. */
   | {

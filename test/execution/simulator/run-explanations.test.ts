@@ -89,8 +89,8 @@ test.each(['success(Browse) >= 99%', 'downtime(Browse) <= 1s'])('workers that wa
 });
 
 test.each([
-  ['1Mbps', [{ kind: 'uplink-time' }]],
-  ['10Gbps', []],
+  ['1Mbps', [{ kind: 'way-time', part: 'uplinks' }, { kind: 'uplink-time' }]],
+  ['10Gbps', [{ kind: 'way-time', part: 'flight', time: 60e6 }]],
 ])('a slow spread names its last node, and uplinks of %s only if they take the time', (uplink, more) => {
   const { facts } = explain(`import GossipSub from "dsys/broadcast/gossipsub"
     system S {

@@ -19,7 +19,7 @@ export interface Figure {
 
 export function explainFigure(run: ObservedRun, figure: Figure, isMet: boolean): Explanation {
   const [subject, outcome] = interpret(run, figure);
-  const arrivals = run.followSpread?.(figure.metric);
+  const arrivals = followSpread(run, figure.metric);
   const isPartial = outcome.kind === 'connected' && outcome.share < 1;
   if (isMet && !isPartial) return addArrivals(explainHarmless(run, subject, outcome), arrivals, figure.limit, isMet);
   const { faults, causes: facts } = blameFigure(run, figure);
@@ -34,7 +34,7 @@ export function explainReach(run: ObservedRun, metric: Metric, limit: Limit | un
   if (metric.kind !== 'reach') return null;
   const spread = run.spreads.find(({ deployment, event }) => deployment === metric.deployment && event === metric.event);
   if (!spread || spread.members < 2) return null;
-  const arrivals = run.followSpread?.(metric);
+  const arrivals = followSpread(run, metric);
   return addArrivals(explainReached(run, metric, spread, arrivals), arrivals, limit, isMet);
 }
 
@@ -48,6 +48,16 @@ function explainReached(run: ObservedRun, metric: Metric, spread: ObservedSpread
   return explainHarm(run, subject, outcome, { faults, causes }, [tellUnreached(run, spread.unreached, arrivals)]);
 }
 
+function followSpread(run: ObservedRun, metric: Metric): Arrivals | undefined {
+  const arrivals = run.followSpread?.(metric);
+  if (!arrivals) return undefined;
+  const { times, missed, down, byzantine } = arrivals;
+  const during = run.faults.filter(({ from, to }) => from <= (times.at(-1) ?? -1) && to >= (times[0] ?? Infinity));
+  const hit = new Set(during.flatMap(({ fault, nodes }) => (fault.kind === 'crash' || fault.kind === 'outage' ? nodes : [])));
+  for (const node of [...down, ...byzantine]) hit.delete(node);
+  return { ...arrivals, away: missed.filter((node) => hit.has(node)) };
+}
+
 function tellUnreached({ system }: ObservedRun, unreached: readonly number[], arrivals: Arrivals | undefined): Fact {
   const names = nodeNames(system, unreached);
   const missed = new Set(unreached);
@@ -56,7 +66,12 @@ function tellUnreached({ system }: ObservedRun, unreached: readonly number[], ar
       system,
       nodes.filter((node) => missed.has(node)),
     );
-  return { kind: 'unreached', names, down: nameMissed(arrivals?.down), byzantine: nameMissed(arrivals?.byzantine), nodes: names };
+  const faulty = arrivals && {
+    down: nameMissed(arrivals.down),
+    byzantine: nameMissed(arrivals.byzantine),
+    away: nameMissed(arrivals.away),
+  };
+  return { kind: 'unreached', names, ...faulty, nodes: names };
 }
 
 function addArrivals(explanation: Explanation, arrivals: Arrivals | undefined, limit: Limit | undefined, isMet: boolean): Explanation {

@@ -37,8 +37,8 @@ export function placeLabels(plot: Plot, layout: Layout, ruler: Ruler): Lettering
   sheet.reserve({ x: 0, y: bottom + 4, width: 26, height: 26 });
   labelCurve(sheet, plot, layout, goalLine);
   for (const band of layout.bands) labelBand(sheet, band, plot, layout);
-  const goal = labelGoal(sheet, plot, layout);
   labelMissing(sheet, plot, layout, stacks);
+  const goal = labelGoal(sheet, plot, layout);
   nameLast(sheet, plot, layout, obstacles);
   nameOrigin(sheet, plot, layout, obstacles);
   const swatches = labelWay(sheet, plot, layout, ruler);
@@ -125,7 +125,10 @@ function labelGoal(sheet: Sheet, { goalMs, limit }: Plot, { xOf, endMs, bottom, 
   const y = bottom + axisDrop;
   const isBeyond = goalMs > endMs;
   const spot: Spot = isBeyond ? { x: right, y, anchor: 'end' } : { x: xOf(goalMs), y, anchor: 'middle' };
-  const label = sheet.place({ text: isBeyond ? `${text} →` : text, font: 'bold', look: 'on-pill' }, [spot]);
+  const label = sheet.place({ text: isBeyond ? `${text} →` : text, font: 'bold', look: 'on-pill' }, [
+    spot,
+    { x: right + 6, y, anchor: 'end' },
+  ]);
   if (label) sheet.reserve({ ...label, x: label.x - 8, width: label.width + 16 });
   return label;
 }
@@ -154,7 +157,7 @@ function labelMissing(sheet: Sheet, { members, facts }: Plot, { right, width, bo
 }
 
 /** The last of a band is named on its right, where no dot can be. */
-function nameLast(sheet: Sheet, plot: Plot, { bands, points, dot, width, right }: Layout, obstacles: readonly Box[]): void {
+function nameLast(sheet: Sheet, plot: Plot, { bands, points, dot, width, right, top }: Layout, obstacles: readonly Box[]): void {
   const { members, lateMs, estimate, facts } = plot;
   const hasMissing = members.at(-1)?.timeMs === Infinity;
   const lasts = bands.flatMap((band) => band.members.findLast(({ timeMs, fault }) => timeMs < Infinity && !fault) ?? []);
@@ -172,7 +175,10 @@ function nameLast(sheet: Sheet, plot: Plot, { bands, points, dot, width, right }
     const start = x + dot / 2 + 6;
     const beside = [5, 0, 12].map((lift) => ({ x: start, y: y - lift }));
     const isPlaced = !(hasMissing && x > right - 90) && sheet.place({ ...wording, room: width - start }, beside, obstacles);
-    if (!isPlaced && isTold) sheet.place({ ...wording, room: 0.3 * width }, listSpotsAbove({ x: x + 6, y, anchor: 'end' }, dot), obstacles);
+    if (isPlaced || !isTold) continue;
+    const above = [...listSpotsAbove({ x: x + 6, y, anchor: 'end' }, dot), ...listSpotsAbove({ x: x - 6, y }, dot)];
+    const inCorner = listSpotsAbove({ x: width, y: top, anchor: 'end' }, 0);
+    if (!sheet.place({ ...wording, room: 0.3 * width }, above, obstacles)) sheet.place({ ...wording, room: width - right }, inCorner);
   }
 }
 

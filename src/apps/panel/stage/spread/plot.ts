@@ -15,8 +15,8 @@ export interface Member {
   readonly name: string;
   /** Infinity if it never hears. */
   readonly timeMs: number;
-  /** At the end of the run. */
-  readonly fault: 'down' | 'Byzantine' | undefined;
+  /** At the end of the run, or while the others heard. */
+  readonly fault: 'is down' | 'is Byzantine' | 'was down' | undefined;
 }
 
 export interface Band {
@@ -89,7 +89,8 @@ export function readPlot(film: Footage): Plot | null {
     facts: {
       last: account.numbersOf('last-reached'),
       way: account.numbersOf('way-time', 'uplink-time'),
-      never: account.numbersOf('unreached', 'split'),
+      // The facts of a broken property or a split say why some never hear.
+      never: last || estimate ? [] : account.facts.map(({ number }) => number),
       margin: account.numbersOf('spread-margin'),
       reached: account.numbersOf('spread-time'),
       uplink: account.numbersOf('spread-uplink'),
@@ -101,11 +102,13 @@ export function isUpperLimit(limit: Limit | undefined): boolean {
   return limit?.operator === '<=' || limit?.operator === '<';
 }
 
-function listMembers({ topology, run }: Footage, { members, heardMs, arrivals }: Wave): Member[] {
-  const lasting = run.bands.filter(({ toMs }) => toMs >= run.durationMs);
-  const listHit = (...kinds: readonly string[]): number[] => lasting.flatMap(({ kind, nodes }) => (kinds.includes(kind) ? nodes : []));
-  const down = new Set(arrivals?.down ?? listHit('crash', 'outage'));
-  const byzantine = new Set(arrivals?.byzantine ?? listHit('byzantine'));
+function listMembers({ topology, run }: Footage, { members, heardMs, timesMs, missed, arrivals }: Wave): Member[] {
+  const listHit = (kinds: readonly string[], from: number, to: number): number[] =>
+    run.bands.flatMap(({ kind, nodes, fromMs, toMs }) => (kinds.includes(kind) && fromMs <= to && toMs >= from ? nodes : []));
+  const down = new Set(arrivals?.down ?? listHit(['crash', 'outage'], run.durationMs, Infinity));
+  const byzantine = new Set(arrivals?.byzantine ?? listHit(['byzantine'], run.durationMs, Infinity));
+  const hit = new Set(arrivals ? arrivals.away : listHit(['crash', 'outage'], timesMs[0] as number, timesMs.at(-1) as number));
+  const away = new Set(missed.filter((node) => hit.has(node)));
   // Nodes that hear in the same instant keep the order of their steps.
   const places = new Map(arrivals?.nodes.map((node, place) => [node, place]));
   const placeOf = ({ node }: Member): number => places.get(node) ?? node;
@@ -113,7 +116,7 @@ function listMembers({ topology, run }: Footage, { members, heardMs, arrivals }:
     node,
     name: nodeLabel(topology.nodes[node]?.name ?? ''),
     timeMs: heardMs[node] ?? Infinity,
-    fault: down.has(node) ? 'down' : byzantine.has(node) ? 'Byzantine' : undefined,
+    fault: down.has(node) ? 'is down' : byzantine.has(node) ? 'is Byzantine' : away.has(node) ? 'was down' : undefined,
   });
   return members.map(toMember).sort((a, b) => a.timeMs - b.timeMs || placeOf(a) - placeOf(b));
 }

@@ -103,7 +103,7 @@ function Picker({ arrangement: { plot, layout }, choose }: Pick<PictureProps, 'c
   const { node, name, timeMs, fault } = members[place] as Member;
   const { x, y } = layout.points.get(node) as Point;
   const findPointed = (event: MouseEvent): Member | undefined => {
-    const { left, top } = (event.currentTarget as Element).getBoundingClientRect();
+    const { left, top } = ((event.currentTarget as Element).firstChild as Element).getBoundingClientRect();
     return findMemberAt(layout, { x: event.clientX - left, y: event.clientY - top + layout.top });
   };
   const follow = (event: MouseEvent): void => {
@@ -124,10 +124,10 @@ function Picker({ arrangement: { plot, layout }, choose }: Pick<PictureProps, 'c
     setWanted((place + step + members.length) % members.length);
   };
   const when = timeMs === Infinity ? 'never hears' : `hears at ${formatTime((timeMs - zeroMs) * 1e6)}`;
-  const label = `${name} ${when}${fault ? `, and is ${fault}` : ''}`;
+  const label = `${name} ${when}${fault ? `, and ${fault}` : ''}`;
   return (
-    <g class="picker" onKeyDown={move}>
-      <rect y={layout.top} width={layout.width} height={layout.bottom - layout.top} onPointerMove={follow} onClick={open} />
+    <g class="picker" role="group" aria-label="The nodes" onKeyDown={move} onPointerMove={follow} onClick={open}>
+      <rect y={layout.top} width={layout.width} height={layout.bottom - layout.top} />
       <g {...asButton(label, { kind: 'node', node }, choose)} aria-description="The up and down arrows choose another node.">
         <title>{label}</title>
         <circle cx={x} cy={y} r={layout.dot / 2 + 1} />
