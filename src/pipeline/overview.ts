@@ -43,7 +43,7 @@ export function systemOverview(report: CheckReport, checked: CheckedSystem, opti
   return buildOverview({ code, system, findings, services, reported, statements, goals, effort, mostDowntimes, skipsTopology });
 }
 
-/** Those in doubt come first. */
+/** Those in doubt come first, and then those that have a picture. */
 function listStatedGoals({ claims = [], estimates = [], services }: CheckedSystem, statements: readonly Statement[]): StatedGoal[] {
   const goals = statements.flatMap((statement): StatedGoal | [] => {
     const { kind, text, service } = statement;
@@ -52,7 +52,7 @@ function listStatedGoals({ claims = [], estimates = [], services }: CheckedSyste
     const isStated = estimate || claims.includes(text) || services.some(({ name, statesGoals }) => statesGoals && name === service);
     return isStated && (kind === 'holds' || (kind === 'not-checked' && doubt)) ? { statement, doubt, explanation, help } : [];
   });
-  return goals.sort((a, b) => Number(!a.doubt) - Number(!b.doubt));
+  return goals.sort((a, b) => Number(!a.doubt) - Number(!b.doubt) || Number(!a.explanation) - Number(!b.explanation));
 }
 
 /** What the table rests on even beside an error, and the failures that nobody has asked about. */

@@ -1,9 +1,9 @@
-import type { HopPart } from '../base/explanation/arrivals.ts';
 import type { FactOf } from '../base/explanation/explanation.ts';
+import type { HopPart } from '../base/explanation/hops.ts';
 import type { RunFact, UnjudgedHarm } from '../base/explanation/run-facts.ts';
 import { counted, formatApart, formatCount, formatTime } from '../base/units.ts';
 import { phraseFault } from './faults.ts';
-import { agree, type FactTable, listNames, quote } from './grammar.ts';
+import { agree, type FactTable, joined, listNames, quote } from './grammar.ts';
 import { historyFacts } from './histories.ts';
 import { limitText, phraseMeasured } from './run-figures.ts';
 import { violationFacts } from './violations.ts';
@@ -143,19 +143,19 @@ export const runFacts: FactTable<RunFact> = {
 };
 
 function phraseUnreached({ names, down, byzantine = [], away = [] }: FactOf<'unreached'>): string {
-  if (!down) return `it never reaches ${listNames(names)}`;
+  if (!down || names.length === 0) return `it never reaches ${listNames(names)}`;
   const faulty = new Set([...down, ...byzantine, ...away]);
   const running = names.filter((name) => !faulty.has(name));
   const states = [
-    { some: running, state: `${agree(running, 'is', 'are')} running` },
-    { some: away, state: `${agree(away, 'was', 'were')} down at the time` },
-    { some: down, state: `${agree(down, 'is', 'are')} down` },
-    { some: byzantine, state: `${agree(byzantine, 'is', 'are')} Byzantine` },
+    { some: running, verb: agree(running, 'is', 'are'), state: 'running' },
+    { some: away, verb: agree(away, 'was', 'were'), state: 'down at the time' },
+    { some: down, verb: agree(down, 'is', 'are'), state: 'down' },
+    { some: byzantine, verb: agree(byzantine, 'is', 'are'), state: 'Byzantine' },
   ].filter(({ some }) => some.length > 0);
-  const phrases = states.map(({ some, state }) =>
-    some.length === 1 || states.length === 1 ? `${listNames(some)}, which ${state}` : `${formatCount(some.length)} members that ${state}`,
-  );
-  return `it never reaches ${phrases.join(', or ')}`;
+  const [only] = states;
+  if (only && states.length === 1) return `it never reaches ${listNames(names)}, which ${only.verb} ${only.state}`;
+  const parts = states.map(({ some, verb, state }) => `${some.length === 1 ? listNames(some) : formatCount(some.length)} ${verb} ${state}`);
+  return `it never reaches ${counted(names.length, 'member')}: ${joined(parts)}`;
 }
 
 function countFailed({ count, failed }: FactOf<'faulty-target'>): string {

@@ -1,5 +1,5 @@
-import type { HopPart } from '../base/explanation/arrivals.ts';
 import type { Explanation, Fact } from '../base/explanation/explanation.ts';
+import type { HopPart } from '../base/explanation/hops.ts';
 import { listNames, quote } from './grammar.ts';
 
 const wayHelp: Readonly<Record<HopPart, string>> = {

@@ -1,6 +1,7 @@
 /* Every kind of fact and outcome of a run, for the page of snapshots. The tables don't compile until they have each kind. */
-import { hopParts } from '../../src/base/explanation/arrivals.ts';
+
 import type { Fact, FactOf } from '../../src/base/explanation/explanation.ts';
+import { hopParts } from '../../src/base/explanation/hops.ts';
 import type { Limit, RunFact, RunOutcome, UnjudgedHarm } from '../../src/base/explanation/run-facts.ts';
 import type { ViolationRemark } from '../../src/base/explanation/violation-facts.ts';
 import { remarks } from '../../src/words/violations.ts';

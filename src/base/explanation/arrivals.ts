@@ -26,22 +26,3 @@ export interface Arrivals {
   /** The time to the share, and its margin. The arrivals are those of the sampled wave that is nearest to it. */
   readonly estimate?: { readonly time: number; readonly low: number; readonly high: number };
 }
-
-/** In the order in which they follow each other. */
-export const hopParts = ['waiting', 'uplinks', 'flight', 'handlers'] as const;
-export type HopPart = (typeof hopParts)[number];
-
-/**
- * How long a value takes from one member to the next: `waiting` until it is sent, in `uplinks`, downlinks and links with a bandwidth,
- * in `flight`, and in the inbox and the `handlers` of its receiver.
- */
-export interface Hop extends Readonly<Record<HopPart, number>> {
-  readonly from: string;
-  readonly to: string;
-}
-
-/** The parts that take any time, the longest first. */
-export function sumHops(hops: readonly Hop[]): { readonly part: HopPart; readonly time: number }[] {
-  const sums = hopParts.map((part) => ({ part, time: hops.reduce((sum, hop) => sum + hop[part], 0) }));
-  return sums.filter(({ time }) => time > 0).sort((a, b) => b.time - a.time);
-}

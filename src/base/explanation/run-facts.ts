@@ -1,6 +1,6 @@
 /* What only a run can tell. Times are in ns. */
 import type { Unit } from '../units.ts';
-import type { Hop, HopPart } from './arrivals.ts';
+import type { Hop, HopPart } from './hops.ts';
 import type { Fault } from './trigger.ts';
 import type { ViolationFact, ViolationOutcome } from './violation-facts.ts';
 

@@ -85,7 +85,7 @@ test.each(['reach(Heard) >= 90%', 'max(time_to_reach(Heard, 95%)) <= 2s'])('%s t
   const missed = names.filter((_, node) => heard.every((row) => row.node !== node));
   expect(explanation.facts).toMatchObject([{ kind: 'unreached', names: missed, down: ['phone[29]'] }]);
   expect(explanation.arrivals).toMatchObject({ nodes: heard.map(({ node }) => node), times: heard.map(({ time }) => time) });
-  expect(sentence).toBe(`It never reaches ${missed.length - 1} members that are running, or \`phone[29]\`, which is down.`);
+  expect(sentence).toBe(`It never reaches ${missed.length} members: ${missed.length - 1} are running and \`phone[29]\` is down.`);
 });
 
 test('a value that a member has to ask for spends its time waiting', () => {

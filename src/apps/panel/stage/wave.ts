@@ -25,7 +25,7 @@ export interface Wave {
 
 export function findWave(run: PlayedRun): Wave | null {
   const { arrivals } = explainRun(run) ?? {};
-  return (arrivals && toWave(arrivals, run.topology.nodes.length)) ?? findShownWave(run);
+  return arrivals ? toWave(arrivals, run.topology.nodes.length) : findShownWave(run);
 }
 
 /** Null if no node that counts ever hears. */

@@ -10,6 +10,8 @@ export interface SystemHost {
   readonly applyFix?: (fix: Located<Fix>) => void;
   /** Runs a scenario with this failure. `row` is the name of the service or deployment to watch. */
   readonly simulate?: (system: string, failure: ConcreteFailure, row: string | null) => void;
+  /** Runs a scenario of the file. */
+  readonly runScenario?: (uri: string, system: string, scenario: string) => void;
   readonly savePicture?: (parts: readonly Element[]) => void;
   readonly drawn?: (system: SystemView) => void;
 }

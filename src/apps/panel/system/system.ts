@@ -5,7 +5,7 @@ import type { NamedRun, Preview, SystemView } from '../../../output/editor-api/s
 import { buildDrawer, type DrawerPage } from '../frame/drawer.ts';
 import { buildFrame } from '../frame/frame.ts';
 import { summaryView } from '../runs/summary-view.ts';
-import { h } from '../shared/dom.ts';
+import { button, h } from '../shared/dom.ts';
 import { chooseCase, listCases, modelOf } from './cases.ts';
 import { coalitionViews } from './coalitions.ts';
 import { downtimeView } from './downtime.ts';
@@ -64,7 +64,7 @@ export function systemView(whole: SystemView, host: SystemHost, choices: SystemC
   const around: Surroundings = {
     stage: { switcher, links: createLinkEditor(view, host, footer) },
     tell(buttons, told) {
-      actions.replaceChildren(...buttons);
+      actions.replaceChildren(...(buttons.length > 0 ? buttons : offerRun(view, host)));
       outcome.replaceChildren(...told);
       frame.classList.toggle('is-what-if', Boolean(hasMap ? choices.failed : choices.damage));
     },
@@ -79,6 +79,14 @@ export function systemView(whole: SystemView, host: SystemHost, choices: SystemC
   const details = host.reveal ? [buildDrawer(pages, choices.drawer, keepOpen).element] : pages.flatMap(({ content }) => content);
   whatIf?.update();
   return h('article', { class: isComplete ? 'system on-paper' : 'system' }, frame, ...details);
+}
+
+/** An estimate asks for a run of its scenario. */
+function offerRun({ overview: { system, span, headline } }: SystemView, { runScenario }: SystemHost): HTMLElement[] {
+  const { outcome, subject, arrivals } = headline.explanation ?? {};
+  const scenario = outcome?.kind === 'estimated-spread' ? outcome.scenario : subject?.name;
+  if (!runScenario || !arrivals || !scenario) return [];
+  return [button({ class: 'link', title: `Run ${scenario}`, onclick: () => runScenario(span.uri, system, scenario) }, 'Simulate')];
 }
 
 /** The picture must not draw another fix than the card has. */

@@ -1,6 +1,7 @@
 import { measureWorkingNetwork } from '../../../analysis/rules/whole-network.ts';
-import { type Arrivals, type Hop, sumHops } from '../../../base/explanation/arrivals.ts';
+import type { Arrivals } from '../../../base/explanation/arrivals.ts';
 import type { Fact } from '../../../base/explanation/explanation.ts';
+import { type Hop, sumHops } from '../../../base/explanation/hops.ts';
 import { ifDecided } from '../../../base/work.ts';
 import { listGroupUplinks } from '../../../language/model/network/group-uplinks.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';

@@ -1,7 +1,7 @@
 // The picture of a spread in a browser: it agrees with its headline, plays, and lets the user choose a node.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { hasBrowser, narrow, openPanel, type Panel } from '../browser-panel.ts';
+import { hasBrowser, narrow, openPanel, type Panel, uri } from '../browser-panel.ts';
 
 const blobs = `import GossipSub from "dsys/broadcast/gossipsub"
 system Blobs {
@@ -31,6 +31,8 @@ describe.runIf(hasBrowser)('a spread', () => {
     const [, time] = /needs about (\S+) to reach 95%/.exec(await readHeadline())!;
     expect(await read()).toEqual(expect.arrayContaining([`95% at about ${time}`, 'goal: 700ms', 'margin', 'home[0] is first']));
     await panel.expectTidyAtBothWidths();
+    await panel.page.getByTitle('Run Blob').click();
+    expect(await panel.page.evaluate('posted.at(-1)')).toMatchObject({ type: 'rerun', origin: { uri, system: 'Blobs', scenario: 'Blob' } });
   });
 
   test('has the measured time and the way to the last node, and plays by pointer and keyboard', async () => {
@@ -57,7 +59,7 @@ describe.runIf(hasBrowser)('a spread', () => {
     await page.locator('.spread').getByRole('button', { name: 'Play' }).click();
     await expect.poll(countPending, { timeout: 10_000 }).toBeLessThan(clicked);
 
-    const picker = page.locator('.picker [role=button]');
+    const picker = page.locator('.picker g[role=button]');
     await picker.press('ArrowDown');
     await picker.press('Enter');
     await page.getByText(`Show the state of ${last}`).click();

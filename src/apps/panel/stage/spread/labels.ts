@@ -1,6 +1,6 @@
 // The texts of a spread, the most important first. One that finds no free place is left out.
 
-import type { HopPart } from '../../../../base/explanation/arrivals.ts';
+import type { HopPart } from '../../../../base/explanation/hops.ts';
 import { counted, formatBandwidth, formatCount, formatRatio, formatShareDown, formatTime } from '../../../../base/units.ts';
 import { hopPartWords } from '../../../../words/run-facts.ts';
 import { phraseTime } from '../../../../words/run-figures.ts';

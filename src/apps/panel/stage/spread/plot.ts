@@ -1,7 +1,8 @@
 // What the picture of a spread tells, read from the explanation and the run. Times are in ms of the run.
 
-import { type Arrivals, type Hop, type HopPart, hopParts, sumHops } from '../../../../base/explanation/arrivals.ts';
+import type { Arrivals } from '../../../../base/explanation/arrivals.ts';
 import { findFact } from '../../../../base/explanation/explanation.ts';
+import { type Hop, type HopPart, hopParts, sumHops } from '../../../../base/explanation/hops.ts';
 import type { Limit } from '../../../../base/explanation/run-facts.ts';
 import { groupBy } from '../../../../base/group-by.ts';
 import { nodeLabel } from '../../../../base/node-label.ts';

@@ -54,8 +54,8 @@ export class Sheet {
     const shown = this.shorten(text, room - indent, fonts[font]);
     const width = indent + this.ruler(shown, fonts[font]);
     const height = facts.length > 0 ? numberSize - 1 : lineHeight;
-    const boxes = spots.map(({ x, y, anchor }): Box => {
-      const wanted = x - (anchor === 'end' ? width : anchor === 'middle' ? width / 2 : 0);
+    const boxes = spots.map(({ x, y, anchor = 'start' }): Box => {
+      const wanted = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
       return { x: Math.max(0, Math.min(this.size.width - width, wanted)), y: y - height / 2, width, height };
     });
     const box = boxes.find((each) => this.isFree(each) && !obstacles.some((other) => overlaps(each, other, 1)));

@@ -32,15 +32,13 @@ function Plotted({ film, plot, timeMs, size, view, selected, player, choose }: P
   const room = { width: view.k * Math.min(maxSize.width, size.width - 2), height: view.k * Math.min(maxSize.height, size.height - 2) };
   const arrangement = useMemo(() => arrangeSpread(plot, listIncidents(film, plot), room, measure), [plot, room.width, room.height]);
   const { layout } = arrangement;
-  const restMs = useMemo(() => timeMs, [film]);
   const canPlay = !film.isPredicted;
-  const toMs = Math.min(layout.endMs, film.run.durationMs);
   useLayoutEffect(() => {
-    if (canPlay) player.confine({ fromMs: plot.startMs, toMs, stopsMs: plot.timesMs, restMs });
+    const toMs = Math.min(layout.endMs, film.run.durationMs);
+    if (canPlay) player.confine({ fromMs: plot.startMs, toMs, stopsMs: plot.timesMs });
     return () => player.confine(null);
-  }, [plot, toMs]);
-  // It opens with the whole wave, whatever moment suits the other pictures.
-  const nowMs = canPlay && (player.isPlaying || timeMs !== restMs) ? timeMs : Infinity;
+  }, [plot]);
+  const nowMs = canPlay && !player.isResting ? timeMs : Infinity;
   const streaks = useMemo(() => listStreaks(plot, layout), [arrangement]);
   const heard = countUpTo(plot.timesMs, nowMs);
   const dots = useMemo(() => traceDots(streaks, layout, nowMs), [streaks, nowMs]);
@@ -102,8 +100,11 @@ function Picker({ arrangement: { plot, layout }, choose }: Pick<PictureProps, 'c
   const place = Math.min(wanted, members.length - 1);
   const { node, name, timeMs, fault } = members[place] as Member;
   const { x, y } = layout.points.get(node) as Point;
+  const when = timeMs === Infinity ? 'never hears' : `hears at ${formatTime((timeMs - zeroMs) * 1e6)}`;
+  const label = `${name} ${when}${fault ? `, and ${fault}` : ''}`;
+  const button = asButton(label, { kind: 'node', node }, choose);
   const findPointed = (event: MouseEvent): Member | undefined => {
-    const { left, top } = ((event.currentTarget as Element).firstChild as Element).getBoundingClientRect();
+    const { left, top } = (event.currentTarget as Element).getBoundingClientRect();
     return findMemberAt(layout, { x: event.clientX - left, y: event.clientY - top + layout.top });
   };
   const follow = (event: MouseEvent): void => {
@@ -119,16 +120,16 @@ function Picker({ arrangement: { plot, layout }, choose }: Pick<PictureProps, 'c
   const move = (event: KeyboardEvent): void => {
     const page = Math.ceil(members.length / 20);
     const step = { ArrowUp: 1, ArrowDown: -1, PageUp: page, PageDown: -page }[event.key];
+    if (event.key === 'Enter') (button.onClick as (event: Event) => void)(event);
     if (!step) return;
     event.preventDefault();
     setWanted((place + step + members.length) % members.length);
   };
-  const when = timeMs === Infinity ? 'never hears' : `hears at ${formatTime((timeMs - zeroMs) * 1e6)}`;
-  const label = `${name} ${when}${fault ? `, and ${fault}` : ''}`;
+  const field = { y: layout.top, width: layout.width, height: layout.bottom - layout.top };
   return (
-    <g class="picker" role="group" aria-label="The nodes" onKeyDown={move} onPointerMove={follow} onClick={open}>
-      <rect y={layout.top} width={layout.width} height={layout.bottom - layout.top} />
-      <g {...asButton(label, { kind: 'node', node }, choose)} aria-description="The up and down arrows choose another node.">
+    <g class="picker">
+      <rect role="button" tabindex={-1} aria-label="The node at the pointer" {...field} onPointerMove={follow} onClick={open} />
+      <g {...button} role="button" tabindex={0} onKeyDown={move} aria-description="The up and down arrows choose another node.">
         <title>{label}</title>
         <circle cx={x} cy={y} r={layout.dot / 2 + 1} />
       </g>

@@ -24,12 +24,12 @@ export interface Excerpt {
   readonly toMs: number;
   /** Where a step can stop, ascending. */
   readonly stopsMs: ArrayLike<number>;
-  /** At this time, the picture shows all of the excerpt, as it does at its end. */
-  readonly restMs: number;
 }
 
 export interface Player {
   readonly isPlaying: boolean;
+  /** From `confine` until the time first moves, the picture shows all of its excerpt, whatever moment suits the other pictures. */
+  readonly isResting: boolean;
   readonly speed: number;
   setSpeed(speed: number): void;
   toggle(): void;
@@ -53,10 +53,12 @@ export function usePlayer(
   const [isPlaying, setPlaying] = useState(false);
   const [chosenSpeed, setSpeed] = useState<number | null>(null);
   const isPaced = showsMessages && scene.flights.type.length > 0;
-  const [excerpt, confine] = useState<Excerpt | null>(null);
+  const [excerpt, setExcerpt] = useState<Excerpt | null>(null);
+  const [restMs, setRestMs] = useState<number | null>(null);
+  const isResting = !isPlaying && timeMs === restMs;
   const { fromMs, toMs } = excerpt ?? { fromMs: 0, toMs: durationMs };
   const speed = excerpt ? (toMs - fromMs) / excerptMs : (chosenSpeed ?? chooseSpeed(film, isPaced));
-  const shownMs = !isPlaying && timeMs === excerpt?.restMs ? toMs : timeMs;
+  const shownMs = isResting ? toMs : timeMs;
   const now = useRef(timeMs);
   now.current = timeMs;
   const markTimes = useMemo(() => Float64Array.from(marks, (mark) => mark.timeMs).sort(), [marks]);
@@ -79,11 +81,18 @@ export function usePlayer(
     return () => cancelAnimationFrame(frame);
   }, [isPlaying, speed, isPaced, film, toMs]);
 
+  const confine = (wanted: Excerpt | null): void => {
+    setPlaying(false);
+    setExcerpt(wanted);
+    setRestMs(wanted && now.current);
+  };
   const seek = (time: number): void => {
+    setRestMs(null);
     setPlaying(false);
     setTime(Math.max(fromMs, Math.min(toMs, time)), false);
   };
   const toggle = (): void => {
+    setRestMs(null);
     setTime(!isPlaying && (shownMs >= toMs || shownMs < fromMs) ? fromMs : timeMs, false);
     setPlaying(!isPlaying);
   };
@@ -91,7 +100,7 @@ export function usePlayer(
     const times = byMarks ? markTimes : (excerpt?.stopsMs ?? (isPaced ? allTimes : markTimes));
     seek(direction > 0 ? (times[countUpTo(times, shownMs)] ?? toMs) : (times[countUpTo(times, shownMs - 1e-7) - 1] ?? fromMs));
   };
-  return { isPlaying, speed, setSpeed, toggle, seek, step, confine };
+  return { isPlaying, isResting, speed, setSpeed, toggle, seek, step, confine };
 }
 
 /** A wave takes some seconds to watch, and a message most of one. */
