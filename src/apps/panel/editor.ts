@@ -186,6 +186,7 @@ function drawSystems(view: SystemsView): void {
       post({ type: 'applyFix', fix });
     },
     savePicture,
+    runScenario: (uri, system, scenario) => rerun({ uri, system, scenario, seed: undefined }),
     drawn: ({ topology, source }) => pointAt(topology, source?.declarations),
     ...(!isManifest && { simulate: (system, failure, row) => post({ type: 'simulate', system, failure, row }) }),
   };
