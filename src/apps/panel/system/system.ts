@@ -64,9 +64,11 @@ export function systemView(whole: SystemView, host: SystemHost, choices: SystemC
   const around: Surroundings = {
     stage: { switcher, links: createLinkEditor(view, host, footer) },
     tell(buttons, told) {
-      actions.replaceChildren(...(buttons.length > 0 ? buttons : offerRun(view, host)));
+      const isWhatIf = Boolean(hasMap ? choices.failed : choices.damage);
+      const run = isWhatIf ? [] : offerRun(view, host);
+      actions.replaceChildren(...(run.length > 0 ? run : buttons));
       outcome.replaceChildren(...told);
-      frame.classList.toggle('is-what-if', Boolean(hasMap ? choices.failed : choices.damage));
+      frame.classList.toggle('is-what-if', isWhatIf);
     },
   };
   const whatIf = hasMap ? new WhatIf(view, map, choices, host, around, isComplete) : null;

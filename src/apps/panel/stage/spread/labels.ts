@@ -35,7 +35,10 @@ export function placeLabels(plot: Plot, layout: Layout, ruler: Ruler): Lettering
   );
   const obstacles = [...stacks, ...goalLine];
   sheet.reserve({ x: 0, y: bottom + 4, width: 26, height: 26 });
-  labelCurve(sheet, plot, layout, goalLine);
+  labelShare(sheet, plot, layout);
+  labelResult(sheet, plot, layout);
+  labelInTime(sheet, plot, layout, goalLine);
+  labelMargin(sheet, plot, layout, goalLine);
   for (const band of layout.bands) labelBand(sheet, band, plot, layout);
   labelMissing(sheet, plot, layout, stacks);
   const goal = labelGoal(sheet, plot, layout);
@@ -67,8 +70,8 @@ function writeShare(share: number): string {
   return share > 0.99 || share < 0.01 ? formatShareDown(share) : `${Math.floor(100 * share + 1e-9)}%`;
 }
 
-function labelCurve(sheet: Sheet, plot: Plot, { left, right, width, xOf, yOf, endMs }: Layout, goalLine: readonly Box[]): void {
-  const { share, limit, estimate, reachedMs, timesMs, audience, lateMs, facts, values } = plot;
+function labelShare(sheet: Sheet, plot: Plot, { left, yOf }: Layout): void {
+  const { share, limit, audience, values } = plot;
   const goalShare = findGoalShare(plot);
   const room = left - 10;
   const y = Math.min(yOf(goalShare ?? 1), yOf(0) - (values > 1 ? 28 : 12));
@@ -76,28 +79,40 @@ function labelCurve(sheet: Sheet, plot: Plot, { left, right, width, xOf, yOf, en
   sheet.place({ text: goalShare === null ? 'reached' : `goal: ${sign}${formatRatio(goalShare)}`, font: 'strong', room }, [{ x: 0, y }]);
   sheet.place({ text: `of ${counted(audience, 'node')}`, room }, [{ x: 0, y: y + 17 }]);
   if (values > 1) sheet.place({ text: `1 of ${formatCount(values)} values`, room }, [{ x: 0, y: y + 33 }]);
+}
+
+/** When the share is complete, or else how far the wave gets. */
+function labelResult(sheet: Sheet, plot: Plot, { right, width, xOf, yOf }: Layout): void {
+  const { share, limit, estimate, reachedMs, timesMs, audience, facts } = plot;
   const look = findVerdictLook(plot);
-  const about = estimate ? 'about ' : '';
   if (share !== null && reachedMs < Infinity) {
     const time = Math.round((reachedMs - plot.zeroMs) * 1e6);
-    const text = `${formatRatio(share)} at ${about}${estimate ? formatTime(time, 2) : phraseTime({ time, limit: limit?.value ?? null })}`;
-    sheet.place({ text, font: 'loud', look, facts: facts.reached }, [{ x: xOf(reachedMs), y: 10, anchor: 'middle' }]);
-  } else {
-    const text = `${plot.isMet === false && !isUpperLimit(share === null ? limit : undefined) ? 'only ' : ''}${formatShareDown(timesMs.length / audience)}`;
-    const level = yOf(timesMs.length / audience);
-    const spots = [level + (Math.abs(level - yOf(goalShare ?? -1)) < 9 ? 11 : 0)].map((at): Spot => ({ x: width, y: at, anchor: 'end' }));
-    sheet.place({ text, font: 'loud', look, room: width - right - 6 }, spots);
+    const when = estimate ? `about ${formatTime(time, 2)}` : phraseTime({ time, limit: limit?.value ?? null });
+    const wording: Wording = { text: `${formatRatio(share)} at ${when}`, font: 'loud', look, facts: facts.reached };
+    sheet.place(wording, [{ x: xOf(reachedMs), y: 10, anchor: 'middle' }]);
+    return;
   }
-  if (lateMs <= endMs) {
-    const inTime = countUpTo(timesMs, lateMs) / audience;
-    const [x, level] = [xOf(lateMs), yOf(inTime)];
-    const spots: Spot[] = [
-      ...(inTime > 0.25 && x + 120 < width ? [{ x: x + 8, y: level + 15 }] : []),
-      { x: x - 8, y: inTime > 0.75 ? level + 15 : level - 13, anchor: 'end' },
-      { x: x + 8, y: level - 13 },
-    ];
-    sheet.place({ text: `${about}${writeShare(inTime)} in time`, font: 'strong' }, spots, goalLine);
-  }
+  const reach = timesMs.length / audience;
+  const goalShare = findGoalShare(plot) ?? -1;
+  const text = `${plot.isMet === false && reach < goalShare ? 'only ' : ''}${formatShareDown(reach)}`;
+  const y = Math.abs(yOf(reach) - yOf(goalShare)) < 9 ? yOf(goalShare) + 12 : yOf(reach);
+  sheet.place({ text, font: 'loud', look, room: width - right - 6 }, [{ x: width, y, anchor: 'end' }]);
+}
+
+function labelInTime(sheet: Sheet, plot: Plot, { width, xOf, yOf, endMs }: Layout, goalLine: readonly Box[]): void {
+  const { estimate, timesMs, audience, lateMs } = plot;
+  if (lateMs > endMs) return;
+  const inTime = countUpTo(timesMs, lateMs) / audience;
+  const [x, level] = [xOf(lateMs), yOf(inTime)];
+  const spots: Spot[] = [
+    ...(inTime > 0.25 && x + 120 < width ? [{ x: x + 8, y: level + 15 }] : []),
+    { x: x - 8, y: inTime > 0.75 ? level + 15 : level - 13, anchor: 'end' },
+    { x: x + 8, y: level - 13 },
+  ];
+  sheet.place({ text: `${estimate ? 'about ' : ''}${writeShare(inTime)} in time`, font: 'strong' }, spots, goalLine);
+}
+
+function labelMargin(sheet: Sheet, { estimate, share, facts }: Plot, { left, xOf, yOf }: Layout, goalLine: readonly Box[]): void {
   if (!estimate || share === null) return;
   const lowX = Math.max(left, xOf(estimate.low / 1e6));
   const spots = [-12, 16, 34].flatMap((drop): Spot[] => [
@@ -250,7 +265,7 @@ function labelPrevious(sheet: Sheet, { previous }: Plot, { xOf, yOf, endMs }: La
 /** Round times on the axis. */
 function listTicks({ startMs, zeroMs }: Plot, { endMs, left, right }: Layout): number[] {
   const leastMs = ((endMs - startMs) * 72) / (right - left);
-  const unit = leastMs > 1_200_000 ? 3_600_000 : leastMs > 20_000 ? 60_000 : 1;
+  const unit = [3_600_000, 60_000].find((each) => leastMs > each / 3) ?? 1;
   const power = unit * 10 ** Math.floor(Math.log10(leastMs / unit));
   const step = [1, 2, 5, 10].map((factor) => factor * power).find((each) => each >= leastMs) as number;
   const first = Math.ceil((startMs - zeroMs) / step - 1e-9);

@@ -62,10 +62,10 @@ const leastDot = 4;
 export function layOutSpread(plot: Plot, room: Size, ruler: Ruler, rows: { readonly faults: number; readonly key: number }): Layout {
   const width = Math.max(minWidth, room.width);
   const axis = placeAxis(plot, width, ruler);
-  const top = room.height < 400 ? 100 : room.height < 640 ? 124 : 150;
+  const top = Math.max(100, Math.min(150, Math.round(room.height / 4.2)));
   const below = 30 + rowHeight * rows.faults + (plot.way ? 40 + rowHeight * rows.key : 0);
   const free = room.height - top - below;
-  const least = plot.bands.length > 5 ? 24 : plot.bands.length > 3 ? 36 : 50;
+  const least = Math.max(24, Math.min(50, Math.floor(150 / plot.bands.length)));
   const measureBand = ({ levels }: Piled, size: number, step: number): number => Math.max(least, levels * step + size + 10);
   const measureAll = (all: readonly Piled[], size: number, step: number): number =>
     all.reduce((sum, band) => sum + measureBand(band, size, step), 0);
@@ -97,10 +97,10 @@ export type Axis = Pick<Layout, 'left' | 'right' | 'endMs' | 'xOf' | 'timeAt'>;
 
 export function placeAxis(plot: Plot, width: number, ruler: Ruler): Axis {
   const { bands, members, startMs, goalMs, reachedMs, previous } = plot;
-  const fit = (least: number, wanted: readonly number[]): number => Math.max(least, Math.min(0.22 * width, Math.max(...wanted)));
-  const left = fit(120, [...bands.map(({ name }) => ruler(name, fonts.strong) + 26), ruler(plot.last ?? '', fonts.strong) + 26]);
+  const reserve = (least: number, wanted: readonly number[]): number => Math.max(least, Math.min(0.22 * width, Math.max(...wanted)));
+  const left = reserve(120, [...bands.map(({ name }) => ruler(name, fonts.strong) + 26), ruler(plot.last ?? '', fonts.strong) + 26]);
   const lastNames = bands.flatMap((band) => band.members.slice(-1));
-  const right = width - fit(100, [...lastNames.map(({ name }) => ruler(name, fonts.bold) + 44)]);
+  const right = width - reserve(100, [...lastNames.map(({ name }) => ruler(name, fonts.bold) + 44)]);
   const lastMs = members.findLast(({ timeMs }) => timeMs < Infinity)?.timeMs ?? startMs;
   const ownMs = Math.max(lastMs, reachedMs < Infinity ? reachedMs : 0) - startMs;
   // A far goal, or a much slower run before, would squeeze the dots into one stack.

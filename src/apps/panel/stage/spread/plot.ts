@@ -110,6 +110,11 @@ function listMembers({ topology, run }: Footage, { members, heardMs, timesMs, mi
   const byzantine = new Set(arrivals?.byzantine ?? listHit(['byzantine'], run.durationMs, Infinity));
   const hit = new Set(arrivals ? arrivals.away : listHit(['crash', 'outage'], timesMs[0] as number, timesMs.at(-1) as number));
   const away = new Set(missed.filter((node) => hit.has(node)));
+  const faults = [
+    ['is down', down],
+    ['is Byzantine', byzantine],
+    ['was down', away],
+  ] as const;
   // Nodes that hear in the same instant keep the order of their steps.
   const places = new Map(arrivals?.nodes.map((node, place) => [node, place]));
   const placeOf = ({ node }: Member): number => places.get(node) ?? node;
@@ -117,7 +122,7 @@ function listMembers({ topology, run }: Footage, { members, heardMs, timesMs, mi
     node,
     name: nodeLabel(topology.nodes[node]?.name ?? ''),
     timeMs: heardMs[node] ?? Infinity,
-    fault: down.has(node) ? 'is down' : byzantine.has(node) ? 'is Byzantine' : away.has(node) ? 'was down' : undefined,
+    fault: faults.find(([, nodes]) => nodes.has(node))?.[0],
   });
   return members.map(toMember).sort((a, b) => a.timeMs - b.timeMs || placeOf(a) - placeOf(b));
 }

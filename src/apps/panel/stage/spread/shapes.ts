@@ -30,7 +30,8 @@ export function listStreaks({ lateMs }: Plot, { bands, rise }: Layout): Streak[]
       // Among overlapping dots, a faulty one that has heard would not be seen.
       const looks = members.map(({ timeMs, fault }): DotLook => {
         if (fault && (timeMs === Infinity || rise >= 4)) return 'faulty';
-        return timeMs === Infinity ? 'bad' : timeMs > lateMs ? 'warn' : 'heard';
+        if (timeMs === Infinity) return 'bad';
+        return timeMs > lateMs ? 'warn' : 'heard';
       });
       const starts = [...looks.keys()].filter((level) => looks[level] !== looks[level - 1]);
       return starts.map((level, at) => {

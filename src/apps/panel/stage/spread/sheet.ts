@@ -30,6 +30,8 @@ export interface Label extends Wording, Box {
 
 const lineHeight = 16;
 const numberSize = 20;
+/** The share of a text that lies to the left of its spot. */
+const anchors = { middle: 0.5, end: 1 } as const;
 
 export class Sheet {
   readonly labels: Label[] = [];
@@ -54,8 +56,8 @@ export class Sheet {
     const shown = this.shorten(text, room - indent, fonts[font]);
     const width = indent + this.ruler(shown, fonts[font]);
     const height = facts.length > 0 ? numberSize - 1 : lineHeight;
-    const boxes = spots.map(({ x, y, anchor = 'start' }): Box => {
-      const wanted = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
+    const boxes = spots.map(({ x, y, anchor }): Box => {
+      const wanted = x - (anchor ? width * anchors[anchor] : 0);
       return { x: Math.max(0, Math.min(this.size.width - width, wanted)), y: y - height / 2, width, height };
     });
     const box = boxes.find((each) => this.isFree(each) && !obstacles.some((other) => overlaps(each, other, 1)));
