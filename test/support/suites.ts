@@ -33,6 +33,7 @@ const needingPrograms = [
   'test/apps/panel/stage/examples.test.ts',
   'test/apps/panel/stage/components.test.ts',
   'test/apps/panel/stage/network-pictures.test.ts',
+  'test/apps/panel/stage/spread.test.ts',
   'test/apps/panel/stage/stage.test.ts',
   'test/apps/panel/stage/figures.test.ts',
   'test/output/editor-api/run-story.test.ts',

@@ -9,7 +9,7 @@ import { nodeLabel } from '../../../../base/node-label.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import type { Footage } from '../figure/footage.ts';
 import type { Wave } from '../wave.ts';
-import { findDrawnWave } from './rank.ts';
+import { findDrawnWave, rankSpread } from './rank.ts';
 
 export interface Member {
   readonly node: number;
@@ -91,7 +91,7 @@ export function readPlot(film: Footage): Plot | null {
       last: account.numbersOf('last-reached'),
       way: account.numbersOf('way-time', 'uplink-time'),
       // The facts of a broken property or a split say why some never hear.
-      never: last || estimate ? [] : account.facts.map(({ number }) => number),
+      never: last || estimate || rankSpread(film) !== 'leads' ? [] : account.facts.map(({ number }) => number),
       margin: account.numbersOf('spread-margin'),
       reached: account.numbersOf('spread-time'),
       uplink: account.numbersOf('spread-uplink'),
