@@ -1,6 +1,5 @@
 // Builds the scene of a run from its trace.
 
-import { isLibraryUri } from '../../base/source.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import { EventKind, type EventKindValue, type Trace } from '../../execution/simulator/trace/trace.ts';
 import type { System } from '../../language/model/system.ts';
@@ -17,7 +16,6 @@ export function buildScene(system: System, result: ScenarioResult, trace: Trace,
     knownMs: trace.truncated ? (trace.time[trace.length - 1] ?? 0) / 1e6 : durationMs,
     ...collectFlights(trace, durationMs, maxMessages),
     sent: tally(trace, EventKind.send, maxMessages),
-    lost: tally(trace, EventKind.lose, maxMessages),
     inboxes: measureInboxes(trace, durationMs),
     events: countEvents(system, result, trace),
     requests: countRequests(trace.annex?.requests, durationMs * 1e6),
@@ -26,14 +24,7 @@ export function buildScene(system: System, result: ScenarioResult, trace: Trace,
     pools: trace.annex?.pools,
     disputed: findBackers(trace),
     members: isDeclared ? system.deployments.map(({ members }) => members) : [],
-    isLibrarySpread: isDeclared && isLibrarySpread(system, trace),
   };
-}
-
-function isLibrarySpread({ deployments, protocols }: System, { annex }: Trace): boolean {
-  const line = annex?.shown?.lines.find(({ kind }) => kind === 'spread');
-  const protocol = protocols[deployments[line?.deployment ?? -1]?.protocol ?? -1];
-  return protocol !== undefined && isLibraryUri(protocol.span.uri);
 }
 
 function tally({ kind: kinds, time, length }: Trace, kind: EventKindValue, maxTallied: number): Tally {

@@ -1,9 +1,7 @@
 // What the panel needs to play a run on its nodes and links. Its size is bounded, however many messages the run has.
 
 import type {
-  CountedVotes,
   DisputedValue,
-  FailedCalls,
   PoolCaller,
   PoolNeed,
   ShownLine,
@@ -23,25 +21,19 @@ export interface Scene {
   /** For each of some equal parts of the run, the share of its messages that `flights` has. */
   readonly keptShares: readonly number[];
   readonly sent: Tally;
-  readonly lost: Tally;
   readonly inboxes: readonly Inbox[];
   readonly events?: readonly CountedEvent[];
   /** By service. */
   readonly requests: readonly CallCounts[];
-  /** The times of these five are in ns. */
+  /** The times of these three are in ns. */
   readonly shown: ShownTable | null;
   readonly values: ValueTable | null;
-  readonly votes?: readonly CountedVotes[] | undefined;
-  readonly failures?: readonly FailedCalls[];
   readonly pools?: readonly WorkerPool[] | undefined;
   readonly disputed?: readonly BackedValue[];
-  readonly roles?: readonly RoleView[];
   /** The votes of the only deployment, if they are a plain count. The panel reads those of the diagram. */
   readonly quorum?: Votes | null;
   /** By deployment. */
   readonly members: readonly (readonly number[])[];
-  /** Whether a protocol of the library shows the first thing that spreads. */
-  readonly isLibrarySpread?: boolean;
 }
 
 /** One row for each link that a message crosses, and one for each loss, in order of their start. */
@@ -67,13 +59,6 @@ export interface Tally {
 
 export interface BackedValue extends DisputedValue {
   readonly voters: readonly number[];
-}
-
-export interface RoleView {
-  readonly name: string;
-  readonly nodes: readonly number[];
-  /** The first message from each of its nodes to each node of another role, in order of time. */
-  readonly sends: readonly { readonly from: number; readonly to: number; readonly message: string }[];
 }
 
 /** An event that an expectation counts. */

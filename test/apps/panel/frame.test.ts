@@ -160,7 +160,7 @@ system Alarm {
     expect((await texts('.stage-legend')).join()).toContain('the shortest path, 6 hops');
     await panel.showScenario('far-run');
     expect(await page.locator('.frame-words').innerText()).toMatch(/The checks say: .*ttl stops it after 4/);
-    expect(await texts('.culprit .name')).toEqual(['[2]', '[3]']);
+    expect(await page.locator('.stage-frame').textContent()).toMatch(/n\[2\].*n\[3\].*never/);
   });
 
   test('says what a lost cache adds to the load', async () => {

@@ -16,7 +16,6 @@ import { button, h, rich } from '../shared/dom.ts';
 import { explainRun, listLeadingFacts } from '../stage/account.ts';
 import { bandsAt } from '../stage/faults.ts';
 import type { Film } from '../stage/film.ts';
-import { describeWave } from '../stage/wave-words.ts';
 import { historyFigure } from './history-figure.ts';
 import { compareWithPrevious } from './previous-run.ts';
 import { summaryView } from './summary-view.ts';
@@ -59,11 +58,9 @@ function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLEl
   const facts = listLeadingFacts(explanation?.facts ?? []);
   const isOfCause = explanation !== undefined && explanation === cause?.explanation;
   const own = isOfCause ? toSentence(writeHeadline(explanation) + describeFaults(run)) : (summary?.sentence ?? run.scenario);
-  const wave = film && tellWave(run, film);
-  const isPartial = film?.wave && wave && film.wave.timesMs.length < film.wave.audience;
   const others =
     explanation && facts.length > 0 ? listDetails(explanation).filter((fact) => !facts.includes(fact) && !isAboutVictims(fact)) : undefined;
-  const rest = [wave && own, ...(others?.map(describeFact) ?? [summary?.detail])].filter(Boolean).join(' ');
+  const rest = (others?.map(describeFact) ?? [summary?.detail]).filter(Boolean).join(' ');
   const changes = film ? compareWithPrevious(film) : [];
   const isUnexplained = facts.length === 0 || (run.passed && !cause);
   const [remark] = [
@@ -79,7 +76,7 @@ function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLEl
   const closing = isBrief ? h('p', {}) : (remark as HTMLElement);
   if (changes.length === 0) closing.prepend(victims);
   return [
-    buildHeadline(cause ? 'stops' : findTone(summary, Boolean(isPartial)), wave ?? own),
+    buildHeadline(cause ? 'stops' : findTone(summary), own),
     ...listFacts(facts.map((fact) => tellFact(fact, run, actions))),
     closing,
   ];
@@ -92,17 +89,13 @@ function describeFaults(run: RunView): string {
   return groups.length === 0 || groups.length > 2 ? '' : `, while ${groups.map((same) => describeBands(same, run.topology)).join(' and ')}`;
 }
 
-/** How far something has spread says more than the call that started it. */
-function tellWave({ summary, cause }: RunView, film: Film): string | null {
-  const isCalm = !cause && summary?.result === 'holds' && !summary.isWarning;
-  return film.wave && (isCalm || (film.isWaveStuck && film.violationMs !== null)) ? describeWave(film.wave, film) : null;
-}
-
-/** An outage gets a tick only if an expectation allows it. */
-function findTone(summary: RunSummary | undefined, isPartial: boolean): Tone {
+/** An outage, or a value that misses some members, gets a tick only if an expectation allows it. */
+function findTone(summary: RunSummary | undefined): Tone {
   if (summary?.result !== 'holds') return summary?.result === 'breaks' ? 'stops' : 'unknown';
   const strips = summary.picture?.kind === 'timeline' ? summary.picture.strips : [];
   const isUnjudged = strips.some(({ outages }) => outages.length > 0) && strips.every(({ outageLimit }) => outageLimit === null);
+  const { outcome, arrivals } = summary.explanation ?? {};
+  const isPartial = outcome?.kind === 'reaches' && outcome.count < outcome.total && !arrivals?.limit;
   return summary.isWarning || isUnjudged || isPartial ? 'risk' : 'ok';
 }
 

@@ -20,8 +20,6 @@ export function bandsAt({ bands, durationMs }: Pick<RunView, 'bands' | 'duration
 export class Faults {
   /** The groups of nodes that partitions leave, or none. */
   readonly sides: readonly (readonly number[])[];
-  /** When the earliest active cut began, or null. */
-  readonly cutSinceMs: number | null;
   /** The working nodes that reach each other. The first part has the most votes, or else the most nodes. */
   readonly parts: readonly (readonly number[])[];
   /** The nodes of the other parts. */
@@ -57,7 +55,6 @@ export class Faults {
     });
     const domains = topology.domains?.filter(({ name }) => bands.some(({ domain }) => domain === name)) ?? [];
     this.ducted = new Set(domains.flatMap(({ links = [] }) => links.map(([a, b, copy = 0]) => `${a} ${b} ${copy}`)));
-    this.cutSinceMs = bands.find(({ kind }) => kind === 'partition')?.fromMs ?? null;
     const weights = new Map(votes?.voters.map((node, at) => [node, votes.weights?.[at] ?? 1]));
     const weigh = (part: readonly number[]): number => part.reduce((sum, node) => sum + (weights.get(node) ?? 0), 0);
     this.parts = this.findParts(topology).sort((a, b) => weigh(b) - weigh(a) || b.length - a.length);

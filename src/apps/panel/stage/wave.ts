@@ -73,16 +73,3 @@ function findShownWave({ scene, bands, topology, durationMs }: PlayedRun): Wave 
   const missed = members.filter((node) => heardMs[node] === Infinity);
   return { heardMs, timesMs, audience: members.length, missed, isOneOfMany: items.length > 1, freshMs: measureFreshness(timesMs), members };
 }
-
-export type Hearing = 'not-yet' | 'fresh' | 'heard';
-
-export function hearingOf({ heardMs, freshMs }: Wave, node: number, timeMs: number): Hearing {
-  const age = timeMs - (heardMs[node] as number);
-  if (age < 0) return 'not-yet';
-  return age <= freshMs ? 'fresh' : 'heard';
-}
-
-/** Whether it has ended without reaching all. */
-export function hasStopped(wave: Wave | null, timeMs: number): boolean {
-  return wave !== null && wave.missed.length > 0 && timeMs >= (wave.timesMs.at(-1) as number);
-}

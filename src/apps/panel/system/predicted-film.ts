@@ -12,7 +12,6 @@ const silence: Scene = {
   flights: { type: [], from: [], to: [], startMs: [], endMs: [], rank: [] },
   keptShares: [],
   sent: { timesMs: [], weight: 1 },
-  lost: { timesMs: [], weight: 1 },
   inboxes: [],
   requests: [],
   shown: null,

@@ -52,6 +52,7 @@ export function watchSpreads(kernel: Kernel): () => [string, Estimate][] {
 
 /** Starts to log what only the explanation of a spread needs. */
 export function logSpreadCauses(kernel: Kernel): void {
+  for (const host of kernel.hosts) for (const { kind, name } of host.program.shows) if (kind === 'spread') watchFirstEmissions(host, name);
   for (const metric of listAskedMetrics(kernel.scenario)) {
     if (metric.kind === 'time_to_reach') kernel.hops ??= new HopLog(kernel);
     if (metric.kind === 'reach') watchFirstEmissions(kernel.hosts[metric.deployment] as DeploymentHost, metric.event);

@@ -53,7 +53,14 @@ function explainWorst(run: PassedRun): Explanation {
   if (reach) return reach;
   const figure = goals.find(({ metric }) => isNetworkMetric(metric) || metric.kind === 'time_to_reach' || metric.kind === 'repeats');
   if (figure) return explainFigure(run, figure, true);
-  return operations.length > 0 ? explainAnswers(run, operations) : explainActivity(run);
+  return explainOnlyValue(run, operations) ?? (operations.length > 0 ? explainAnswers(run, operations) : explainActivity(run));
+}
+
+/** How far a value has spread says more than the one call that started it. */
+function explainOnlyValue(run: PassedRun, operations: readonly ObservedOperation[]): Explanation | null {
+  const spread = run.spreads.find(({ isShown, reached }) => isShown && reached > 0);
+  if (!spread || run.judged.length > 0 || operations.reduce((sum, { ended }) => sum + ended.length, 0) > 1) return null;
+  return explainReach(run, { kind: 'reach', deployment: spread.deployment, event: spread.event }, undefined, true);
 }
 
 function explainOutageOrLoss(run: PassedRun, operations: readonly ObservedOperation[], goals: readonly Goal[]): Explanation | null {

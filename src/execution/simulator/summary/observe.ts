@@ -128,6 +128,8 @@ export interface ObservedRequests extends ServiceRequests {
 export interface ObservedSpread {
   readonly deployment: number;
   readonly event: string;
+  /** Whether its protocol shows it as what spreads. */
+  readonly isShown: boolean;
   readonly members: number;
   /** How many of them have emitted it, and when the last of those first did. */
   readonly reached: number;
@@ -263,6 +265,7 @@ function observeSpreads({ kernel }: Calls): ObservedSpread[] {
       return {
         deployment,
         event: program.events[at]?.name ?? '',
+        isShown: program.shows.some(({ event }) => event === at),
         members: members.length,
         reached,
         reachedAt,

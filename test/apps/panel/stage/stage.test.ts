@@ -152,16 +152,15 @@ system Sessions {
     ['grid(peer, columns: 20)', 400],
   ])('draws each node of %s, which all hear', async (links, count) => {
     await play(`flood-${count}`, flood(count, links));
+    await pick('Network');
     expect(await nodes()).toHaveLength(count);
-    expect(await page.locator('h1').innerText()).toContain(`Half of the ${count} nodes had heard`);
+    expect(await page.locator('h1').innerText()).toContain(`Heard reaches all ${count} members`);
     await expectTidy();
   });
 
   test('tells how far a cut flood came', async () => {
     await play('flood-cut', flood(8, 'ring(peer)', 'at 0s partition(peer[0..2], peer[3..7])'));
-    expect(await page.locator('h1').innerText()).toContain(
-      'Only 3 of 8 nodes ever heard: the news stops spreading while peer[0..2] is cut off',
-    );
+    expect(await page.locator('h1').innerText()).toMatch(/^!.*Heard reaches 3 of 8 members after .*cut off/s);
   });
 
   test('of many floods, it plays one that misses a working node, and marks that node', async () => {
@@ -176,18 +175,19 @@ system Field {
 }`;
     const cutOff = async () => (await nodes()).filter((label) => label.includes('cut off')).map((label) => label.split(':')[0]);
     await play('corner', text);
-    expect(await page.locator('h1').innerText()).toMatch(/Only 17 of 20 nodes .* it misses sensor\[19\] while/);
+    expect(await page.locator('.stage-frame').textContent()).toMatch(/sensor\[19\].*never/);
+    await pick('Network');
     expect(await cutOff()).toEqual(['sensor[19]']);
     await panel.showSystem('corner-system', text);
     expect(await cutOff()).toEqual(['sensor[0]']);
     expect(await page.locator('.outcome').innerText()).toContain('alarm is down');
   });
 
-  test('draws thousands of nodes on a canvas', async () => {
-    await play('swarm', flood(2000, 'random(peer, degree: 4)'));
-    await page.getByRole('group', { name: 'The 2,000 nodes of Overlay' }).waitFor();
-    const isPainted = `((canvas) => canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean))`;
-    expect(await page.evaluate(`${isPainted}(document.querySelector('canvas.picture'))`)).toBe(true);
+  test('offers the messages of thousands of nodes', async () => {
+    await play('crowd', flood(2000, 'random(peer, degree: 4)'));
+    await pick('Network');
+    expect(await page.locator('.stage-node').count()).toBe(2000);
+    expect(await page.locator('.stage .message').count()).toBeGreaterThan(0);
     await expectTidy();
   });
 

@@ -7,13 +7,11 @@ const callOutcomes: readonly Outcome['kind'][] = ['calls-fail', 'calls-overdue',
 export const minCalls = 20;
 const otherFacts: readonly Fact['kind'][] = ['too-few', 'overlap', 'quorum-split', 'wrong-side', 'link-load', 'line-load'];
 
-export function rankServed({ run: { summary }, account: { explanation }, isPredicted, wave }: Footage): Rank {
+export function rankServed({ run: { summary }, account: { explanation }, isPredicted }: Footage): Rank {
   if (isPredicted || !summary?.served) return null;
   if (!explanation || !isAboutCalls(explanation, summary.served)) return 'follows';
   const { good, total } = countSteps(summary.served.rows.flatMap(({ steps }) => steps));
   if (good === total && total < minCalls) return 'follows';
-  // The headline of a calm run with a wave is about that wave.
-  if (wave && summary.result === 'holds' && !summary.isWarning) return 'follows';
   return explanation.facts.some(needsOtherPicture) ? 'follows' : 'leads';
 }
 

@@ -14,9 +14,9 @@ export function findDrawnWave({ wave, account, topology }: Pick<Footage, 'wave' 
 }
 
 /** Whether a library protocol has missed only deadlines, and some node still lacked the item at the first. */
-function missesDelivery({ run: { verdicts, scene } }: Footage, { missed, timesMs }: Wave): boolean {
+function missesDelivery({ run: { verdicts }, topology }: Footage, { missed, timesMs }: Wave): boolean {
   const broken = verdicts.filter(({ timeMs }) => timeMs !== null);
   const isOnlyLate = broken.every(({ kind }) => kind === 'eventually' || kind === 'leads_to');
   const isLacking = broken.some(({ timeMs }) => missed.length > 0 || (timesMs.at(-1) as number) > (timeMs as number));
-  return scene.isLibrarySpread === true && isOnlyLate && isLacking;
+  return !topology.runsOwnProtocol && isOnlyLate && isLacking;
 }
