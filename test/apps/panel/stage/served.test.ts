@@ -65,14 +65,18 @@ describe.runIf(hasBrowser)('in the panel', () => {
 
   const read = (selector: string) => panel.page.locator(selector).allTextContents();
   const readTime = async () => Number(await panel.page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow'));
+  const pickServed = () => panel.page.getByRole('button', { name: 'Served', exact: true }).click();
   async function showRun(scenario: string): Promise<RunView> {
     await panel.client.change(uri, write(scenario));
-    return (await panel.showScenario('served', { runs: 1, keepsEvents: false }))!;
+    const run = (await panel.showScenario('served', { runs: 1, keepsEvents: false }))!;
+    await pickServed();
+    return run;
   }
 
   test('a missed goal leads to the worst zone, with a player and the faults of that zone', async () => {
     await showRun(slow);
-    expect(await read('.switch [aria-pressed=true]')).toEqual(['Served']);
+    // Only the messages of the user's own protocol come before it.
+    expect((await read('.switch button')).slice(0, 2)).toEqual(['Network', 'Served']);
     expect(await read('.served-name text:first-of-type')).toEqual(['far', 'near']);
     expect(await panel.page.locator('.served-row').first().locator('.fact-mark, .gauge.warn').count()).toBeGreaterThan(1);
     await panel.page.locator('.served-seek').click();
@@ -90,7 +94,6 @@ describe.runIf(hasBrowser)('in the panel', () => {
     await showRun('at 2s crash(server, for: 1s)  expect success(Ask) >= 99%');
     const failed = (await read('.served text.harm')).map((text: string) => `before: ${Number.parseInt(text, 10)} failed`);
     await showRun('expect success(Ask) >= 99%');
-    await panel.page.getByRole('button', { name: 'Served', exact: true }).click();
     expect((await read('.served text')).filter((text: string) => text.startsWith('before')).sort()).toEqual(failed.sort());
     expect(await panel.page.locator('.served path.previous[d*=V]').count()).toBe(2);
   });
@@ -120,6 +123,7 @@ describe.runIf(hasBrowser)('in the panel', () => {
       const comparison = { system: 'S', scenario: 'Day', protocols, faults, failures: [], table: [], assumed: [], notChecked: [] };
       if (count > 1) await panel.show('compared', { kind: 'comparison', comparison: comparison as unknown as ComparisonView }, false);
       else await panel.show('alone', { kind: 'run', run: { ...run, summary: { ...run.summary!, served } } }, false);
+      if (count === 1) await pickServed();
       await panel.expectTidyAtBothWidths();
       const totals = (await read('.served-row > g > title')).map((text: string) =>
         text

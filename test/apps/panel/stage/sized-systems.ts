@@ -45,13 +45,13 @@ export function drawGossip(dice: Dice, count: number): Sized {
   const zones = drawZones(dice, count);
   const links = count > 4 ? `random(${group}, degree: 4)` : `mesh(${group})`;
   const fault = count > 2 && dice.chance(50) ? `at 0s ${dice.pick(['crash', 'isolate'])}(${group}[1])` : '';
-  const goal = dice.pick([`time_to_reach(Heard, ${dice.pick([50, 95])}%) <= ${dice.pick([5, 60, 900])}ms`, 'reach(Heard) >= 100%']);
+  const goal = dice.pick([`max(time_to_reach(Heard, ${dice.pick([50, 95])}%)) <= ${dice.pick([5, 60, 900])}ms`, 'reach(Heard) >= 100%']);
   return {
     text: `import Flooding from "dsys/broadcast/flooding"
 system Gossip {
   zone ${zones}
   node ${group}[${count}] in [${zones}]
-  ${count > 1 ? `link ${links} with (latency: 5ms..30ms)` : ''}
+  ${count > 1 ? `link ${links} with (latency: uniform(5ms, 30ms))` : ''}
   run Flooding(ttl: 30) on ${group}
   scenario S (duration: 2s, seeds: 1) { ${fault}  at 100ms call Flood() from ${group}[0] to ${group}[0]  expect ${goal} }
 }`,

@@ -45,7 +45,10 @@ export function findVotes(film: Footage): Votes | undefined {
   const voters = film.topology.nodes.flatMap(({ name }, node) => (names.has(name) ? node : []));
   if (lack?.weights && voters.length === names.size) return { voters, weights: weighVoters(film, lack, voters), needed: lack.needed };
   if (lack?.unit === 'nodes' && voters.length === lack.total) return { voters, needed: lack.needed };
-  return (film.quorums.find(({ votes }) => `${votes.voters}` === `${voters}`) ?? findQuorum(film))?.votes;
+  const own = film.quorums.find(({ votes }) => `${votes.voters}` === `${voters}`)?.votes;
+  // The votes of equal weights are only counted.
+  if (lack && own && !own.weights) return { voters, needed: (lack.needed / lack.total) * voters.length };
+  return own ?? findQuorum(film)?.votes;
 }
 
 function weighVoters({ topology }: Footage, { nodes = [], weights = [] }: FactOf<'too-few'>, voters: readonly number[]): number[] {

@@ -50,7 +50,7 @@ export async function arrangeInLayers({ boxes, arrows }: Graph, flow: Flow, earl
       'elk.algorithm': 'layered',
       'elk.direction': isAcross ? 'RIGHT' : 'DOWN',
       'elk.edgeRouting': 'POLYLINE',
-      'elk.padding': '[top=4,left=4,bottom=4,right=4]',
+      'elk.padding': '[top=12,left=4,bottom=4,right=4]',
       'elk.separateConnectedComponents': 'false',
       'elk.spacing.nodeNode': '8',
       'elk.spacing.edgeNode': '6',

@@ -22,7 +22,8 @@ interface Way {
   readonly heights: number[];
 }
 
-const margin = 4;
+/** The numbers of facts stand on the upper edge of a card. */
+const margin = 12;
 const minGap = 26;
 const maxGap = 110;
 const maxStretch = 1.5;
