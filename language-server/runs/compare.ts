@@ -17,6 +17,7 @@ import { defaultWorkers, SimulationPool } from '../../src/pipeline/workers/pool.
 import { describeBounds } from '../../src/words/load-search.ts';
 import { refuse } from '../host/refuse.ts';
 import { cancelled } from '../services/answer.ts';
+import { ProgressSender } from './live-progress.ts';
 import { reporting, type Say } from './progress.ts';
 import type { LastRun, Session } from './session.ts';
 
@@ -46,7 +47,7 @@ export class Comparisons {
   }
 
   private async compute(
-    { uri, system, scenario = '', runs, workDoneToken }: CompareParams,
+    { uri, system, scenario = '', runs, workDoneToken, progressToken }: CompareParams,
     token: CancellationToken,
   ): Promise<ComparisonView> {
     const { session, connection } = this;
@@ -60,9 +61,12 @@ export class Comparisons {
       if (!checked?.runnable) throw refuse(`fix the errors in ${name} first`);
       return systemOverview(check, checked, { mostDowntimes: 0 });
     });
-    const shared = { scenarios: [scenario], seed: null, runs: runs ?? null, constants: {}, limits: defaultLimits };
+    const shared = { scenarios: [scenario], seed: null, runs: runs ?? null, constants: {}, limits: defaultLimits, isWatched: progressToken !== undefined };
     const requests = codes.map((code): RunRequest => ({ ...shared, code, trace: false, summary: true, listsLeftOut: true }));
-    const reports = await reporting(connection, workDoneToken, `Comparing ${scenario}`, true, (say) => runAll(requests, say, token));
+    const sender = new ProgressSender(connection, progressToken);
+    const first = check.systems.find(({ code }) => code.name === codes[0]?.name);
+    sender.begin(first?.system ?? null, scenario, { runs }, first?.code.alternative?.title);
+    const reports = await reporting(connection, workDoneToken, `Comparing ${scenario}`, true, (say) => runAll(requests, say, sender, token)).finally(() => sender.end());
     if (token.isCancellationRequested) throw cancelled;
     const results = codes.flatMap(({ name, alternative }, at) => {
       const report = reports[at]!;
@@ -75,15 +79,20 @@ export class Comparisons {
   }
 }
 
-async function runAll(requests: readonly RunRequest[], say: Say, token: CancellationToken): Promise<RunReport[]> {
+async function runAll(requests: readonly RunRequest[], say: Say, sender: ProgressSender, token: CancellationToken): Promise<RunReport[]> {
   const abort = new AbortController();
   token.onCancellationRequested(() => abort.abort());
   const pool = new SimulationPool(host.simulation, defaultLimits.memoryMb, Math.max(1, defaultWorkers() - 1));
   let finished = 0;
   const run = async (request: RunRequest): Promise<RunReport> => {
     const tell = (text: string): void => say(`${request.code.alternative!.title}: ${text}`, finished / requests.length);
-    const onProgress = ({ bounds, done, total }: RunProgress): void => tell(bounds ? describeBounds(bounds) : `seed ${done} of ${total}`);
-    const play = (asked: RunRequest): Promise<RunReport> => pool.run(asked, { onProgress, signal: abort.signal });
+    const hooks = sender.hooksFor(request.code.alternative!.title);
+    const onProgress = (progress: RunProgress): void => {
+      const { bounds, done, total } = progress;
+      tell(bounds ? describeBounds(bounds) : `seed ${done} of ${total}`);
+      hooks.onProgress(progress);
+    };
+    const play = (asked: RunRequest): Promise<RunReport> => pool.run(asked, { ...hooks, onProgress, signal: abort.signal });
     const report = await addOtherSchedules(request, await play(request), play);
     finished++;
     tell('done');

@@ -19,6 +19,7 @@ import {
   type FailureScenarioParams,
   type LibraryTextParams,
   type RepairParams,
+  type RunDetailsParams,
   type RunParams,
   type RunResult,
   requests,
@@ -40,6 +41,7 @@ import { DebuggedRuns } from '../runs/debugged-runs.ts';
 import type { Run } from '../runs/edited-copy.ts';
 import { RunExporter } from '../runs/exports.ts';
 import { FailureScenarios } from '../runs/failure-scenarios.ts';
+import { LightRuns } from '../runs/light-runs.ts';
 import { run, scenarios, shrink } from '../runs/run.ts';
 import { StepThroughService } from '../runs/steps.ts';
 import { answer, offsetAt } from './answer.ts';
@@ -50,6 +52,7 @@ export function handleRequests(shared: SharedServices): string[] {
   const { Connection: connection, Session: session, Analysis: analysis, Manifests: manifests, Editor: editor } = shared.dsys;
   const exports = new RunExporter(host.version);
   const debugged = new DebuggedRuns();
+  const lightRuns = new LightRuns();
   const comparisons = new Comparisons(session, connection);
   const steps = new StepThroughService(session);
   const systemViews = new SystemViews(session, manifests);
@@ -57,7 +60,7 @@ export function handleRequests(shared: SharedServices): string[] {
 
   /** Runs a scenario, then updates the diagnostics and code lenses with its result. */
   async function simulate(params: RunParams, token: CancellationToken): Promise<RunResult> {
-    const runAsWritten: Run = (given) => run(session, connection, exports, debugged, given, token);
+    const runAsWritten: Run = (given) => run({ session, connection, exports, debugged, lightRuns }, given, params.uri, token);
     const result = await failureScenarios.run(
       params,
       (given) => runWithLines(session, given, runAsWritten),
@@ -96,6 +99,7 @@ export function handleRequests(shared: SharedServices): string[] {
   on(requests.compare, compare);
   on(requests.scenarios, ({ uri }: ScenariosParams) => scenarios(session, uri));
   on(requests.run, simulate);
+  on(requests.runDetails, (params: RunDetailsParams, token) => lightRuns.load(params, token));
   on(requests.shrink, async (params: RunParams, token) => {
     const result = await shrink(session, params, token);
     await shared.dsys.Publisher.publish(params.uri);

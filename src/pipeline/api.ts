@@ -110,6 +110,10 @@ export interface RunRequest {
   readonly coverage?: boolean;
   /** Whether a trace records the statements that run, for breakpoints. Default false. */
   readonly tracesLines?: boolean;
+  /** Whether the editor waits for the trace. A single seed is then traced at once, and whole values are only kept for a violation. */
+  readonly tracesLightly?: boolean | undefined;
+  /** Whether workers report the moments of their runs. */
+  readonly isWatched?: boolean | undefined;
   /** Constants replaced by name (`--set`). */
   readonly constants: Readonly<Record<string, Value>>;
   /** The implementations of external protocols (`--program`). */

@@ -5,6 +5,7 @@ import type { EarlyViolation } from './monitors/property-monitor.ts';
 import type { StuckObligations } from './monitors/temporal-monitors.ts';
 import type { Draws } from './random/draws.ts';
 import type { RunResult, Strain, Utilization } from './result.ts';
+import type { RunWatcher } from './run-progress.ts';
 import type { Observations } from './summary/observe.ts';
 import type { TraceSink } from './trace/trace.ts';
 import type { CoverageRecorder } from './verdicts/coverage-recorder.ts';
@@ -22,6 +23,7 @@ export interface RunOptions {
   readonly limits?: Partial<SimulatorLimits>;
   /** Polled every few thousand events. If it returns true, the run throws `Cancelled`. */
   readonly shouldStop?: () => boolean;
+  readonly watcher?: RunWatcher | undefined;
   /** Executable specifications by index into System.specifications; for expectations on histories. */
   readonly specifications?: readonly (SequentialModel | null)[];
   /** Counts what the run exercises; not together with a trace. */

@@ -4,6 +4,8 @@
 import type { Repair } from '../../base/repair.ts';
 import type { Replay } from '../../base/replay.ts';
 import type { StatementKind } from '../../base/statement.ts';
+import type { DetailLevel } from './run-details.ts';
+import type { LiveProgress } from './running-view.ts';
 import type { ConcreteFailure, Preview, SourceRange, SystemsView, SystemView } from './system-view.ts';
 import type { RunView, StepsView, TopologyView } from './view-model.ts';
 
@@ -28,6 +30,7 @@ export const requests = {
   prove: 'dsys/prove',
   repair: 'dsys/repair',
   compare: 'dsys/compare',
+  runDetails: 'dsys/runDetails',
 } as const;
 
 /** `initializationOptions` of the VS Code extension. */
@@ -121,6 +124,25 @@ export interface RunParams {
   readonly workDoneToken?: string | number;
   /** Whether the `requires` lines that only runs judge are left out, as for the replay of a finding. */
   readonly skipsGoals?: boolean;
+  /** Whether the result may leave out its heavy parts. Its `deferred` then says how to get them from `dsys/runDetails`. */
+  readonly isLight?: boolean;
+  /** If set, the server sends `dsys/runProgress` with this token. */
+  readonly progressToken?: string;
+}
+
+/** The server sends this notification when a run begins, and then at most twice a second. */
+export const runProgressNotification: string = 'dsys/runProgress';
+
+export interface RunProgressParams {
+  readonly token: string;
+  readonly progress: LiveProgress;
+}
+
+/** `dsys/runDetails` returns the `RunDetails` of one of the last few light runs, even if its file has changed since. */
+export interface RunDetailsParams {
+  /** The `deferred.key` of its view. */
+  readonly key: string;
+  readonly level: DetailLevel;
 }
 
 /** Verdicts over all seeds, and the whole trace of the one seed to show. */
@@ -135,7 +157,7 @@ export interface ScenariosParams {
 }
 
 /** `dsys/compare` is `dsys/run` for all alternatives of a system, and returns a `ComparisonView`. */
-export type CompareParams = Pick<RunParams, 'uri' | 'system' | 'scenario' | 'runs' | 'workDoneToken'>;
+export type CompareParams = Pick<RunParams, 'uri' | 'system' | 'scenario' | 'runs' | 'workDoneToken' | 'progressToken'>;
 
 export interface ScenarioInfo {
   readonly system: string;

@@ -6,6 +6,8 @@ import type { ReplayFault } from '../../base/replay.ts';
 import type { ComparisonView } from './comparison-view.ts';
 import type { FailureScenarioParams } from './messages.ts';
 import type { ProofView } from './proof-view.ts';
+import type { DetailLevel, RunDetails } from './run-details.ts';
+import type { RunningView } from './running-view.ts';
 import type { ConcreteFailure, Located, SystemsView } from './system-view.ts';
 import type { RunView, SourcePlace, SourceRange, StepsView } from './view-model.ts';
 
@@ -14,6 +16,7 @@ export const protocolVersion = 1;
 /** The content that the panel is asked to show. */
 export type PanelSubject =
   | { readonly kind: 'run'; readonly run: RunView }
+  | { readonly kind: 'running'; readonly running: RunningView }
   /** With `isUpdate`, it replaces an earlier version of the same view, and the user's choices stay. */
   | { readonly kind: 'system'; readonly view: SystemsView; readonly isUpdate: boolean }
   | { readonly kind: 'comparison'; readonly comparison: ComparisonView }
@@ -55,6 +58,10 @@ export type ToPanel = { readonly version: typeof protocolVersion } & (
   | { readonly type: 'follow'; readonly timeMs: number; readonly node: number; readonly message: number }
   /** `invalid` says why the system view can't follow the text. */
   | { readonly type: 'stale'; readonly staleness: Staleness | null; readonly invalid?: string | undefined }
+  /** More of the light run with this key. */
+  | { readonly type: 'details'; readonly key: string; readonly level: DetailLevel; readonly details: RunDetails }
+  /** Answers `load` if that has failed. */
+  | { readonly type: 'noDetails'; readonly key: string; readonly reason: string }
   /** A button for the shown run, which sends `request`. */
   | { readonly type: 'offer'; readonly title: string; readonly request: FromPanelBody }
 );
@@ -86,6 +93,10 @@ export type FromPanelBody =
   | { readonly type: 'mark'; readonly range: SourceRange | null }
   /** Reports the cursor's position, so that hovers in the editor can show the values at that time. */
   | { readonly type: 'cursor'; readonly timeMs: number; readonly node: number }
+  /** Asks for more of the light run that is shown. */
+  | { readonly type: 'load'; readonly level: DetailLevel }
+  /** Ends the run that is going on. */
+  | { readonly type: 'stop' }
   | { readonly type: 'rerun'; readonly origin: Origin }
   /** Starts the debugger at a node's latest step up to this time. */
   | { readonly type: 'debug'; readonly origin: Origin; readonly timeMs: number; readonly node: number }

@@ -19,6 +19,7 @@ import { describeFact } from '../../words/facts.ts';
 import { buildCodeView } from './code-view.ts';
 import { handlersOf } from './handlers.ts';
 import { mapRunLoads } from './link-loads.ts';
+import type { RunDetails } from './run-details.ts';
 import { buildScene } from './run-scene.ts';
 import { playbackOf } from './run-story.ts';
 import { noSteps, stepTableOf } from './step-table.ts';
@@ -41,22 +42,48 @@ export function toMs(ns: number): number {
   return ns / 1e6;
 }
 
+/** A light view has the tables of a trace with at most this many rows. */
+const maxLightRows = 20_000;
+/** The sample of messages in the scene of a light view without tables. */
+const lightMessages = 3_000;
+
 /** The view of a scenario's result; its shown run should have been made with a trace. */
 export function toViewModel(system: System, result: ScenarioResult, placeOf: PlaceOf): RunView {
+  return buildView(system, result, placeOf, true);
+}
+
+/** Leaves out the tables of a long run, unless they tell the story of a violation. Without messages, they tell if anything has happened. */
+export function toLightView(system: System, result: ScenarioResult, placeOf: PlaceOf, key: string): RunView {
+  const trace = result.shown?.trace ?? emptyTrace;
+  const isShort = trace.length <= maxLightRows;
+  const hasTables = isShort || result.cause !== undefined || !trace.kind.includes(EventKind.send);
+  const { scene, ...view } = buildView(system, result, placeOf, hasTables);
+  return { ...view, scene: scene && !isShort ? { ...scene, values: null } : scene, deferred: { key, hasTables } };
+}
+
+/** What a light view leaves out, as far as the trace of the result has it. */
+export function toRunDetails(system: System, result: ScenarioResult, placeOf: PlaceOf): RunDetails {
+  const { messages, events, states, steps, code, texts, omitted, scene } = toViewModel(system, result, placeOf);
+  return { messages, events, states, steps, code, texts, omitted, scene };
+}
+
+function buildView(system: System, result: ScenarioResult, placeOf: PlaceOf, hasTables: boolean): RunView {
   const { shown } = result;
   const trace = shown?.trace ?? emptyTrace;
+  const tabulated = hasTables ? trace : emptyTrace;
   const texts = new Texts();
   const topology = topologyOfRun(system, trace);
   const durationMs = measureRun(result, trace);
-  const { messages, omitted, rowOf } = messagesOf(trace, durationMs, texts, maxRows);
-  const events = eventsOf(trace, texts);
-  const states = statesOf(trace, texts);
-  const steps = trace.length === 0 ? noSteps : stepTableOf(trace, rowOf, maxRows);
+  const { messages, omitted, rowOf } = messagesOf(tabulated, durationMs, texts, maxRows);
+  const events = eventsOf(tabulated, texts);
+  const states = statesOf(tabulated, texts);
+  const steps = tabulated.length === 0 ? noSteps : stepTableOf(trace, rowOf, maxRows);
   const problem = problemOf(result);
   const bands = bandsOf(trace, topology, durationMs, result.shown?.course?.slowExternals);
   const playback = playbackOf(system, result, bands, placeOf);
   const votes = playback?.diagram.boxes.find((box) => box.votes)?.votes;
   const quorum = system.deployments.length === 1 && votes && !votes.weights ? votes : null;
+  const maxMessages = hasTables ? undefined : lightMessages;
   return {
     version: viewVersion,
     scenario: result.scenario,
@@ -85,8 +112,8 @@ export function toViewModel(system: System, result: ScenarioResult, placeOf: Pla
     bands,
     playback,
     loads: mapRunLoads(system, result, topology, bands),
-    scene: trace.nodes.length > 0 || playback ? { ...buildScene(system, result, trace, durationMs || 1), quorum } : undefined,
-    ...(messages.type.length === 0 && { offeredCalls: writeCalls(system, durationMs) }),
+    scene: trace.nodes.length > 0 || playback ? { ...buildScene(system, result, trace, durationMs || 1, maxMessages), quorum } : undefined,
+    ...(hasTables && messages.type.length === 0 && { offeredCalls: writeCalls(system, durationMs) }),
     events: events.table,
     states: states.table,
     steps,

@@ -13,6 +13,7 @@ import type { DescribedStep, StepThroughView } from '../../pipeline/step-view.ts
 import type { SentencePart } from '../../words/violations.ts';
 import type { Diagram } from '../diagram/diagram.ts';
 import type { Story } from '../diagram/story.ts';
+import type { Deferred } from './run-details.ts';
 import type { Scene } from './scene.ts';
 
 /** Increment this when a change would make an older panel misread newer data. */
@@ -383,6 +384,8 @@ export interface RunView {
   /** Missing unless the run was made with `keepsEvents`, and ran some statement. */
   readonly code?: CodeView | undefined;
   readonly plots: readonly PlotView[];
+  /** Set in a light view, until all its details are loaded. */
+  readonly deferred?: Deferred;
   /** Rows the trace had but this view left out, so that the panel can say so. */
   readonly omitted: { readonly messages: number; readonly events: number; readonly states: number };
 }

@@ -16,6 +16,8 @@ export interface CampaignHooks {
   /** Called when the campaign leaves the queue and a worker starts on it. */
   readonly onBegin?: () => void;
   readonly onProgress?: (progress: RunProgress) => void;
+  /** Called for a request that `isWatched`. With `isRepeat`, all seeds have run, and this one runs again for the verdict. */
+  readonly onMoment?: (progress: RunProgress, run: Extract<WorkerMessage, { kind: 'moment' }>, isRepeat: boolean) => void;
   /** Holds the outcomes of earlier seeds and receives the new ones. Only for requests with a single scenario. */
   readonly record?: CampaignRecord;
   /** Runs only this shard of the seeds. */
@@ -75,13 +77,14 @@ export class Campaign implements PoolTask<RunReport> {
     for (const part of this.parts ?? []) part.dropWaiting();
   }
 
-  receive({ part }: Assignment, message: WorkerMessage): void {
+  receive({ part, order }: Assignment, message: WorkerMessage): void {
     if (message.kind === 'planned') this.begin(message.plan);
     if (!part) return;
     if (message.kind === 'outcomes') {
       part.ran(message.block, message.coverage);
       this.hooks.onProgress?.(this.progressOf(part));
     } else if (message.kind === 'shrinking') this.hooks.onProgress?.({ ...this.progressOf(part), shrinking: message.text });
+    else if (message.kind === 'moment') this.hooks.onMoment?.(this.progressOf(part), message, order.kind === 'conclude');
     else if (message.kind === 'ran') part.ended(message.milliseconds);
     else if (message.kind === 'concluded') {
       part.concluding = false;

@@ -11,6 +11,7 @@ import { ExploreTask, ShardTask } from './exploration/explore-task.ts';
 import type { GroupSeat } from './exploration/group-memory.ts';
 import type { Assignment, PoolTask } from './pool-task.ts';
 import { PoolWorker, type Task, WorkerBug } from './pool-worker.ts';
+import { type RecordChoice, type Recording, RecordTask } from './record-task.ts';
 import type { RemoteWorkers } from './remote-workers.ts';
 import { StepTask } from './step-task.ts';
 import { type RunChoice, type TraceEnd, TraceTask } from './trace-task.ts';
@@ -36,7 +37,7 @@ const maxDefaultWorkers = 16;
 /** How long a worker may take to obey an immediate halt before it is terminated. */
 const haltTimeoutMs = 1_000;
 /** The kinds of messages that report progress without completing their order. */
-const progressKinds: ReadonlySet<WorkerMessage['kind']> = new Set(['outcomes', 'shrinking', 'rows', 'exploring', 'unsaved', 'news']);
+const progressKinds: ReadonlySet<WorkerMessage['kind']> = new Set(['outcomes', 'moment', 'shrinking', 'rows', 'exploring', 'unsaved', 'news']);
 /** The target duration of a batch of seeds: long enough to amortize dispatch, and short enough for responsive progress. */
 const batchMs = 100;
 /** The target duration of a remote batch, which is longer because each transfer costs several milliseconds. */
@@ -124,6 +125,11 @@ export class SimulationPool {
    */
   trace(request: RunRequest, choice: RunChoice, sink: TraceSink, signal?: AbortSignal): Promise<TraceEnd> {
     return this.take(new TraceTask(++this.tasks, request, choice, sink), { signal });
+  }
+
+  /** Repeats one run of a single-scenario request with a trace. */
+  record(request: RunRequest, choice: RecordChoice, signal?: AbortSignal): Promise<Recording> {
+    return this.take(new RecordTask(++this.tasks, request, choice), { signal });
   }
 
   /** Runs a request's explorations. `onStates` receives the number of states so far, and `onUnsaved` the reason if checkpoints fail. */

@@ -1,5 +1,6 @@
 import type { RunReport, RunRequest } from '../api.ts';
 import { type PoolHooks, SimulationPool } from './pool.ts';
+import type { RecordChoice, Recording } from './record-task.ts';
 
 /** How long the workers of a run wait for the next one. */
 const maxIdleMs = 30_000;
@@ -19,15 +20,22 @@ export class WarmPools {
     private readonly workers: number,
   ) {}
 
-  async run(request: RunRequest, hooks: PoolHooks): Promise<RunReport> {
-    const { memoryMb } = request.limits;
+  run(request: RunRequest, hooks: PoolHooks): Promise<RunReport> {
+    return this.use(request, (pool) => pool.run(request, hooks));
+  }
+
+  record(request: RunRequest, choice: RecordChoice, signal: AbortSignal): Promise<Recording> {
+    return this.use(request, (pool) => pool.record(request, choice, signal));
+  }
+
+  private async use<Result>({ limits: { memoryMb } }: RunRequest, work: (pool: SimulationPool) => Promise<Result>): Promise<Result> {
     if (this.idle?.memoryMb !== memoryMb) this.takeIdle()?.close();
     const pool = this.takeIdle() ?? new SimulationPool(this.workerFile, memoryMb, this.workers);
     try {
-      const report = await pool.run(request, hooks);
+      const result = await work(pool);
       this.takeIdle()?.close();
       this.idle = { pool, memoryMb, timer: setTimeout(() => this.takeIdle()?.close(), maxIdleMs) };
-      return report;
+      return result;
     } catch (error) {
       pool.close();
       throw error;

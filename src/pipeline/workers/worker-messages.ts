@@ -1,6 +1,8 @@
 import type { Finding } from '../../base/finding.ts';
 import type { StoredBlock } from '../../execution/campaign/campaign-record.ts';
+import type { RunMoment } from '../../execution/simulator/run-progress.ts';
 import type { ShrinkOptions } from '../../execution/simulator/shrink/shrink-result.ts';
+import type { PackedTrace } from '../../execution/simulator/trace/packed-trace.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import type { CoverageData } from '../../execution/simulator/verdicts/coverage.ts';
 import type { LostSeed } from '../../execution/simulator/verdicts/lost-seeds.ts';
@@ -8,6 +10,7 @@ import type { RunReport, RunRequest } from '../api.ts';
 import type { Plan, PlannedPart } from '../plan.ts';
 import type { SimulatedStep, StepChoice } from '../simulate-change.ts';
 import type { GroupSeat } from './exploration/group-memory.ts';
+import type { RecordChoice } from './record-task.ts';
 import type { SentResult } from './sent-result.ts';
 
 /** A message from the pool to a worker. Every order except `code`, `begin` and `forget` is completed by exactly one reply. */
@@ -30,6 +33,8 @@ export type WorkerOrder =
   | { readonly kind: 'explore'; readonly campaign: number; readonly seat: GroupSeat | null }
   /** Simulates one step of a change. */
   | { readonly kind: 'step'; readonly campaign: number; readonly choice: StepChoice }
+  /** Repeats one run of a single-scenario request with a trace. */
+  | { readonly kind: 'record'; readonly campaign: number; readonly choice: RecordChoice }
   /** Runs one seed of a single-scenario request and streams its complete trace. */
   | { readonly kind: 'trace'; readonly campaign: number; readonly variant: string | null; readonly seed: number };
 
@@ -44,12 +49,13 @@ export interface EncodedRuns {
 }
 
 /**
- * A message from a worker to the pool. `outcomes`, `shrinking`, `rows`, `exploring`, `unsaved` and `news` report
+ * A message from a worker to the pool. `outcomes`, `moment`, `shrinking`, `rows`, `exploring`, `unsaved` and `news` report
  * progress. Every other kind completes the current order.
  */
 export type WorkerMessage =
   /** An encoded `SeedBlock`, and the coverage of its seeds. */
   | { readonly kind: 'outcomes'; readonly block: Uint8Array; readonly coverage: CoverageData | null }
+  | { readonly kind: 'moment'; readonly seed: number; readonly moment: RunMoment }
   | { readonly kind: 'shrinking'; readonly text: string }
   /** The time spent running the seeds, excluding compilation. */
   | { readonly kind: 'ran'; readonly milliseconds: number }
@@ -60,6 +66,7 @@ export type WorkerMessage =
   | { readonly kind: 'rows'; readonly part: Trace }
   /** The trace has ended. `digest` is the run's digest, or null if the run was stopped. */
   | { readonly kind: 'traced'; readonly digest: string | null }
+  | { readonly kind: 'recorded'; readonly trace: PackedTrace | 'cancelled' | 'differs' }
   /** The number of states explored so far. */
   | { readonly kind: 'exploring'; readonly states: number }
   | { readonly kind: 'explored'; readonly report: RunReport }
@@ -88,6 +95,9 @@ export const Halt = { none: 0, afterSeed: 1, atOnce: 2 } as const;
 
 /** The maximum number of unacknowledged trace chunks, which bounds the memory that a streamed trace uses. */
 export const partsAhead = 4;
+
+/** How often a watched run reports its moment. */
+export const watchMs: number = 500;
 
 export interface WorkerStart {
   readonly shared: Int32Array;

@@ -4,7 +4,9 @@ import { serveThread } from '#threads';
 import { SeedBlockBuilder } from '../../execution/campaign/seed-block.ts';
 import { judgedSeeds } from '../../execution/campaign/stored-seeds.ts';
 import { CannotResume } from '../../execution/explorer/search/checkpoint.ts';
+import type { RunMoment } from '../../execution/simulator/run-progress.ts';
 import { concludeScenario, SeedRunner } from '../../execution/simulator/scenario.ts';
+import type { LazyTrace } from '../../execution/simulator/trace/lazy-trace.ts';
 import { buffersOf } from '../../execution/simulator/trace/packed-trace.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import { addCoverage, type CoverageData } from '../../execution/simulator/verdicts/coverage.ts';
@@ -23,7 +25,7 @@ import { addLeftOutValues } from '../unused/left-out-values.ts';
 import { Dismissed, dismiss, SharedMemoryCoordinator } from './exploration/group-memory.ts';
 import { toSend } from './sent-result.ts';
 import type { Port } from './threads.ts';
-import { Halt, partsAhead, Shared, type WorkerMessage, type WorkerOrder, type WorkerStart } from './worker-messages.ts';
+import { Halt, partsAhead, Shared, type WorkerMessage, type WorkerOrder, type WorkerStart, watchMs } from './worker-messages.ts';
 
 /** How often outcomes are sent to the pool. This bounds the work that must be repeated if the worker dies. */
 const handoverMs = 50;
@@ -53,6 +55,8 @@ class SimulationWorker {
   private readonly runners = new Map<string, SeedRunner>();
   /** The change whose steps were simulated last. */
   private change: { readonly key: string; readonly plan: ChangePlan } | null = null;
+  /** When the last moment of a watched run was reported. */
+  private watchedAt = 0;
 
   constructor(
     private readonly port: Port<WorkerMessage>,
@@ -81,6 +85,9 @@ class SimulationWorker {
         break;
       case 'trace':
         this.trace(order);
+        break;
+      case 'record':
+        this.record(order);
         break;
       case 'step':
         this.step(order).catch((error) => this.tell(bugMessage(error)));
@@ -153,13 +160,7 @@ class SimulationWorker {
   }
 
   private trace({ campaign, variant, seed }: Extract<WorkerOrder, { kind: 'trace' }>): void {
-    const plan = this.plan(campaign);
-    const part = listPossibleParts(plan).find((candidate) => candidate.variant === variant);
-    if (!part) {
-      this.tell({ kind: 'refused', findings: plan.findings });
-      return;
-    }
-    const runner = this.runnerOf(campaign, part);
+    const runner = this.runnerOfVariant(campaign, variant);
     if (!runner) return;
     let handedOut = 0;
     const sink = (rows: Trace): void => {
@@ -168,6 +169,22 @@ class SimulationWorker {
       this.waitForRows(handedOut - partsAhead);
     };
     this.tell({ kind: 'traced', digest: streamTrace(runner.setup, seed, sink, () => this.halt !== Halt.none) });
+  }
+
+  private record({ campaign, choice: { variant, seed, digest, isPartial } }: Extract<WorkerOrder, { kind: 'record' }>): void {
+    const runner = this.runnerOfVariant(campaign, variant);
+    if (!runner) return;
+    const result = runner.run(seed, { trace: true, endsWhenLost: isPartial })?.result;
+    const packed = result?.digest === digest ? (result.trace as LazyTrace).packed() : null;
+    if (packed) this.port.post({ kind: 'recorded', trace: packed }, buffersOf(packed));
+    else this.tell({ kind: 'recorded', trace: result ? 'differs' : 'cancelled' });
+  }
+
+  private watch(seed: number, look: () => RunMoment): void {
+    const now = performance.now();
+    if (now - this.watchedAt < watchMs) return;
+    this.watchedAt = now;
+    this.tell({ kind: 'moment', seed, moment: look() });
   }
 
   private async step({ campaign, choice }: Extract<WorkerOrder, { kind: 'step' }>): Promise<void> {
@@ -224,18 +241,26 @@ class SimulationWorker {
     }
   }
 
+  private runnerOfVariant(campaign: number, variant: string | null): SeedRunner | null {
+    const plan = this.plan(campaign);
+    const part = listPossibleParts(plan).find((candidate) => candidate.variant === variant);
+    if (!part) this.tell({ kind: 'refused', findings: plan.findings });
+    return part ? this.runnerOf(campaign, part) : null;
+  }
+
   /** The runner for a part, set up on first use. If the setup fails, this sends `refused` and returns null. */
   private runnerOf(campaign: number, part: PlannedPart): SeedRunner | null {
     const key = `${campaign} ${part.index} ${part.variant ?? ''}`;
     let runner = this.runners.get(key);
     this.runners.delete(key);
     if (!runner) {
-      const setup = setUp(this.known(campaign).request, part, this.system(campaign, part.constants));
+      const { request } = this.known(campaign);
+      const setup = setUp(request, part, this.system(campaign, part.constants));
       if ('findings' in setup) {
         this.tell({ kind: 'refused', findings: setup.findings });
         return null;
       }
-      runner = new SeedRunner(setup, () => this.halt === Halt.atOnce);
+      runner = new SeedRunner(setup, () => this.halt === Halt.atOnce, request.isWatched ? this.watch.bind(this) : undefined);
       const oldest = this.runners.size >= maxRunners ? this.runners.keys().next().value : undefined;
       if (oldest !== undefined) this.runners.delete(oldest);
     }

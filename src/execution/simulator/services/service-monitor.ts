@@ -174,7 +174,9 @@ export class ServiceMonitor {
     const routes = this.calls.kernel.links.complete ? null : new RequestRoutes(this.calls.kernel, situations.all);
     const rates = this.calls.kernel.arrivals.measureRates();
     const playback = new Playback(operators, new RequestEvidence(this.answers()));
-    const requests = isFew ? new Requests(playback, situations.all, new Slowdowns(this.applied), seed, end, log, routes, rates) : null;
+    const poll = (now: number): void => this.calls.kernel.poll({ now, log });
+    const slowdowns = new Slowdowns(this.applied);
+    const requests = isFew ? new Requests(playback, situations.all, slowdowns, seed, end, log, routes, rates, poll) : null;
     if (requests?.isComplete) this.sent = new RequestMetrics(graph, requests, end);
     return this.sent ?? `a run sends at most ${formatCount(mostRequests)} requests, with ten calls each, so shorten it`;
   });

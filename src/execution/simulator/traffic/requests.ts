@@ -105,6 +105,7 @@ export class Requests {
     private readonly routes: RequestRoutes | null,
     /** By node, the work of protocols, as requests per second. */
     protocolRates: ReadonlyMap<number, number> = new Map(),
+    poll?: (now: number) => void,
   ) {
     const { graph } = playback.home.state.scope;
     const sources = graph.traffic?.sources ?? [];
@@ -121,7 +122,7 @@ export class Requests {
     const longest = Math.max(0, ...timeouts);
     for (const pool of statedPools(graph)) this.clock.start(this.load(pool, longest > 0 && longest < Infinity ? longest : null));
     // The requests that are in flight at the end of the run are finished.
-    this.isComplete = this.clock.run(10 * mostRequests);
+    this.isComplete = this.clock.run(10 * mostRequests, poll);
     for (const { request } of this.held) if (request.source.timeout === null) log.close(request, end, 'unanswered');
   }
 

@@ -11,18 +11,22 @@ interface Step {
   readonly process: Process;
 }
 
+const pollSteps = 4_096;
+
 /** Runs processes in the order of simulated time. */
 export class Scheduler {
   now: number = 0;
   private readonly steps = new Heap<Step>((a, b) => a.at < b.at || (a.at === b.at && a.order < b.order));
   private scheduled = 0;
 
-  /** Returns false if it takes more steps than these. */
-  run(mostSteps: number): boolean {
+  /** Returns false if it takes more steps than these. `poll` gets the time every few thousand steps. */
+  run(mostSteps: number, poll?: (now: number) => void): boolean {
     const { steps } = this;
+    let taken = 0;
     for (let step = steps.peek(); step; step = steps.peek()) {
       if (this.scheduled > mostSteps) return false;
       this.now = step.at;
+      if (++taken % pollSteps === 0) poll?.(this.now);
       // It stays on top, because whatever it starts comes later.
       if (this.resume(step)) steps.replaceTop(step);
       else steps.pop();
