@@ -76,7 +76,7 @@ export async function measureView(build: string, text: string): Promise<number> 
 }
 
 /** Returns the CPU seconds so far, once they haven't changed for a second. */
-async function waitUntilIdle(proc: Server['proc']): Promise<ByThreads<number>> {
+export async function waitUntilIdle(proc: Server['proc']): Promise<ByThreads<number>> {
   for (;;) {
     const all = readCpuSeconds(proc.all);
     await setTimeout(1000);
@@ -85,7 +85,7 @@ async function waitUntilIdle(proc: Server['proc']): Promise<ByThreads<number>> {
 }
 
 /** Linux counts `utime` and `stime` in hundredths of a second. */
-function readCpuSeconds(folder: string): number {
+export function readCpuSeconds(folder: string): number {
   const stat = readFileSync(`${folder}/stat`, 'latin1');
   const [user, system] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12);
   return (Number(user) + Number(system)) / 100;
@@ -98,7 +98,7 @@ interface Server {
   stop(): Promise<void>;
 }
 
-async function startServer(build: string): Promise<Server> {
+export async function startServer(build: string): Promise<Server> {
   const server = spawn(process.execPath, [...serverFlags, join(build, 'dist/server/server.cjs'), '--stdio']);
   server.stderr.pipe(process.stderr);
   const connection = createMessageConnection(server.stdout, server.stdin);
@@ -127,7 +127,7 @@ async function editTimes(connection: MessageConnection, uri: string, text: strin
   return times;
 }
 
-function openText(connection: MessageConnection, uri: string, text: string): Promise<void> {
+export function openText(connection: MessageConnection, uri: string, text: string): Promise<void> {
   void connection.sendNotification('textDocument/didOpen', { textDocument: { uri, languageId: 'dsys', version: 0, text } });
   return completeDiagnostics(connection, uri, 0);
 }

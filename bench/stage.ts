@@ -54,7 +54,7 @@ system Overlay {
 
 const root = join(import.meta.dirname, '../..');
 const prototype = process.env.DSYS_BENCH_STAGE_PROTOTYPE;
-const released = process.env.DSYS_BENCH_RELEASE_06;
+const releases = { '0.6': process.env.DSYS_BENCH_RELEASE_06, '0.7': process.env.DSYS_BENCH_RELEASE_07 };
 const tool = (name: string) => import(pathToFileURL(join(root, `test/vscode/${name}.mjs`)).href);
 const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 const uri = 'file:///bench/stage.dsys';
@@ -146,10 +146,12 @@ try {
     if (prototype) await openPrototype(prototype, scene, text);
     const target = prototype ? { reference: { name: 'the prototype', value: await measureFrame(timeOf) }, maxRatio: 1.5 } : {};
     report({ name: `a frame of ${nodes} nodes`, value, unit: 'ms', ...target });
-    if (!released) continue;
-    await openPanel(text, released);
-    const reference = { name: 'release 0.6', value: await measureFrame(timeOf) };
-    report({ name: `a frame of ${nodes} nodes, against 0.6`, value, unit: 'ms', reference, maxRatio: 1 });
+    for (const [release, build] of Object.entries(releases)) {
+      if (!build) continue;
+      await openPanel(text, build);
+      const reference = { name: `release ${release}`, value: await measureFrame(timeOf) };
+      report({ name: `a frame of ${nodes} nodes, against ${release}`, value, unit: 'ms', reference, maxRatio: 1 });
+    }
   }
   for (const [nodes, text] of Object.entries({ 7: split, '2,000': readFileSync(join(root, 'bench/peers.dsys'), 'utf8') }))
     report({ name: `the first drawing of ${nodes} nodes`, value: await measureFirstDrawing(text), unit: 'ms', maxValue: 200 });

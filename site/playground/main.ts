@@ -96,6 +96,7 @@ async function start(): Promise<void> {
     else if (chosen) void results.run({ system: chosen.system, scenario: chosen.scenario });
   });
   element('stop').addEventListener('click', () => {
+    if (results.stop()) return;
     project.restart();
     refresh();
   });

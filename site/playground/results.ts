@@ -1,6 +1,6 @@
 // The system view and runs. The extension's panel draws them in a frame, and this file answers its requests.
 
-import type { TextEdit } from 'vscode-languageserver-protocol';
+import { CancellationTokenSource, type TextEdit } from 'vscode-languageserver-protocol/browser';
 import { button } from '../../src/apps/panel/shared/dom.ts';
 import type { ComparisonView } from '../../src/output/editor-api/comparison-view.ts';
 import { growView } from '../../src/output/editor-api/growing-view.ts';
@@ -25,6 +25,8 @@ import {
   protocolVersion,
   type ToPanel,
 } from '../../src/output/editor-api/panel-messages.ts';
+import { addDetails, type DetailLevel, lacks, type RunDetails } from '../../src/output/editor-api/run-details.ts';
+import { quickRunMs, type RunningView } from '../../src/output/editor-api/running-view.ts';
 import type { SourceRange, SystemsView } from '../../src/output/editor-api/system-view.ts';
 import { attempt, download, element, reasonOf, say } from './page.ts';
 import type { Project } from './project.ts';
@@ -33,7 +35,7 @@ import { progressToken } from './server.ts';
 type Tab = 'system' | 'run';
 
 interface Shown {
-  readonly subject: PanelSubject;
+  subject: PanelSubject;
   readonly origin: Origin;
   /** The version of the text that it was computed for. */
   readonly version: number;
@@ -45,6 +47,8 @@ export class Results {
   private readonly shown: Partial<Record<Tab, Shown>> = {};
   private tab: Tab = 'system';
   private isRunning = false;
+  /** Set while the server can be asked to end what is running. */
+  private stopRun: (() => void) | undefined;
   /** The scenario that was written for a click in the system view, and isn't in the file. */
   private unsaved: (FailureScenarioParams & { readonly scenario: string }) | undefined;
 
@@ -93,7 +97,7 @@ export class Results {
     const { server, version, mainUri: uri } = this.project;
     const params: RunParams = { ...choice, uri, keepsEvents: true, workDoneToken: progressToken };
     const run = await this.whileRunning(`run ${choice.scenario}`, () =>
-      server.request<RunResult>(requests.run, { ...params, shrinks: false }),
+      this.watch<RunResult>(requests.run, { ...params, shrinks: false, isLight: true }),
     );
     if (!run) return;
     const { scenario, seed, variant, topology } = run;
@@ -109,6 +113,71 @@ export class Results {
     if (this.shown[this.tab] === shown) this.post(shown.offer);
   }
 
+  /** Ends the run that goes on. Returns false if only a new server can end the work. */
+  stop(): boolean {
+    const { stopRun } = this;
+    stopRun?.();
+    return stopRun !== undefined;
+  }
+
+  /** Shows the progress of a request in the panel. Resolves with undefined if the user stops it. */
+  private async watch<Result>(method: string, params: RunParams): Promise<Result | undefined> {
+    const { server, version } = this.project;
+    const { uri, system = '', scenario, seed, variant, lines } = params;
+    const isUnsaved = this.unsaved !== undefined && this.unsaved.scenario === scenario;
+    const origin: Origin = { uri, system, scenario, seed, variant, lines, isUnsaved, compares: method === requests.compare };
+    const before = this.shown.run;
+    const cancel = new CancellationTokenSource();
+    let running: RunningView = { system, scenario: isUnsaved ? undefined : scenario };
+    const shown: Shown = { subject: { kind: 'running', running }, origin, version };
+    const change = (part: Partial<RunningView>): void => {
+      running = { ...running, ...part };
+      shown.subject = { kind: 'running', running };
+      if (this.shown[this.tab] === shown) this.select(this.tab);
+    };
+    const open = (): void => {
+      this.shown.run = shown;
+      this.select('run');
+    };
+    const opening = setTimeout(open, quickRunMs);
+    server.onRunProgress = ({ progress }) => change({ progress });
+    this.stopRun = () => {
+      // A server that is busy with a check can't answer, so a second click replaces it.
+      this.stopRun = undefined;
+      cancel.cancel();
+      change({ isStopped: true });
+      open();
+    };
+    try {
+      const result = await server.request<Result>(method, { ...params, progressToken }, cancel.token);
+      return running.isStopped ? undefined : result;
+    } catch (error) {
+      if (running.isStopped) return undefined;
+      this.shown.run = before;
+      this.select(before ? this.tab : 'system');
+      throw error;
+    } finally {
+      clearTimeout(opening);
+      this.stopRun = undefined;
+    }
+  }
+
+  /** Gives the shown run these details. */
+  private async complete(level: DetailLevel): Promise<void> {
+    const shown = this.shown.run;
+    if (shown?.subject.kind !== 'run' || !lacks(shown.subject.run, level)) return;
+    const key = shown.subject.run.deferred?.key ?? '';
+    const details = await this.project.server.request<RunDetails>(requests.runDetails, { key, level });
+    shown.subject = { kind: 'run', run: addDetails(shown.subject.run, level, details) };
+    this.post({ version: protocolVersion, type: 'details', key, level, details });
+  }
+
+  private async load(level: DetailLevel): Promise<void> {
+    const subject = this.shown.run?.subject;
+    const key = subject?.kind === 'run' ? (subject.run.deferred?.key ?? '') : '';
+    await this.complete(level).catch((error: unknown) => this.post({ version: protocolVersion, type: 'noDetails', key, reason: reasonOf(error) }));
+  }
+
   private async simulate(params: FailureScenarioParams): Promise<void> {
     const { scenario, edit } = await this.project.server.request<FailureScenarioResult>(requests.failureScenario, params);
     this.unsaved = edit === null ? undefined : { ...params, scenario };
@@ -120,9 +189,9 @@ export class Results {
   }
 
   async compare(system: string, scenario: string | undefined): Promise<void> {
-    const { server, version, mainUri: uri } = this.project;
+    const { version, mainUri: uri } = this.project;
     const params = { uri, system, scenario, workDoneToken: progressToken };
-    const comparison = await this.whileRunning(`run ${scenario}`, () => server.request<ComparisonView>(requests.compare, params));
+    const comparison = await this.whileRunning(`run ${scenario}`, () => this.watch<ComparisonView>(requests.compare, params));
     if (!comparison) return;
     const origin = { uri, system, scenario, seed: undefined, compares: true };
     this.shown.run = { subject: { kind: 'comparison', comparison }, origin, version };
@@ -190,6 +259,10 @@ export class Results {
         if (message.origin.compares) return this.compare(system, scenario);
         return this.run({ system, scenario, seed, variant, lines });
       }
+      case 'load':
+        return this.load(message.level);
+      case 'stop':
+        return void this.stop();
       case 'walk':
         return this.walk(message.origin);
       case 'addScenario':
@@ -257,6 +330,7 @@ export class Results {
   }
 
   private async exportRun({ digest, scenario }: RunResult, { format, ending }: ExportFormatInfo): Promise<void> {
+    await this.complete('everything');
     const parts: string[] = [];
     for (;;) {
       const part = await this.project.server.request<ExportResult | null>(requests.exportRun, {

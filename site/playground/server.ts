@@ -1,6 +1,7 @@
 import {
   BrowserMessageReader,
   BrowserMessageWriter,
+  type CancellationToken,
   createMessageConnection,
   type InitializeParams,
   type MessageConnection,
@@ -8,6 +9,7 @@ import {
 } from 'vscode-languageserver-protocol/browser';
 import { h } from '../../src/apps/panel/shared/dom.ts';
 import type { BundledTexts } from '../../src/base/bundled-texts.ts';
+import { type RunProgressParams, runProgressNotification } from '../../src/output/editor-api/messages.ts';
 
 export interface ServerEvents {
   readonly onDiagnostics: (params: PublishDiagnosticsParams) => void;
@@ -30,6 +32,8 @@ export class Server {
   private readonly connection: MessageConnection;
   private readonly ready: Promise<void>;
 
+  onRunProgress: (params: RunProgressParams) => void = () => undefined;
+
   constructor(texts: BundledTexts, events: ServerEvents) {
     const { port1, port2 } = new MessageChannel();
     const { frame } = this;
@@ -43,6 +47,7 @@ export class Server {
 
     const connection = createMessageConnection(new BrowserMessageReader(port1), new BrowserMessageWriter(port1));
     connection.onNotification('textDocument/publishDiagnostics', events.onDiagnostics);
+    connection.onNotification(runProgressNotification, (params: RunProgressParams) => this.onRunProgress(params));
     connection.onUnhandledProgress(({ value }: { readonly value: { readonly message?: string } }) => {
       if (value.message) events.onProgress(value.message);
     });
@@ -51,9 +56,10 @@ export class Server {
     this.ready = connection.sendRequest('initialize', initialization).then(() => connection.sendNotification('initialized', {}));
   }
 
-  async request<Result>(method: string, params: object): Promise<Result> {
+  async request<Result>(method: string, params: object, token?: CancellationToken): Promise<Result> {
     await this.ready;
-    return this.connection.sendRequest<Result>(method, params);
+    // An undefined token would be sent as a second parameter.
+    return token ? this.connection.sendRequest<Result>(method, params, token) : this.connection.sendRequest<Result>(method, params);
   }
 
   notify(method: string, params: object): void {

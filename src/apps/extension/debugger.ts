@@ -36,7 +36,7 @@ export function registerDebugger(server: Server, panel: RunPanel): vscode.Dispos
       async createDebugAdapterDescriptor({ configuration }) {
         const run = await runOf(panel, configuration);
         if (!run) throw new Error('There is no run to step through.');
-        return new vscode.DebugAdapterInlineImplementation(new Adapter(run, server, panel));
+        return new vscode.DebugAdapterInlineImplementation(new Adapter(await panel.complete(run, 'everything'), server, panel));
       },
     }),
   );

@@ -10,13 +10,13 @@ export interface ExportChoice {
 }
 
 /**
- * `dsys.exportRun`: writes the run that the panel shows in another tool's format. It starts no run, so it needs no trust.
+ * `dsys.exportRun`: writes the run that the panel shows in another tool's format. At most it repeats a run that was allowed, so it needs no trust.
  * Resolves with the file, with nothing when the user canceled or there is no run.
  */
 export function registerExport(server: Server, panel: RunPanel): vscode.Disposable {
   const exportRun = async (choice?: ExportChoice): Promise<vscode.Uri | undefined> => {
-    const run = panel.shownRun;
-    if (!run) {
+    const { shownRun: run, run: view } = panel;
+    if (!run || !view) {
       void vscode.window.showInformationMessage('Run a simulation first. Then you can export the run in the panel.');
       return undefined;
     }
@@ -24,7 +24,7 @@ export function registerExport(server: Server, panel: RunPanel): vscode.Disposab
       const format = await chooseFormat(server, choice?.format);
       const target = format && (choice?.target ?? (await chooseTarget(run, format)));
       if (!format || !target) return undefined;
-      const { bytes, truncated, cancelled } = await rendered(server, run, format);
+      const { bytes, truncated, cancelled } = await rendered(server, run, format, () => panel.complete(view, 'everything'));
       if (cancelled) return undefined;
       await vscode.workspace.fs.writeFile(target, bytes);
       void told(target, format, truncated);
@@ -69,9 +69,10 @@ interface Rendered {
 }
 
 /** Fetches the export in chunks while showing a cancellable progress notification. */
-function rendered(server: Server, { digest }: ShownRun, { format, title }: ExportFormatInfo): Thenable<Rendered> {
+function rendered(server: Server, { digest }: ShownRun, { format, title }: ExportFormatInfo, record: () => Promise<unknown>): Thenable<Rendered> {
   const options = { location: vscode.ProgressLocation.Notification, title: `Exporting: ${title}`, cancellable: true };
   return vscode.window.withProgress(options, async (progress, cancel) => {
+    await record();
     const chunks: string[] = [];
     for (let begin = true, size = 0; ; begin = false) {
       const params: ExportParams = { digest, format, begin };

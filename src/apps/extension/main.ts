@@ -3,6 +3,7 @@
 
 import * as vscode from 'vscode';
 import { registerAgentTools } from '#agent-tools';
+import { requests } from '../../output/editor-api/messages.ts';
 import { registerCheckWorkspace } from './check-workspace.ts';
 import { registerDebugger } from './debugger.ts';
 import { registerDetails } from './details.ts';
@@ -30,8 +31,13 @@ export interface DsysApi {
 let server: Server | undefined;
 
 export function activate(context: vscode.ExtensionContext): DsysApi {
-  server = new Server(context);
-  const panel = new RunPanel(context, (problem) => server?.log(problem));
+  const started = new Server(context);
+  server = started;
+  const panel = new RunPanel(
+    context,
+    (problem) => started.log(problem),
+    (params) => started.request(requests.runDetails, params),
+  );
   const finished = new vscode.EventEmitter<FinishedRun>();
   context.subscriptions.push(
     finished,

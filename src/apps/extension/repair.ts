@@ -16,10 +16,19 @@ export function registerRepair(server: Server): vscode.Disposable {
   });
 }
 
+/** Null if the user has canceled it. */
 async function search(server: Server, uri: string): Promise<RepairResult | null> {
   const workDoneToken = `repair ${uri}`;
-  return vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title: 'Searching for a repair' }, async (progress) => {
+  const options = { location: vscode.ProgressLocation.Notification, title: 'Searching for a repair', cancellable: true };
+  return vscode.window.withProgress(options, async (progress, cancel) => {
     const listening = server.onProgress(workDoneToken, ({ message = '' }) => progress.report({ message }));
-    return server.request<RepairResult | null>(requests.repair, { uri, workDoneToken }).finally(() => listening.dispose());
+    try {
+      return await server.request<RepairResult | null>(requests.repair, { uri, workDoneToken }, cancel);
+    } catch (error) {
+      if (cancel.isCancellationRequested) return null;
+      throw error;
+    } finally {
+      listening.dispose();
+    }
   });
 }

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { ComparisonView } from '../../output/editor-api/comparison-view.ts';
+import { type RunDetailsParams, runKey } from '../../output/editor-api/messages.ts';
 import {
   type FromPanel,
   isMessage,
@@ -11,8 +12,11 @@ import {
   type ToPanel,
 } from '../../output/editor-api/panel-messages.ts';
 import type { ProofView } from '../../output/editor-api/proof-view.ts';
+import { addDetails, type DetailLevel, lacks, type RunDetails } from '../../output/editor-api/run-details.ts';
+import type { RunningView } from '../../output/editor-api/running-view.ts';
 import type { SystemsView } from '../../output/editor-api/system-view.ts';
-import type { RunView, SourcePlace, StepsView } from '../../output/editor-api/view-model.ts';
+import type { RunView, StepsView } from '../../output/editor-api/view-model.ts';
+import { editorsOf, reveal, savePicture } from './panel-actions.ts';
 import { panelHtml } from './panel-html.ts';
 import { connectPointing } from './pointing.ts';
 
@@ -23,7 +27,7 @@ const maxLoads = 3;
 /** Later attempts wait longer, so that a slow machine gets to finish one. */
 const loadTimeoutMs = 10_000;
 
-const titles = { run: 'Run', system: 'System view', steps: 'Steps', proof: 'Proof', comparison: 'Comparison' } as const;
+const titles = { run: 'Run', running: 'Run', system: 'System view', steps: 'Steps', proof: 'Proof', comparison: 'Comparison' } as const;
 
 /** Identifies the run that is shown. */
 export interface ShownRun {
@@ -33,12 +37,21 @@ export interface ShownRun {
   readonly digest: string;
 }
 
+/** The page of a run that goes on. Once the panel shows something else, its calls do nothing. */
+export interface RunningPage {
+  update(running: RunningView): void;
+  /** Goes back to what the panel showed before. */
+  withdraw(): void;
+}
+
 /** The single panel that shows a run or the system view beside the source. It is created on first use and then reused. */
 export class RunPanel implements vscode.Disposable {
   private panel: vscode.WebviewPanel | undefined;
   /** The current content. It is sent again whenever the page reloads, because VS Code discards a hidden page. */
   private shown: { readonly subject: PanelSubject; readonly origin: Origin } | undefined;
   private offered: ToPanel | undefined;
+  /** The requests for details of the shown run that are under way. */
+  private loads = new Map<DetailLevel, Promise<RunView>>();
   private isEdited = false;
   /** Why the system view can't follow the text. */
   private invalid: string | undefined;
@@ -63,6 +76,9 @@ export class RunPanel implements vscode.Disposable {
   /** Called when the user asks in the panel for the same run again, or for another seed. */
   onRerun: (origin: Origin, after?: readonly string[]) => void = () => undefined;
 
+  /** Called when the user stops the run that goes on, or closes the panel. */
+  onStop: () => void = () => undefined;
+
   onDebug: (origin: Origin, timeMs: number, node: number) => void = () => undefined;
 
   onSystemRequest: (request: SystemRequest) => void = () => undefined;
@@ -73,6 +89,7 @@ export class RunPanel implements vscode.Disposable {
   constructor(
     private readonly context: vscode.ExtensionContext,
     private readonly log: (problem: string) => void,
+    private readonly fetchDetails: (params: RunDetailsParams) => Promise<RunDetails>,
   ) {
     this.registration = vscode.Disposable.from(
       vscode.window.registerWebviewPanelSerializer(viewType, { deserializeWebviewPanel: async (panel) => this.adopt(panel) }),
@@ -99,9 +116,73 @@ export class RunPanel implements vscode.Disposable {
     );
   }
 
+  get isOpen(): boolean {
+    return this.panel !== undefined;
+  }
+
+  showRunning(origin: Origin, running: RunningView): RunningPage {
+    const { offered, isEdited } = this;
+    const before = this.panel && this.shown?.subject.kind !== 'running' ? this.shown : undefined;
+    const title = this.panel?.title ?? '';
+    void this.show({ kind: 'running', running }, origin, running.scenario ?? running.system);
+    const isCurrent = (): boolean => this.shown?.origin === origin;
+    return {
+      update: (latest) => {
+        if (!isCurrent()) return;
+        this.shown = { subject: { kind: 'running', running: latest }, origin };
+        this.send();
+      },
+      withdraw: () => {
+        if (!isCurrent() || !this.panel) return;
+        this.shown = before;
+        this.offered = offered;
+        this.isEdited = isEdited;
+        this.panel.title = title;
+        if (!before) this.panel.dispose();
+        this.tellShown();
+        this.send();
+      },
+    };
+  }
+
+  /** Resolves with the run once it has these details. If it is still shown, the page gets them too. */
+  complete(run: RunView, level: DetailLevel): Promise<RunView> {
+    const key = run.deferred?.key;
+    if (key === undefined || !lacks(run, level)) return Promise.resolve(run);
+    const loads = this.run?.deferred?.key === key ? this.loads : undefined;
+    const loading = loads?.get(level) ?? this.loadDetails(run, { key, level }).finally(() => loads?.delete(level));
+    loads?.set(level, loading);
+    return loading;
+  }
+
+  private async loadDetails(run: RunView, { key, level }: RunDetailsParams): Promise<RunView> {
+    const details = await this.fetchDetails({ key, level });
+    if (!this.shown || this.run?.deferred?.key !== key) return addDetails(run, level, details);
+    const fuller = addDetails(this.run, level, details);
+    this.shown = { ...this.shown, subject: { kind: 'run', run: fuller } };
+    void this.panel?.webview.postMessage({ version: protocolVersion, type: 'details', key, level, details } satisfies ToPanel);
+    return fuller;
+  }
+
+  private async loadForPage(level: DetailLevel): Promise<void> {
+    const { run } = this;
+    if (!run?.deferred) return;
+    try {
+      await this.complete(run, level);
+    } catch (error) {
+      const reason = error instanceof Error ? error.message : String(error);
+      void this.panel?.webview.postMessage({ version: protocolVersion, type: 'noDetails', key: run.deferred.key, reason } satisfies ToPanel);
+    }
+  }
+
+  /** Details make a new view of the same run. */
+  private shows(run: RunView): boolean {
+    return this.run !== undefined && runKey(this.run) === runKey(run);
+  }
+
   /** Adds a button to a run, if that is still shown. */
   offer(run: RunView, title: string, request: SystemRequest): void {
-    if (this.run !== run) return;
+    if (!this.shows(run)) return;
     this.offered = { version: protocolVersion, type: 'offer', title, request };
     void this.panel?.webview.postMessage(this.offered);
   }
@@ -218,7 +299,7 @@ export class RunPanel implements vscode.Disposable {
 
   /** Moves the panel to the debugger's position, if it shows the run that is being debugged. */
   follow(run: RunView, timeMs: number, node: number, message: number): void {
-    if (this.run !== run) return;
+    if (!this.shows(run)) return;
     const place: ToPanel = { version: protocolVersion, type: 'follow', timeMs, node, message };
     void this.panel?.webview.postMessage(place);
   }
@@ -226,6 +307,7 @@ export class RunPanel implements vscode.Disposable {
   private async show(subject: PanelSubject, origin: Origin, name: string): Promise<void> {
     this.shown = { subject, origin };
     this.offered = undefined;
+    this.loads = new Map();
     this.invalid = undefined;
     this.isEdited = false;
     const panel = this.panel ?? this.create();
@@ -267,6 +349,7 @@ export class RunPanel implements vscode.Disposable {
     connectPointing(panel);
     panel.onDidDispose(() => {
       if (this.panel === panel) this.panel = undefined;
+      if (this.shown?.subject.kind === 'running') this.onStop();
       clearTimeout(this.loading);
       this.tellShown();
       this.finishDrawn();
@@ -305,6 +388,12 @@ export class RunPanel implements vscode.Disposable {
         break;
       case 'cursor':
         this.cursor = message;
+        break;
+      case 'load':
+        void this.loadForPage(message.level);
+        break;
+      case 'stop':
+        this.onStop();
         break;
       case 'rerun':
         this.onRerun(message.origin);
@@ -375,34 +464,4 @@ export class RunPanel implements vscode.Disposable {
     this.registration.dispose();
     this.panel?.dispose();
   }
-}
-
-function editorsOf(uri: string | undefined): readonly vscode.TextEditor[] {
-  return vscode.window.visibleTextEditors.filter((editor) => editor.document.uri.toString() === uri);
-}
-
-/** Reveals a location in the editor that already shows the file, or else beside the panel. */
-async function reveal(place: SourcePlace, keepsFocus: boolean, panel: vscode.ViewColumn | undefined): Promise<void> {
-  const position = new vscode.Position(place.line, place.character);
-  const uri = vscode.Uri.parse(place.uri);
-  await vscode.window.showTextDocument(uri, {
-    viewColumn:
-      editorsOf(uri.toString())[0]?.viewColumn ?? (panel === vscode.ViewColumn.One ? vscode.ViewColumn.Two : vscode.ViewColumn.One),
-    selection: new vscode.Range(position, position),
-    preserveFocus: keepsFocus,
-  });
-}
-
-/** Asks where to save a picture, suggesting the source's folder, and writes it. */
-async function savePicture(svg: string, title: string, source: string | undefined): Promise<void> {
-  const name = `${title.replace(/^\w+: /, '').replace(/[^\p{L}\p{N}._-]+/gu, '-')}.svg`;
-  const folder = source?.startsWith('file:')
-    ? vscode.Uri.joinPath(vscode.Uri.parse(source), '..')
-    : vscode.workspace.workspaceFolders?.[0]?.uri;
-  const target = await vscode.window.showSaveDialog({
-    title: 'Save picture',
-    filters: { SVG: ['svg'] },
-    ...(folder ? { defaultUri: vscode.Uri.joinPath(folder, name) } : {}),
-  });
-  if (target) await vscode.workspace.fs.writeFile(target, new TextEncoder().encode(svg));
 }

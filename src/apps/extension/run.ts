@@ -13,9 +13,10 @@ import {
   simulateCommand,
 } from '../../output/editor-api/messages.ts';
 import { cursorLine, fileOf } from './active-file.ts';
+import { LiveRuns } from './live-runs.ts';
 import { type Asking, programsOf } from './programs.ts';
 import type { RunPanel } from './run-panel.ts';
-import type { ProgressReport, Server } from './server.ts';
+import type { Server } from './server.ts';
 import { mayRun } from './trust.ts';
 
 /** The arguments that a code lens or the panel passes in addition to the file. */
@@ -38,9 +39,10 @@ export interface FinishedRun {
 
 /**
  * `dsys.run` runs a scenario or an exploration and shows the result. It resolves with the run once that is drawn and
- * shrunk, or with undefined if there was nothing to run or the user canceled.
+ * shrunk, or with undefined if there was nothing to run or the user stopped it.
  */
 export function registerRun(server: Server, panel: RunPanel, onResult: (run: FinishedRun) => void): vscode.Disposable {
+  const live = new LiveRuns(server, panel);
   let shrinking: vscode.CancellationTokenSource | undefined;
   const run = async (file?: unknown, choice?: RunChoice, asking: Asking = 'ask'): Promise<RunResult | undefined> => {
     const uri = fileOf(file);
@@ -51,7 +53,7 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
     if (!(await mayRun())) return undefined;
     const chosen = choice?.scenario ? choice : await chooseScenario(server, uri, choice);
     if (!chosen) return undefined;
-    return chosen.compares ? compare(server, panel, uri, chosen) : play(uri, chosen, asking);
+    return chosen.compares ? compare(live, panel, uri, chosen) : play(uri, chosen, asking);
   };
   const play = async (uri: vscode.Uri, chosen: RunChoice, asking: Asking): Promise<RunResult | undefined> => {
     const programs = await programsOf(server, uri, chosen.system, asking);
@@ -61,7 +63,7 @@ export function registerRun(server: Server, panel: RunPanel, onResult: (run: Fin
     // A single seed says nothing about the scenario as a whole.
     const isWhole = chosen.seed === undefined && !chosen.after && !chosen.lines?.length;
     if (isWhole) shrinking?.cancel();
-    const result = await panel.whileRunning(simulate(server, { ...params, shrinks: false }));
+    const result = await live.request<RunResult>(requests.run, { ...params, shrinks: false, isLight: true });
     if (!result) return undefined;
     if (isWhole) onResult({ uri, result });
     await panel.showRun(uri, result, chosen.lines);
@@ -138,76 +140,9 @@ async function pick(offered: readonly ScenarioInfo[]): Promise<ScenarioInfo | un
   return item?.info;
 }
 
-async function compare(server: Server, panel: RunPanel, uri: vscode.Uri, { system, scenario }: RunChoice): Promise<undefined> {
+async function compare(live: LiveRuns, panel: RunPanel, uri: vscode.Uri, { system, scenario }: RunChoice): Promise<undefined> {
   const runs = vscode.workspace.getConfiguration('dsys', uri).get<number>('run.seeds') || undefined;
   const params: CompareParams = { uri: uri.toString(), system, scenario, runs };
-  const comparison = await panel.whileRunning(simulate<ComparisonView>(server, params, requests.compare));
+  const comparison = await live.request<ComparisonView>(requests.compare, params);
   if (comparison) await panel.showComparison(uri, comparison);
-}
-
-let lastToken = 0;
-
-/** A run that finishes within this time shows no progress notification. */
-const quietMs = 1_500;
-
-/** Asks the server for a run, and shows a cancellable progress notification if it takes a while. */
-async function simulate<Result = RunResult>(server: Server, params: RunParams, method: string = requests.run): Promise<Result | undefined> {
-  lastToken += 1;
-  const workDoneToken = `dsys-run-${lastToken}`;
-  const cancel = new vscode.CancellationTokenSource();
-  const listeners = new vscode.EventEmitter<ProgressReport>();
-  let begin = (_title: string): void => {};
-  const title = new Promise<string>((resolve) => {
-    begin = resolve;
-  });
-  const listening = server.onProgress(workDoneToken, (report) => {
-    if (report.title !== undefined) begin(report.title);
-    listeners.fire(report);
-  });
-  const running = server.request<Result>(method, { ...params, workDoneToken }, cancel.token);
-  const isOver = running.then(
-    () => true,
-    () => true,
-  );
-  try {
-    const isQuick = await Promise.race([isOver, new Promise<boolean>((resolve) => setTimeout(() => resolve(false), quietMs))]);
-    // A server that has just started may take a while to report the title.
-    const begun = isQuick ? null : await Promise.race([title, isOver.then(() => null)]);
-    if (begun !== null) await showProgress(begun, listeners.event, cancel, isOver);
-    return await running;
-  } catch (error) {
-    if (!cancel.token.isCancellationRequested) {
-      const reason = error instanceof Error ? error.message : String(error);
-      void vscode.window.showErrorMessage(`Couldn't run it: ${reason}`);
-    }
-    return undefined;
-  } finally {
-    listening.dispose();
-    listeners.dispose();
-    cancel.dispose();
-  }
-}
-
-/** Shows a progress notification until `isOver` settles. */
-async function showProgress(
-  title: string,
-  reports: vscode.Event<ProgressReport>,
-  cancel: vscode.CancellationTokenSource,
-  isOver: Promise<unknown>,
-): Promise<void> {
-  await vscode.window.withProgress(
-    { location: vscode.ProgressLocation.Notification, title, cancellable: true },
-    async (progress, token) => {
-      let reported = 0;
-      const listening = reports(({ message, percentage }) => {
-        // VS Code expects increments, but the server reports absolute percentages.
-        const increment = percentage === undefined ? undefined : Math.max(0, percentage - reported);
-        reported = Math.max(reported, percentage ?? 0);
-        progress.report({ ...(message ? { message } : {}), ...(increment ? { increment } : {}) });
-      });
-      token.onCancellationRequested(() => cancel.cancel());
-      await isOver;
-      listening.dispose();
-    },
-  );
 }

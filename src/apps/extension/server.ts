@@ -1,16 +1,19 @@
 import * as vscode from 'vscode';
 import type { BaseLanguageClient, CancellationToken, LanguageClientOptions, State } from 'vscode-languageclient';
 import { createClient } from '#client';
-import { type InitializationOptions, lensCommands, libraryScheme, showDetailsCommand } from '../../output/editor-api/messages.ts';
+import { type InitializationOptions, lensCommands, libraryScheme, type RunProgressParams, runProgressNotification, showDetailsCommand } from '../../output/editor-api/messages.ts';
 
 /** The language server and the connection to it. */
 export class Server implements vscode.Disposable {
   private readonly client: BaseLanguageClient;
   private readonly stateChanged = new vscode.EventEmitter<State>();
+  private readonly progressed = new vscode.EventEmitter<RunProgressParams>();
   private started: Promise<void> | undefined;
 
   /** Fires with the new state when the server starts, runs or stops. */
   readonly onStateChange = this.stateChanged.event;
+
+  readonly onRunProgress: vscode.Event<RunProgressParams> = this.progressed.event;
 
   constructor(context: vscode.ExtensionContext) {
     const clientOptions: LanguageClientOptions = {
@@ -27,6 +30,7 @@ export class Server implements vscode.Disposable {
       initializationOptions: { isExtension: true } satisfies InitializationOptions,
     };
     this.client = createClient(context, clientOptions);
+    this.client.onNotification(runProgressNotification, (params: RunProgressParams) => this.progressed.fire(params));
     this.client.onDidChangeState(({ newState }) => this.stateChanged.fire(newState));
   }
 
@@ -78,6 +82,7 @@ export class Server implements vscode.Disposable {
 
   dispose(): void {
     this.stateChanged.dispose();
+    this.progressed.dispose();
   }
 }
 

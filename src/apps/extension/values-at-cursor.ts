@@ -16,11 +16,13 @@ export function registerValuesAtCursor(panel: RunPanel): vscode.Disposable {
     return known;
   };
   return vscode.languages.registerHoverProvider('dsys', {
-    provideHover(document, position) {
-      const run = panel.run;
+    async provideHover(document, position) {
+      const shown = panel.run;
       const range = document.getWordRangeAtPosition(position);
       // A variable of the same name in another file doesn't belong to this run.
-      if (!run || !range || !run.handlers.some(({ place }) => place.uri === document.uri.toString())) return undefined;
+      if (!shown || !range || !shown.handlers.some(({ place }) => place.uri === document.uri.toString())) return undefined;
+      if (!shown.variables.includes(document.getText(range))) return undefined;
+      const run = await panel.complete(shown, 'tables').catch(() => shown);
       const lines = valuesAt(run, indexOf(run), document.getText(range), panel.cursor);
       if (lines.length === 0) return undefined;
       const text = new vscode.MarkdownString(`At ${momentText(panel.cursor.timeMs)} of the run in the panel:`);

@@ -2,11 +2,13 @@
 
 import type { ReplayFault } from '../../base/replay.ts';
 import { handlerOf } from '../../output/editor-api/handler-of.ts';
+import { type DetailLevel, lacks } from '../../output/editor-api/run-details.ts';
 import type { RunView, SourcePlace } from '../../output/editor-api/view-model.ts';
 import { describeRule } from './cause/broken-rule.ts';
 import { comparison } from './cause/compare.ts';
 import { StoryFigure } from './cause/story-figure.ts';
 import { wholeRun } from './cause/whole-run.ts';
+import { DetailRequests } from './detail-requests.ts';
 import { showExplored } from './explored.ts';
 import { buildDrawer, type DrawerPage } from './frame/drawer.ts';
 import { buildFrame } from './frame/frame.ts';
@@ -15,22 +17,18 @@ import { Metrics } from './metrics.ts';
 import type { UnsavedParts } from './run-notices.ts';
 import { mountRunStage, readStates } from './run-stage.ts';
 import { tellRun } from './runs/run-words.ts';
-import { indexStates, statusesAt } from './shared/at-cursor.ts';
+import { indexStates, type StateIndex } from './shared/at-cursor.ts';
 import { h } from './shared/dom.ts';
 import { type Choices, Store } from './shared/store.ts';
 import { listSteps } from './shared/story-steps.ts';
 import { onThemeChange, readTheme } from './shared/theme.ts';
-import { EventLog } from './space-time/event-log.ts';
 import { hiddenAtFirst } from './space-time/lanes.ts';
-import { Legend, typesInUse } from './space-time/legend.ts';
 import { at, indexMessages, type MessageIndex, openingView } from './space-time/messages-in-view.ts';
-import { NodeState } from './space-time/node-state.ts';
-import { Overview } from './space-time/overview.ts';
-import { SpaceTime } from './space-time/space-time.ts';
 import { revealing, type TimeView } from './space-time/time-scale.ts';
 import { Film } from './stage/film.ts';
 import { findOpeningTime } from './stage/opening.ts';
 import { unmountStage } from './stage/stage.tsx';
+import { buildTracePages, type TracePages } from './trace-pages.ts';
 import { buildBar, heldText, idleView, notCheckedView, notesView, problemView, verdictsView } from './verdicts.ts';
 
 export interface Host {
@@ -42,6 +40,8 @@ export interface Host {
   readonly addLines: (lines: readonly string[], timeMs?: number) => void;
   readonly debug: ((node: number, timeMs: number) => void) | undefined;
   readonly exportRun: () => void;
+  /** Asks for more of a light run. */
+  readonly load: (level: DetailLevel) => void;
   /** Saves these parts of the page as a picture. */
   readonly savePicture: (parts: readonly Element[]) => void;
   /** Saves the user's choices, so that they survive while the panel is hidden. */
@@ -63,6 +63,10 @@ export interface ShownRun {
   /** The number of arrows drawn. */
   readonly arrows: number;
   readonly follow: (timeMs: number, node: number, message: number) => void;
+  /** Takes the same run with more details. */
+  readonly fill: (run: RunView) => void;
+  /** Says why they can't be loaded. */
+  readonly fail: (reason: string) => void;
   readonly dispose: () => void;
 }
 
@@ -86,39 +90,47 @@ export function showRun(
   if (run.explored && run.digest === '') {
     themed(undefined);
     showExplored(root, run, host);
-    return { arrows: 0, follow: () => undefined, dispose: () => undefined };
+    const ignore = (): void => undefined;
+    return { arrows: 0, follow: ignore, dispose: ignore, fill: ignore, fail: ignore };
   }
   const { cause } = run;
+  /** The run with all details that have been loaded. */
+  let known = run;
   const index = indexMessages(run.messages);
   const states = indexStates(run.states, run.topology.nodes.length);
   const selectMessage = (message: number): void => {
-    store.set(selecting(run, store.get(), message));
+    store.set(selecting(known, store.get(), message));
     showHandler(message);
   };
   /** Reveals the handler that processed a message, if there is one. */
   const showHandler = (message: number): void => {
-    const handler = handlerOf(run, message);
+    const handler = handlerOf(known, message);
     if (handler) host.reveal(handler.place, true);
   };
   const story = cause && new StoryFigure(run, cause, index, selectMessage);
-  const film = filmOf(run, filmOf(previous)) ?? null;
+  const before = filmOf(previous);
+  const film = filmOf(run, before) ?? null;
   const store = new Store(
     kept ?? { ...openingChoices(run, index, story?.scale, openingMs ?? (film ? findOpeningTime(film) : (cause?.timeMs ?? 0))), ...carried },
   );
-  const theme = readTheme();
-  const seriesOf = new Map(typesInUse(run).map(({ type }, series) => [type, series]));
-
-  const diagram = new SpaceTime(run, index, store, seriesOf, theme, showHandler);
-  const overview = new Overview(run, index, store, theme);
-  const legend = new Legend(run, store, theme);
-  const nodeState = new NodeState(run, states, (node) => store.set({ selectedNode: node }));
-  const log = new EventLog(run, store);
-  const metrics = new Metrics(run, store, theme);
-  store.subscribe(({ cursorMs, selectedNode }) => {
-    const statuses = statusesAt(run.bands, run.topology.nodes.length, cursorMs);
-    nodeState.update(selectedNode, statuses[selectedNode] ?? 'up', cursorMs);
-  });
+  const requests = new DetailRequests(run, host.load);
+  const messagesPage = h('div', {}, h('p', { class: 'note' }, 'The messages are not loaded yet.'));
+  const eventsPage = h('div', {}, h('p', { class: 'note' }, 'The events are not loaded yet.'));
+  const showTables = (messages: MessageIndex, changes: StateIndex): TracePages => {
+    const built = buildTracePages(known, messages, changes, store, showHandler);
+    // A user who drags the overview wants to see the messages in that range.
+    built.overview.element.addEventListener('pointerup', () => store.set({ drawer: tabs.messages }));
+    messagesPage.replaceChildren(...(story ? [] : [built.overview.element]), ...built.messages);
+    eventsPage.replaceChildren(built.events);
+    return built;
+  };
+  let traced = lacks(run, 'tables') ? undefined : showTables(index, states);
+  const metrics = new Metrics(run, store, readTheme());
   store.subscribe(host.keep);
+  store.subscribe(({ drawer, picture }) => {
+    const shown = film?.pictures.find((name) => name === picture) ?? film?.pictures[0];
+    if (drawer === tabs.messages || drawer === tabs.cursor || shown === 'Network') requests.need('tables');
+  });
   let told = '';
   store.subscribe(({ cursorMs, selectedNode }) => {
     // Most changes affect neither the cursor nor the selected node.
@@ -128,8 +140,6 @@ export function showRun(
   });
 
   const goTo = (timeMs: number): void => store.set({ cursorMs: timeMs, view: revealing(store.get().view, timeMs, run.durationMs) });
-  // A user who drags the overview wants to see the messages in that range.
-  overview.element.addEventListener('pointerup', () => store.set({ drawer: tabs.messages }));
   const stage = h('div', { class: 'stage-holder' });
   const switcher = h('span', { class: 'switch' });
   const { words, figures, details } = tellRun(run, film, host);
@@ -140,42 +150,67 @@ export function showRun(
   const why = [
     ...details,
     ...notesView(run),
-    ...(story ? [...compared, story.element, wholeRun(story.scale, run.durationMs, overview.element)] : []),
+    ...(story && traced ? [...compared, story.element, wholeRun(story.scale, run.durationMs, traced.overview.element)] : []),
     ...(run.playback ? listSteps(run.playback.story, (time) => goTo(time / 1e6)) : []),
     ...(run.further?.offers.length ? [faultChooser(run.further, () => Math.round(store.get().cursorMs * 1e6), host.addFault)] : []),
   ];
-  const digest = h('p', { class: 'note' }, `${run.messages.type.length.toLocaleString('en')} messages · digest ${run.digest}`);
   const pages: DrawerPage[] = [
     { title: tabs.why, content: why },
     { title: tabs.verdicts, note: heldText(run), content: [verdictsView(run, { ...host, goTo }), ...notCheckedView(run)] },
-    { title: tabs.messages, content: [...(story ? [] : [overview.element]), diagram.element, legend.element, digest] },
-    { title: tabs.cursor, content: [h('div', { class: 'at-cursor' }, log.element, nodeState.element)] },
+    { title: tabs.messages, content: [messagesPage] },
+    { title: tabs.cursor, content: [eventsPage] },
     { title: tabs.metrics, content: run.plots.length > 0 ? [metrics.element] : [] },
   ];
   const drawer = buildDrawer(pages, store.get().drawer, (title) => store.set({ drawer: title }));
   store.subscribe((choices) => drawer.open(choices.drawer));
+  const notices = [...problemView(run, host.reveal), ...(run.deferred ? [requests.failure] : []), ...idleView(run, host.addLines)];
   const frame = buildFrame({
-    bar: { path: [...unsaved.path, ...bar.path], buttons: [switcher, ...unsaved.buttons, ...bar.buttons], more: bar.more },
-    words: [...words, ...problemView(run, host.reveal), ...idleView(run, host.addLines), ...unsaved.words, ...(film ? [] : figures)],
+    bar: { path: [...unsaved.path, ...bar.path], buttons: [requests.status, switcher, ...unsaved.buttons, ...bar.buttons], more: bar.more },
+    words: [...words, ...notices, ...unsaved.words, ...(film ? [] : figures)],
     picture: film ? stage : undefined,
   });
   if (film) stage.before(...figures);
   root.replaceChildren(frame, drawer.element);
   themed(() => {
     const changed = readTheme();
-    for (const view of [diagram, overview, legend, metrics]) view.setTheme(changed);
+    for (const view of [traced?.diagram, traced?.overview, traced?.legend, metrics]) view?.setTheme(changed);
   });
   // The faults of an exploration's run are steps that it chose, not lines of a scenario.
   const addLines = run.explored ? undefined : host.addLines;
-  if (film) mountRunStage(stage, film, store, { ...host, switcher, addLines, stateAt: readStates(run, states) });
+  let readState = readStates(run, states);
+  const stateAt: typeof readState = (node, timeMs) => {
+    // The tables come at once, and have the beginnings of the values.
+    requests.need('tables');
+    if (!known.scene?.values) requests.need('everything');
+    return readState(node, timeMs);
+  };
+  const replaceFilm = film && mountRunStage(stage, film, store, { ...host, switcher, addLines, stateAt });
   store.flush();
   return {
-    arrows: diagram.arrows,
+    get arrows() {
+      return traced?.diagram.arrows ?? 0;
+    },
     dispose: () => unmountStage(stage),
     follow(timeMs, node, message) {
       store.set({ selectedNode: node, selectedMessage: message });
       goTo(timeMs);
     },
+    fill(fuller) {
+      known = fuller;
+      const changes = indexStates(known.states, known.topology.nodes.length);
+      readState = readStates(known, changes);
+      requests.update(known);
+      if (!traced) {
+        const messages = indexMessages(known.messages);
+        const { view, hiddenNodes } = openingChoices(known, messages, undefined, store.get().cursorMs);
+        store.set({ view, hiddenNodes });
+        traced = showTables(messages, changes);
+        store.flush();
+      }
+      const fullerFilm = filmOf(known, before);
+      if (fullerFilm) replaceFilm?.(fullerFilm);
+    },
+    fail: (reason) => requests.fail(reason),
   };
 }
 

@@ -10,13 +10,16 @@ import {
   type Staleness,
   type ToPanel,
 } from '../../output/editor-api/panel-messages.ts';
+import { addDetails } from '../../output/editor-api/run-details.ts';
+import type { RunningView } from '../../output/editor-api/running-view.ts';
 import type { SystemsView } from '../../output/editor-api/system-view.ts';
-import { type SourcePlace, viewVersion } from '../../output/editor-api/view-model.ts';
+import { type RunView, type SourcePlace, viewVersion } from '../../output/editor-api/view-model.ts';
 import { type ShownRun, showRun } from './app.ts';
 import { ComparisonPage } from './compare/in-editor.ts';
 import { type Declared, Pointing } from './pointing.ts';
 import { showProof } from './proof/proof.ts';
 import { markInvalid, markStale, offerToSave, showOffer } from './run-notices.ts';
+import { RunningPage } from './running/running.ts';
 import { PreviousRuns } from './runs/previous-run.ts';
 import { button, h } from './shared/dom.ts';
 import { pictureOf } from './shared/picture.ts';
@@ -64,15 +67,15 @@ window.addEventListener('message', (event: MessageEvent<unknown>) => {
   const message = event.data as ToPanel;
   if (message.type === 'show') show(message.subject, message.origin);
   else if (message.type === 'empty') showWaiting();
-  else if (message.type === 'follow') follow?.(message.timeMs, message.node, message.message);
+  else if (message.type === 'follow') current?.page.follow(message.timeMs, message.node, message.message);
+  else if (message.type === 'details' || message.type === 'noDetails') receiveDetails(message);
   else if (message.type === 'stale') showStaleness(message.staleness, message.invalid);
   else if (message.type === 'offer') showOffer(root, { title: message.title, act: () => post(message.request) });
   else if (message.type === 'point') followCursor(message.place);
 });
 
-/** Moves the shown run to the debugger's position. */
-let follow: ShownRun['follow'] | undefined;
-let dispose: ShownRun['dispose'] | undefined;
+let current: { run: RunView; readonly page: ShownRun } | undefined;
+let running: { origin: Origin; readonly page: RunningPage } | undefined;
 /** The time at which the user has added a line, so that the next run opens there. */
 let clickedMs: number | undefined;
 
@@ -93,11 +96,16 @@ post({ type: 'ready' });
 
 function show(subject: PanelSubject, given: Origin): void {
   let origin = given;
-  follow = undefined;
-  dispose?.();
-  dispose = undefined;
+  current?.page.dispose();
+  current = undefined;
   systems = undefined;
   pointAt(undefined, undefined);
+  if (subject.kind === 'running') {
+    showRunning(subject.running, origin);
+    return;
+  }
+  running?.page.dispose();
+  running = undefined;
   if (subject.kind === 'system') {
     keep(origin, '', undefined);
     if (!subject.isUpdate) systemChoices.system = null;
@@ -163,17 +171,39 @@ function show(subject: PanelSubject, given: Origin): void {
       walk: (path) => post({ type: 'walk', origin: { ...origin, path, stopsBefore: true } }),
       addFault: (fault) => post({ type: 'addFault', fault }),
       exportRun: () => post({ type: 'export' }),
+      load: (level) => post({ type: 'load', level }),
       savePicture,
       keep: (chosen) => keep(origin, key, chosen),
     },
   );
   pointAt(run.topology, run.declarations);
   comparisons.linkBack(root, origin);
-  follow = shown.follow;
-  dispose = shown.dispose;
+  current = { run, page: shown };
   if (unsaved.buttons.length > 0) window.scrollTo(0, 0);
   // After the next frame the canvases have been given their size and drawn.
   requestAnimationFrame(() => requestAnimationFrame(() => post({ type: 'drawn', arrows: shown.arrows })));
+}
+
+function showRunning(view: RunningView, origin: Origin): void {
+  if (!running) {
+    const kept = keptState()?.origin;
+    // The choices for an earlier run of the scenario carry over to this one.
+    if (kept?.uri !== origin.uri || kept.scenario !== origin.scenario) keep(origin, '', undefined);
+    const again = (): void => post({ type: 'rerun', origin: running?.origin ?? origin });
+    running = { origin, page: new RunningPage(root, { stop: () => post({ type: 'stop' }), rerun: again }) };
+  }
+  running.origin = origin;
+  running.page.update(view);
+}
+
+function receiveDetails(message: Extract<ToPanel, { type: 'details' | 'noDetails' }>): void {
+  if (!current || current.run.deferred?.key !== message.key) return;
+  if (message.type === 'noDetails') {
+    current.page.fail(message.reason);
+    return;
+  }
+  current.run = addDetails(current.run, message.level, message.details);
+  current.page.fill(current.run);
 }
 
 function drawSystems(view: SystemsView): void {

@@ -3,6 +3,7 @@
 import 'uplot/dist/uPlot.min.css';
 import './report-main.ts';
 import './proof/proof.css';
+import './running/running.css';
 import './steps.css';
 import './violation.css';
 

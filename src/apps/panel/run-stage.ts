@@ -9,22 +9,27 @@ import type { StageHost } from './stage/host.ts';
 import { mountStage } from './stage/stage.tsx';
 import { NodeHistory, type NodeState } from './stage/state/node-history.ts';
 
-export function mountRunStage(holder: HTMLElement, film: Film, store: Store, host: StageHost): void {
+/** Returns a function that gives the stage a film with more details, and leaves it where it is. */
+export function mountRunStage(holder: HTMLElement, first: Film, store: Store, host: StageHost): (film: Film) => void {
   let shownMs = store.get().cursorMs;
-  const stage = mountStage(holder, film, shownMs, {
+  const whole: StageHost = {
     ...host,
     picture: store.get().picture,
     switched: (picture) => store.set({ picture }),
     moved: (cursorMs, node) => {
       shownMs = cursorMs;
-      store.set({ cursorMs, view: revealing(store.get().view, cursorMs, film.run.durationMs), ...(node >= 0 && { selectedNode: node }) });
+      store.set({ cursorMs, view: revealing(store.get().view, cursorMs, first.run.durationMs), ...(node >= 0 && { selectedNode: node }) });
     },
-  });
+  };
+  let stage = mountStage(holder, first, shownMs, whole);
   store.subscribe(({ cursorMs }) => {
     if (cursorMs === shownMs) return;
     shownMs = cursorMs;
     stage.seek(cursorMs);
   });
+  return (film) => {
+    stage = mountStage(holder, film, shownMs, whole);
+  };
 }
 
 /** An exploration's run has no whole values, only the beginnings of their texts. */

@@ -1,6 +1,6 @@
 // What the panel shows while a run goes on, and after the user has stopped it. Times are in ns.
 
-import type { RunMoment } from '../../execution/simulator/run-progress.ts';
+import type { RunMoment } from '../../execution/simulator/run-moment.ts';
 
 /** The state of a request. The server sends it at once, and then twice a second. */
 export interface LiveProgress {

@@ -1,6 +1,6 @@
 import type { Finding } from '../../base/finding.ts';
 import type { StoredBlock } from '../../execution/campaign/campaign-record.ts';
-import type { RunMoment } from '../../execution/simulator/run-progress.ts';
+import type { RunMoment } from '../../execution/simulator/run-moment.ts';
 import type { ShrinkOptions } from '../../execution/simulator/shrink/shrink-result.ts';
 import type { PackedTrace } from '../../execution/simulator/trace/packed-trace.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';

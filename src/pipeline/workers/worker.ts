@@ -4,7 +4,7 @@ import { serveThread } from '#threads';
 import { SeedBlockBuilder } from '../../execution/campaign/seed-block.ts';
 import { judgedSeeds } from '../../execution/campaign/stored-seeds.ts';
 import { CannotResume } from '../../execution/explorer/search/checkpoint.ts';
-import type { RunMoment } from '../../execution/simulator/run-progress.ts';
+import type { RunMoment } from '../../execution/simulator/run-moment.ts';
 import { concludeScenario, SeedRunner } from '../../execution/simulator/scenario.ts';
 import type { LazyTrace } from '../../execution/simulator/trace/lazy-trace.ts';
 import { buffersOf } from '../../execution/simulator/trace/packed-trace.ts';
@@ -33,6 +33,8 @@ const handoverMs = 50;
 const shrinkShownMs = 1_000;
 /** How often an exploration reports its progress. */
 const exploringMs = 250;
+/** Counting millions of calls takes a while, so their moments come less often. */
+const maxLookShare = 0.1;
 /** The number of parts that stay compiled, so that a worker can alternate between a few of them. */
 const maxRunners = 4;
 
@@ -55,8 +57,8 @@ class SimulationWorker {
   private readonly runners = new Map<string, SeedRunner>();
   /** The change whose steps were simulated last. */
   private change: { readonly key: string; readonly plan: ChangePlan } | null = null;
-  /** When the last moment of a watched run was reported. */
-  private watchedAt = 0;
+  /** When a watched run may report its next moment. */
+  private nextLook = 0;
 
   constructor(
     private readonly port: Port<WorkerMessage>,
@@ -182,9 +184,9 @@ class SimulationWorker {
 
   private watch(seed: number, look: () => RunMoment): void {
     const now = performance.now();
-    if (now - this.watchedAt < watchMs) return;
-    this.watchedAt = now;
+    if (now < this.nextLook) return;
     this.tell({ kind: 'moment', seed, moment: look() });
+    this.nextLook = now + Math.max(watchMs, (performance.now() - now) / maxLookShare);
   }
 
   private async step({ campaign, choice }: Extract<WorkerOrder, { kind: 'step' }>): Promise<void> {
