@@ -21,10 +21,11 @@ export function runWithGoals(
   if (parts === null) return run(scenario, options);
   const [own, ofGoals] = parts;
   const first = run(own, options);
-  const second = run(ofGoals, { ...options, coverage: null, trace: options.trace === true, endsWhenLost: false });
-  const judged = scenario.expectations.map((line) => (isApart(line) ? readLine(line, ofGoals, second) : readLine(line, own, first)));
-  const missed = scenario.expectations.filter((_, at) => judged[at]?.result.held === false && !judged[at].isUndecided);
   const isSound = first.result.error === null && first.result.violations.length === 0;
+  const mayBeShown = isSound && !own.expectations.some((line) => isMissed(readLine(line, own, first)));
+  const second = run(ofGoals, { ...options, coverage: null, trace: options.trace === true && mayBeShown, endsWhenLost: false });
+  const judged = scenario.expectations.map((line) => (isApart(line) ? readLine(line, ofGoals, second) : readLine(line, own, first)));
+  const missed = scenario.expectations.filter((_, at) => isMissed(judged[at] as JudgedLine));
   const tellsMore = missed.length > 0 ? missed.every(isApart) : own.expectations.length === 0 && second.result.error === null;
   const { result, observations } = isSound && tellsMore ? second : first;
   return {
@@ -62,6 +63,10 @@ interface JudgedLine {
   readonly result: RunOutcome['result']['expectations'][number];
   readonly isUndecided: boolean;
   readonly conflict: NonNullable<RunOutcome['observations']>['conflicts'][number];
+}
+
+function isMissed({ result, isUndecided }: JudgedLine): boolean {
+  return result.held === false && !isUndecided;
 }
 
 function readLine(line: Expectation, { expectations }: Scenario, { result, undecided, observations }: RunOutcome): JudgedLine {

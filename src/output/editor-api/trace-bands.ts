@@ -28,6 +28,9 @@ const ofNodes = new Map<number, readonly [FaultActionName, (text: string) => str
   [EventKind.slow, ['slow', (factor) => `slow ${factor}`]],
 ]);
 
+/** Nearly all rows are of these kinds. */
+const usual: ReadonlySet<number> = new Set([EventKind.send, EventKind.deliver, EventKind.state, EventKind.timeout]);
+
 /** A fault without an end event lasts until the end of the run. */
 export function bandsOf(
   trace: Trace,
@@ -46,6 +49,7 @@ export function bandsOf(
 
   for (let event = 0; event < trace.length; event += 1) {
     const kind = trace.kind[event] as number;
+    if (usual.has(kind)) continue;
     const node = trace.node[event] as number;
     const link = trace.link[event] as number;
     const fromMs = (trace.time[event] as number) / 1e6;

@@ -1,22 +1,61 @@
-// A long run shows its progress and can be cancelled; afterwards everything works as before.
+// A long run opens at once, fills as it goes and can be stopped. Afterwards everything works as before, and a long trace loads on demand.
 
 import { strict as assert } from 'node:assert';
+import { rm, writeFile } from 'node:fs/promises';
+import path from 'node:path';
 
-export const name = 'session: cancel a long run';
+export const name = 'session: stop a long run';
+
+const town = (duration) => `protocol Counting {
+  var count = 0
+  operation Add()
+  message Told(count: Int)
+  on op: Add { count += 1  broadcast Told(count)  reply }
+  on m: Told { }
+}
+system Town {
+  zone east, west
+  node server[3] in [east, west]
+  node user[2] in [east, west]
+  run Counting on server
+  workload users on user { call Add() to any(server) with (rate: 100/s, timeout: 200ms) }
+  scenario Busy (duration: ${duration}s, seeds: 1) {
+    at ${duration / 50}s crash(server[0], for: ${duration / 50}s)
+    at ${duration / 2}s isolate(server[1], for: ${duration / 4}s)
+  }
+}
+`;
 
 /** @param {import('../workbench.mjs').Workbench} workbench */
 export default async function cancel(workbench) {
-  const { page } = workbench;
+  const { page, workspace } = workbench;
+  const simulate = () => page.locator('.editor-actions a[aria-label^="Run Simulation"]').first().click();
   await workbench.openFile('long.dsys');
-  await page.locator('.editor-actions a[aria-label^="Run Simulation"]').first().click();
-  const toast = page.locator('.notification-toast', { hasText: 'Simulating Long' });
-  await toast.filter({ hasText: /seed \d+ of 10000/ }).waitFor();
+  await simulate();
+  const panel = await workbench.webview();
+  await panel.getByText(/of 10,000 seeds are done/).waitFor();
+  assert.equal(await page.locator('.notification-toast').count(), 0, 'a run has no notification');
   await workbench.picture('run-in-progress');
-  await toast.getByRole('button', { name: 'Cancel' }).click();
-  await toast.waitFor({ state: 'detached' });
-  assert.equal(await page.locator('iframe.webview').count(), 0, 'a cancelled run opens no panel');
+  await panel.getByRole('button', { name: 'Stop' }).click();
+  await panel.getByText('There is no verdict.').waitFor();
 
-  await workbench.openFile('counter.dsys');
-  await page.locator('.editor-actions a[aria-label^="Run Simulation"]').first().click();
-  await (await workbench.webview()).locator('.badge').waitFor();
+  const file = path.join(workspace, 'busy.dsys');
+  await writeFile(file, town(20_000));
+  await workbench.openFile('busy.dsys');
+  await simulate();
+  await panel.getByText(/So far, [\d,]+ of [\d,]+ calls failed/).waitFor();
+  await workbench.picture('run-fills');
+  await panel.getByRole('button', { name: 'Stop' }).press('Escape');
+  await panel.getByRole('heading', { name: /^Stopped at / }).waitFor();
+  await panel.locator('.served-row').first().waitFor();
+  await workbench.picture('run-stopped');
+
+  await writeFile(file, town(40));
+  await page.locator('.view-line', { hasText: /duration:\s40s/ }).waitFor();
+  await panel.getByRole('button', { name: 'Run again' }).click();
+  await panel.locator('.badge', { hasText: /Passed/ }).waitFor();
+  await panel.getByRole('button', { name: 'Messages', exact: true }).click();
+  await panel.getByText(/[\d,]{6} messages · digest/).waitFor();
+  await workbench.picture('trace-loaded');
+  await rm(file);
 }
