@@ -1,4 +1,4 @@
-// The sentence and the picture of a run, a history or a sweep. It needs no editor, so reports mount it as well.
+// The sentence of a run, and the picture of a history or a sweep. It needs no editor, so reports mount it as well.
 
 import type { Span } from '../../../base/source.ts';
 import type { RunSummary, SweepRow } from '../../../execution/simulator/summary/summary.ts';
@@ -7,7 +7,6 @@ import { button, h, withCode } from '../shared/dom.ts';
 import { resultMark } from './figure.ts';
 import { historyFigure } from './history-figure.ts';
 import { sweepTable } from './sweep-table.ts';
-import { timelineFigure } from './timeline-figure.ts';
 
 export interface SummaryOptions {
   /** The element for the sentence. The default is `h1`. */
@@ -37,7 +36,6 @@ export function summaryView(summary: RunSummary, options: SummaryOptions = {}): 
     ),
     ...(detail || muted ? [h('p', {}, ...linked(summary, options), ' ', h('span', { class: 'run-muted' }, ...withCode(muted)))] : []),
     ...(summary.zones ? [zoneTable(summary.zones)] : []),
-    ...(picture?.kind === 'timeline' ? [timelineFigure(picture)] : []),
     ...(picture?.kind === 'history' ? [historyFigure(picture)] : []),
     ...(picture?.kind === 'sweep' ? [sweepTable(picture, options.open, options.current)] : []),
   );

@@ -23,6 +23,8 @@ export interface ServedRow {
   readonly group?: string;
   /** How many rows were merged into it. */
   readonly others?: number;
+  /** Set if a line that counts or times its calls has failed. */
+  readonly isMissed?: boolean;
   /** The first of the nodes that call, and the number of all. */
   readonly callers: readonly number[];
   readonly callerCount: number;

@@ -12,7 +12,7 @@ import { addSteps, countSteps, createSteps, findStep, type Served, type ServedRo
 export interface Called {
   readonly name: string;
   readonly record: CallRecord;
-  /** The lines about it, the most important first. */
+  /** The lines that count or time them, the most important first. */
   readonly lines: readonly CallLine[];
 }
 
@@ -64,7 +64,7 @@ function countParts(system: System, called: Called, duration: number, now: numbe
   const parts = listParts(system, called);
   const partOf = new Map(parts.flatMap((part) => part.sources.map((source) => [source, part] as const)));
   for (let row = 0; row < record.length; row++) {
-    if (!record.isMeasured(row)) continue;
+    if (!record.isMeasured(row) || record.startOf(row) > now) continue;
     const source = record.sourceOf(row);
     const part = partOf.get(source) as Part;
     const size = record.sizeOf(row);
@@ -93,7 +93,8 @@ function listParts({ nodes, zones }: System, called: Called): Part[] {
   const findChoice = (source: CallSource): string =>
     callersText(called.lines.find(({ callers }) => callers && isAmong(source, callers))?.callers);
   const byZone = [...groupBy(sources, findZone)].sort(([a], [b]) => a - b);
-  const findGroup = (source: CallSource): string => findChoice(source) || (byZone.length > 1 ? '' : (source.workload ?? ''));
+  const isByWorkload = byZone.length === 1 && sources.some(({ workload }) => workload !== sources[0]?.workload);
+  const findGroup = (source: CallSource): string => findChoice(source) || (isByWorkload ? (source.workload ?? '') : '');
   return byZone.flatMap(([index, own]) => {
     const groups = [...groupBy(own, findGroup)];
     const zone = zones[index]?.name;
@@ -108,12 +109,15 @@ function findShared<Item>(items: readonly Item[]): Item | undefined {
   return items.every((item) => item === items[0]) ? items[0] : undefined;
 }
 
+function isMissed({ called, sources }: Part): boolean {
+  return called.lines.some(({ fails, callers }) => fails && sources.some((source) => isAmong(source, callers)));
+}
+
 /** The worst first: what a failed line is about, and then by failures, late answers and latency. */
 function compareHarm(first: Part, second: Part): number {
-  const rate = ({ called, sources, steps, waited }: Part): number[] => {
-    const { late, failed, total } = countSteps(steps);
-    const isJudged = called.lines.some(({ fails, callers }) => fails && sources.some((source) => isAmong(source, callers)));
-    return [Number(isJudged), ...[failed, late, waited].map((amount) => amount / Math.max(1, total))];
+  const rate = (part: Part): number[] => {
+    const { late, failed, total } = countSteps(part.steps);
+    return [Number(isMissed(part)), ...[failed, late, part.waited].map((amount) => amount / Math.max(1, total))];
   };
   const [a, b] = [rate(first), rate(second)];
   return b.map((value, at) => value - (a[at] as number)).find(Boolean) ?? 0;
@@ -153,7 +157,7 @@ function toRows(parts: readonly Part[], now: number): ServedRow[] {
     const { latencies, weights } =
       now === Infinity ? record.sortServed() : record.sortLatencies((row) => record.isServed(row) && record.endOf(row) <= now);
     const goal = part.goal && { ...part.goal, measured: statistic(latencies, part.goal.statistic, weights) };
-    return { ...toRow(part), p99: statistic(latencies, 'p99', weights), ...(goal && { goal }) };
+    return { ...toRow(part), p99: statistic(latencies, 'p99', weights), ...(goal && { goal }), ...(isMissed(part) && { isMissed: true }) };
   });
 }
 
