@@ -116,7 +116,12 @@ try {
     if (released) old.push(await measure(released));
   }
   if (old.some(({ seeds }) => seeds !== now[0]?.seeds)) throw new Error(`Release 0.7 has ${old[0]?.seeds}, but this has ${now[0]?.seeds}.`);
-  const compare = (name: string, unit: string, read: (figures: Figures) => number, target: { maxRatio?: number; maxValue?: number } = {}): void => {
+  const compare = (
+    name: string,
+    unit: string,
+    read: (figures: Figures) => number,
+    target: { maxRatio?: number; maxValue?: number } = {},
+  ): void => {
     const reference = released ? { name: 'release 0.7', value: percentile(old.map(read), 0.5) } : undefined;
     report({ name, value: percentile(now.map(read), 0.5), unit, reference, ...target, maxRatio: reference && target.maxRatio });
   };

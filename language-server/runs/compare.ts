@@ -61,12 +61,21 @@ export class Comparisons {
       if (!checked?.runnable) throw refuse(`fix the errors in ${name} first`);
       return systemOverview(check, checked, { mostDowntimes: 0 });
     });
-    const shared = { scenarios: [scenario], seed: null, runs: runs ?? null, constants: {}, limits: defaultLimits, isWatched: progressToken !== undefined };
+    const shared = {
+      scenarios: [scenario],
+      seed: null,
+      runs: runs ?? null,
+      constants: {},
+      limits: defaultLimits,
+      isWatched: progressToken !== undefined,
+    };
     const requests = codes.map((code): RunRequest => ({ ...shared, code, trace: false, summary: true, listsLeftOut: true }));
     const sender = new ProgressSender(connection, progressToken);
     const first = check.systems.find(({ code }) => code.name === codes[0]?.name);
     sender.begin(first?.system ?? null, scenario, { runs }, first?.code.alternative?.title);
-    const reports = await reporting(connection, workDoneToken, `Comparing ${scenario}`, true, (say) => runAll(requests, say, sender, token)).finally(() => sender.end());
+    const reports = await reporting(connection, workDoneToken, `Comparing ${scenario}`, true, (say) =>
+      runAll(requests, say, sender, token),
+    ).finally(() => sender.end());
     if (token.isCancellationRequested) throw cancelled;
     const results = codes.flatMap(({ name, alternative }, at) => {
       const report = reports[at]!;

@@ -14,8 +14,8 @@ export class ProgressSender {
   private latest: LiveProgress = {};
   private isSent = true;
   private timer: ReturnType<typeof setTimeout> | undefined;
-  /** Workers run several seeds at once. The picture stays with one, until that has been silent for a while. */
-  private followed = { key: '', until: 0 };
+  /** Workers run several seeds at once. The picture stays with one, until a seed ends or that one falls silent. */
+  private followed = { key: '', done: 0, until: 0 };
 
   constructor(
     private readonly connection: Connection,
@@ -46,8 +46,8 @@ export class ProgressSender {
       onMoment: (progress, { seed, moment }, isRepeat) => {
         const key = `${protocol} ${progress.variant} ${seed}`;
         const now = performance.now();
-        if (key !== this.followed.key && now < this.followed.until) return;
-        this.followed = { key, until: now + 1.5 * watchMs };
+        if (key !== this.followed.key && progress.done === this.followed.done && now < this.followed.until) return;
+        this.followed = { key, done: progress.done, until: now + 1.5 * watchMs };
         this.update({ protocol, variant: progress.variant, seed, seeds: countSeeds(progress), isRepeat, moment });
       },
     };

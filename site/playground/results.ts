@@ -140,7 +140,9 @@ export class Results {
       this.select('run');
     };
     const opening = setTimeout(open, quickRunMs);
-    server.onRunProgress = ({ progress }) => change({ progress });
+    server.onRunProgress = ({ progress }) => {
+      if (!running.isStopped) change({ progress });
+    };
     this.stopRun = () => {
       // A server that is busy with a check can't answer, so a second click replaces it.
       this.stopRun = undefined;
@@ -175,7 +177,9 @@ export class Results {
   private async load(level: DetailLevel): Promise<void> {
     const subject = this.shown.run?.subject;
     const key = subject?.kind === 'run' ? (subject.run.deferred?.key ?? '') : '';
-    await this.complete(level).catch((error: unknown) => this.post({ version: protocolVersion, type: 'noDetails', key, reason: reasonOf(error) }));
+    await this.complete(level).catch((error: unknown) =>
+      this.post({ version: protocolVersion, type: 'noDetails', key, reason: reasonOf(error) }),
+    );
   }
 
   private async simulate(params: FailureScenarioParams): Promise<void> {

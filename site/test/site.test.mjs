@@ -335,8 +335,10 @@ system S {
       await page.locator('#scenario').selectOption('Long.Hours');
       await page.locator('#run').click();
       await sees(page, '#progress', /\d/);
+      await sees(panel, 'h1', 'Running:');
       await page.locator('#stop').click();
-      await sees(page, '#notice', 'The run was stopped');
+      await sees(panel, '#app', 'There is no verdict.');
+      await page.locator('#run').waitFor();
       await page.locator('#scenario').selectOption('Stuck.Spins');
       await page.locator('#run').click();
       await sees(panel, '#app', 'Failed');

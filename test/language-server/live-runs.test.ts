@@ -48,7 +48,8 @@ beforeAll(async () => {
 });
 afterAll(() => client.stop());
 
-const run = (params: object) => client.request<RunView>(requests.run, { uri, scenario: 'Busy', keepsEvents: true, shrinks: false, ...params });
+const run = (params: object) =>
+  client.request<RunView>(requests.run, { uri, scenario: 'Busy', keepsEvents: true, shrinks: false, ...params });
 const load = async (view: RunView, level: DetailLevel) =>
   addDetails(view, level, await client.request<RunDetails>(requests.runDetails, { key: view.deferred?.key, level }));
 const size = (data: unknown) => JSON.stringify(data).length;

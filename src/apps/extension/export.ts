@@ -69,7 +69,12 @@ interface Rendered {
 }
 
 /** Fetches the export in chunks while showing a cancellable progress notification. */
-function rendered(server: Server, { digest }: ShownRun, { format, title }: ExportFormatInfo, record: () => Promise<unknown>): Thenable<Rendered> {
+function rendered(
+  server: Server,
+  { digest }: ShownRun,
+  { format, title }: ExportFormatInfo,
+  record: () => Promise<unknown>,
+): Thenable<Rendered> {
   const options = { location: vscode.ProgressLocation.Notification, title: `Exporting: ${title}`, cancellable: true };
   return vscode.window.withProgress(options, async (progress, cancel) => {
     await record();

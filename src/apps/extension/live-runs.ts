@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { once } from '../../base/once.ts';
 import { type RunParams, requests } from '../../output/editor-api/messages.ts';
 import type { Origin } from '../../output/editor-api/panel-messages.ts';
 import { quickRunMs, type RunningView } from '../../output/editor-api/running-view.ts';
@@ -8,12 +9,14 @@ import type { Server } from './server.ts';
 /** Shows the progress of a run or a comparison in the panel. That has room for one, so a new request ends the last. */
 export class LiveRuns {
   private count = 0;
-  private latest: vscode.CancellationTokenSource | undefined;
+  private stopLatest: (() => void) | undefined;
 
   constructor(
     private readonly server: Server,
     private readonly panel: RunPanel,
-  ) {}
+  ) {
+    panel.onStop = () => this.stopLatest?.();
+  }
 
   /** Resolves with undefined if it was stopped or has failed. */
   async request<Result>(method: string, params: RunParams): Promise<Result | undefined> {
@@ -23,38 +26,50 @@ export class LiveRuns {
     const origin: Origin = { uri, system, scenario, seed, variant, lines, isUnsaved, compares: method === requests.compare };
     const progressToken = `dsys-run-${++this.count}`;
     const cancel = new vscode.CancellationTokenSource();
-    this.latest?.cancel();
-    this.latest = cancel;
     let view: RunningView = { system, scenario: isUnsaved ? undefined : scenario };
     let page: RunningPage | undefined;
     const change = (part: Partial<RunningView>): void => {
       view = { ...view, ...part };
       page?.update(view);
     };
-    const open = (): void => {
-      if (!cancel.token.isCancellationRequested) page = panel.showRunning(origin, view);
-    };
-    const opening = setTimeout(open, panel.isOpen ? quickRunMs : 0);
-    const listening = server.onRunProgress(({ token, progress }) => {
-      if (token === progressToken) change({ progress });
-    });
-    panel.onStop = () => {
+    const stop = (): void => {
       cancel.cancel();
       change({ isStopped: true });
     };
+    this.stopLatest?.();
+    this.stopLatest = stop;
+    const open = (): void => {
+      if (!view.isStopped) page = panel.showRunning(origin, view);
+    };
+    const opening = setTimeout(open, panel.isOpen ? quickRunMs : 0);
+    const running = panel.whileRunning(server.request<Result>(method, { ...params, progressToken }, cancel.token));
+    const offerCancel = once(() => notify(`Simulating ${view.scenario ?? system}`, running, stop));
+    const listening = server.onRunProgress(({ token, progress }) => {
+      if (token !== progressToken || view.isStopped) return;
+      change({ progress });
+      if (page && !page.isCurrent()) offerCancel();
+    });
     try {
-      const result = await panel.whileRunning(server.request<Result>(method, { ...params, progressToken }, cancel.token));
-      return cancel.token.isCancellationRequested ? undefined : result;
+      const result = await running;
+      return view.isStopped ? undefined : result;
     } catch (error) {
-      if (cancel.token.isCancellationRequested) return undefined;
+      if (view.isStopped) return undefined;
       page?.withdraw();
       void vscode.window.showErrorMessage(`Couldn't run it: ${error instanceof Error ? error.message : String(error)}`);
       return undefined;
     } finally {
       clearTimeout(opening);
       listening.dispose();
-      if (this.latest === cancel) this.latest = undefined;
+      if (this.stopLatest === stop) this.stopLatest = undefined;
       cancel.dispose();
     }
   }
+}
+
+/** The user has put something else into the panel, and still needs a way to stop the run. */
+function notify(title: string, running: Promise<unknown>, stop: () => void): Thenable<unknown> {
+  return vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title, cancellable: true }, (_, token) => {
+    token.onCancellationRequested(stop);
+    return running.catch(() => undefined);
+  });
 }

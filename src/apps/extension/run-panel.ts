@@ -39,6 +39,7 @@ export interface ShownRun {
 
 /** The page of a run that goes on. Once the panel shows something else, its calls do nothing. */
 export interface RunningPage {
+  isCurrent(): boolean;
   update(running: RunningView): void;
   /** Goes back to what the panel showed before. */
   withdraw(): void;
@@ -122,11 +123,12 @@ export class RunPanel implements vscode.Disposable {
 
   showRunning(origin: Origin, running: RunningView): RunningPage {
     const { offered, isEdited } = this;
-    const before = this.panel && this.shown?.subject.kind !== 'running' ? this.shown : undefined;
+    const before = this.panel && this.shown;
     const title = this.panel?.title ?? '';
     void this.show({ kind: 'running', running }, origin, running.scenario ?? running.system);
     const isCurrent = (): boolean => this.shown?.origin === origin;
     return {
+      isCurrent,
       update: (latest) => {
         if (!isCurrent()) return;
         this.shown = { subject: { kind: 'running', running: latest }, origin };
@@ -171,7 +173,12 @@ export class RunPanel implements vscode.Disposable {
       await this.complete(run, level);
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      void this.panel?.webview.postMessage({ version: protocolVersion, type: 'noDetails', key: run.deferred.key, reason } satisfies ToPanel);
+      void this.panel?.webview.postMessage({
+        version: protocolVersion,
+        type: 'noDetails',
+        key: run.deferred.key,
+        reason,
+      } satisfies ToPanel);
     }
   }
 

@@ -1,7 +1,14 @@
 import * as vscode from 'vscode';
 import type { BaseLanguageClient, CancellationToken, LanguageClientOptions, State } from 'vscode-languageclient';
 import { createClient } from '#client';
-import { type InitializationOptions, lensCommands, libraryScheme, type RunProgressParams, runProgressNotification, showDetailsCommand } from '../../output/editor-api/messages.ts';
+import {
+  type InitializationOptions,
+  lensCommands,
+  libraryScheme,
+  type RunProgressParams,
+  runProgressNotification,
+  showDetailsCommand,
+} from '../../output/editor-api/messages.ts';
 
 /** The language server and the connection to it. */
 export class Server implements vscode.Disposable {

@@ -9,7 +9,7 @@ const waiting: Readonly<Record<DetailLevel, string>> = { tables: 'Loading the tr
 
 export class DetailRequests {
   /** Belongs in the bar. */
-  readonly status: HTMLElement = h('span', { class: 'loading', role: 'status' });
+  readonly status: HTMLElement = h('span', { class: 'detail-status', role: 'status' });
   /** Belongs among the words. */
   readonly failure: HTMLElement = h('p', { class: 'problem', role: 'alert', hidden: true });
   private readonly asked = new Set<DetailLevel>();

@@ -65,11 +65,15 @@ function listPlannedRows({ workloads, traffic = [], deployments, services, nodes
       clients,
     })),
   );
-  const ofServices = traffic.flatMap(({ callee, clients }) => (callee.kind === 'service' ? { name: services[callee.service]?.name ?? '', clients } : []));
+  const ofServices = traffic.flatMap(({ callee, clients }) =>
+    callee.kind === 'service' ? { name: services[callee.service]?.name ?? '', clients } : [],
+  );
   return [...groupBy([...ofOperations, ...ofServices], ({ name }) => name)].flatMap(([name, lines]) => {
     const places = new Set(lines.flatMap(({ clients }) => (clients.length > 0 ? clients.map((node) => nodes[node]?.zone ?? -1) : -1)));
     const first = [...places].sort((a, b) => a - b).slice(0, maxRows);
-    return first.map((zone): ServedRow => ({ name, zone: zones[zone]?.name, callers: [], callerCount: 0, steps: createSteps(), open: 0, p99: null }));
+    return first.map(
+      (zone): ServedRow => ({ name, zone: zones[zone]?.name, callers: [], callerCount: 0, steps: createSteps(), open: 0, p99: null }),
+    );
   });
 }
 

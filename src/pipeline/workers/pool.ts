@@ -37,7 +37,15 @@ const maxDefaultWorkers = 16;
 /** How long a worker may take to obey an immediate halt before it is terminated. */
 const haltTimeoutMs = 1_000;
 /** The kinds of messages that report progress without completing their order. */
-const progressKinds: ReadonlySet<WorkerMessage['kind']> = new Set(['outcomes', 'moment', 'shrinking', 'rows', 'exploring', 'unsaved', 'news']);
+const progressKinds: ReadonlySet<WorkerMessage['kind']> = new Set([
+  'outcomes',
+  'moment',
+  'shrinking',
+  'rows',
+  'exploring',
+  'unsaved',
+  'news',
+]);
 /** The target duration of a batch of seeds: long enough to amortize dispatch, and short enough for responsive progress. */
 const batchMs = 100;
 /** The target duration of a remote batch, which is longer because each transfer costs several milliseconds. */

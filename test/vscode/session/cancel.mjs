@@ -33,7 +33,7 @@ export default async function cancel(workbench) {
   await workbench.openFile('long.dsys');
   await simulate();
   const panel = await workbench.webview();
-  await panel.getByText(/of 10,000 seeds are done/).waitFor();
+  await panel.getByRole('heading', { name: /^Running: [\d,]+ of 10,000 seeds/ }).waitFor();
   assert.equal(await page.locator('.notification-toast').count(), 0, 'a run has no notification');
   await workbench.picture('run-in-progress');
   await panel.getByRole('button', { name: 'Stop' }).click();
@@ -41,6 +41,9 @@ export default async function cancel(workbench) {
 
   const file = path.join(workspace, 'busy.dsys');
   await writeFile(file, town(20_000));
+  // The panel has the focus, and a file would open on top of it.
+  await page.locator('.tab', { hasText: 'long.dsys' }).click();
+  await page.locator('.editor-group-container.active', { hasText: 'long.dsys' }).waitFor();
   await workbench.openFile('busy.dsys');
   await simulate();
   await panel.getByText(/So far, [\d,]+ of [\d,]+ calls failed/).waitFor();

@@ -1,21 +1,31 @@
 // The sentences about a run that goes on, or that the user has stopped.
 
-import { counted, formatCount, formatDuration, formatTime } from '../../../base/units.ts';
+import { counted, formatCount, formatTime } from '../../../base/units.ts';
 import type { RunMoment } from '../../../execution/simulator/run-moment.ts';
 import { countSteps } from '../../../execution/simulator/summary/served-rows.ts';
 import type { LiveProgress, RunningView } from '../../../output/editor-api/running-view.ts';
+import { writeTime } from '../stage/timeline/axis.tsx';
 
-export function writeTitle({ progress, isStopped }: RunningView): string {
-  const { moment, states } = progress ?? {};
+/** After this many seeds, their count says more than the time within one. */
+const manySeeds = 10;
+
+export function writeTitle({ progress = {}, isStopped }: RunningView): string {
+  const { moment, states, seeds } = progress;
   if (states !== undefined) return `${isStopped ? 'Stopped after' : 'Exploring:'} ${counted(states, 'state')}`;
   if (!moment) return isStopped ? 'Stopped before the run began' : 'Starting…';
-  return `${isStopped ? 'Stopped at' : 'Running:'} ${writeNow(moment)} of ${formatDuration(moment.duration)}`;
+  if (seeds && countsSeeds(progress))
+    return `${isStopped ? 'Stopped after' : 'Running:'} ${formatCount(seeds.done)} of ${formatCount(seeds.total)} seeds`;
+  return `${isStopped ? 'Stopped at' : 'Running:'} ${writeClock(moment.now, moment)} of ${writeClock(moment.duration, moment)}`;
 }
 
-/** Rounded down to about a hundredth of the run, so that it never claims the end too early. */
-function writeNow({ now, duration }: RunMoment): string {
-  const unit = 10 ** Math.round(Math.log10(duration / 50));
-  return formatDuration(now < duration ? unit * Math.floor(now / unit) : duration);
+function countsSeeds({ seeds, isRepeat }: LiveProgress): boolean {
+  return seeds !== undefined && seeds.done >= manySeeds && !isRepeat;
+}
+
+/** As on the axis, in ns. */
+function writeClock(time: number, { duration }: RunMoment): string {
+  const durationMs = duration / 1e6;
+  return writeTime(time / 1e6, 10 ** Math.floor(Math.log10(durationMs / 100)), durationMs);
 }
 
 /** What is running, from the general to the particular. */
@@ -26,14 +36,18 @@ export function writePath({ system, progress }: RunningView): string {
 
 export function writeSentences({ progress = {}, isStopped = false }: RunningView): string {
   const { moment } = progress;
-  const calls = moment && writeCalls(moment);
+  const counts = moment && writeCalls(moment);
+  const calls = counts && (progress.seeds?.total ?? 1) > 1 ? `${counts} in seed ${progress.seed}` : counts;
   if (isStopped) return ['There is no verdict.', writeSeeds(progress), calls && `Until then, ${calls}.`].filter(Boolean).join(' ');
-  return [writeSeeds(progress), writeStage(progress), calls && `So far, ${calls}.`, moment && writeNextFault(moment)].filter(Boolean).join(' ');
+  return [writeSeeds(progress), writeStage(progress), calls && `So far, ${calls}.`, moment && writeNextFault(moment)]
+    .filter(Boolean)
+    .join(' ');
 }
 
-function writeSeeds({ seeds }: LiveProgress): string {
-  if (!seeds || seeds.total < 2) return '';
-  const { done, total, failing } = seeds;
+function writeSeeds(progress: LiveProgress): string {
+  const { done = 0, total = 0, failing = 0 } = progress.seeds ?? {};
+  if (total < 2) return '';
+  if (countsSeeds(progress)) return failing > 0 ? `${formatCount(failing)} of them failed.` : '';
   const failed = failing > 0 ? `, and ${formatCount(failing)} failed` : '';
   return `${formatCount(done)} of ${formatCount(total)} seeds ${done === 1 ? 'is' : 'are'} done${failed}.`;
 }
@@ -52,11 +66,12 @@ function writeCalls({ served }: RunMoment): string {
   if (late > 0) return `${formatCount(late)} of ${counted(total, 'answer')} came late`;
   const [limit, other] = new Set(served?.rows.map(({ goal }) => goal?.limit));
   const answers = good === 1 ? 'the only answer' : `all ${formatCount(good)} answers`;
-  if (limit !== undefined && other === undefined && served?.rows.every(({ goal }) => goal)) return `${answers} came within ${formatTime(limit)}`;
-  return `${counted(good, 'call')} ${good === 1 ? 'was' : 'were'} answered, and none failed`;
+  if (limit !== undefined && other === undefined && served?.rows.every(({ goal }) => goal))
+    return `${answers} came within ${formatTime(limit)}`;
+  return `none of ${counted(good, 'call')} failed`;
 }
 
-function writeNextFault({ faults, now }: RunMoment): string {
-  const next = faults.find(({ from }) => from > now);
-  return next ? `At ${formatDuration(next.from)}, ${next.label}.` : '';
+function writeNextFault(moment: RunMoment): string {
+  const next = moment.faults.find(({ from }) => from > moment.now);
+  return next ? `At ${writeClock(next.from, moment)}, ${next.label}.` : '';
 }

@@ -13,7 +13,7 @@ export interface RunningHost {
 }
 
 export class RunningPage {
-  private readonly badge = h('span', { class: 'badge open', role: 'status' });
+  private readonly state = h('span', { class: 'running-state', role: 'status' });
   private readonly name = h('b');
   private readonly path = h('span', { class: 'facts' });
   private readonly title = h('h1', { class: 'frame-headline' });
@@ -26,7 +26,7 @@ export class RunningPage {
     root: HTMLElement,
     private readonly host: RunningHost,
   ) {
-    const bar = { path: [this.badge, this.name, this.path], buttons: [this.button], more: [] };
+    const bar = { path: [this.state, this.name, this.path], buttons: [this.button], more: [] };
     const frame = buildFrame({ bar, words: [this.title, this.sentences], picture: this.chart });
     frame.classList.add('running');
     // The button that has started the run is gone.
@@ -39,7 +39,7 @@ export class RunningPage {
   update(view: RunningView): void {
     const moment = view.progress?.moment;
     this.isStopped = view.isStopped === true;
-    this.badge.textContent = this.isStopped ? 'Stopped' : '';
+    this.state.textContent = this.isStopped ? 'Stopped' : '';
     this.name.textContent = view.scenario ?? '';
     this.path.textContent = writePath(view);
     this.title.textContent = writeTitle(view);
