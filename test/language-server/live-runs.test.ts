@@ -27,6 +27,22 @@ system Town {
   scenario Busy ${scenario}
 }`;
 
+const shop = (expectation: string) => `${counting('(duration: 1s) { }').replace(/system Town.*/s, '')}
+system Shop {
+  zone east, west
+  node web[2] in [east, west] (capacity: 100/s)
+  faults OneZone { outage any zone }
+  run Counting on web
+  service Buy { needs serving(web)  survives OneZone with (rto: 1min) }
+  workload buyers { call Buy with (rate: 150/s, timeout: 1s) }
+  scenario Busy under OneZone (duration: 30s, seeds: 1) { at 5s outage(east)  ${expectation} }
+}`;
+
+const search = counting('(duration: 1s, seeds: 1) { vary load in 50/s..800/s  expect success(Add) >= 99% }')
+  .replace('const n = 3', 'const n = 3  const load = 100/s')
+  .replace('server[n] in [east, west]', 'server[n] in [east, west] (capacity: 300/s)')
+  .replace('rate: 100/s', 'rate: load');
+
 const zones = Array.from({ length: 30 }, (_, at) => `zone_number_${at}`);
 const endless = `protocol Echo { operation Ask()  on op: Ask { reply } }
 system Wide {
@@ -60,6 +76,9 @@ test.each([
   { name: 'a short run', text: counting('(duration: 200ms, seeds: 1) { }'), hasTables: true },
   { name: 'a violation', text: counting('(duration: 15s, seeds: 1) { }', 'a.count < 900'), hasTables: true },
   { name: 'one value of vary', text: counting('(duration: 1s, seeds: 1) { vary n in [2, 4] }'), hasTables: true, variant: 'n = 4' },
+  { name: 'requests that fail', text: shop('expect success(Buy) >= 95%'), hasTables: true },
+  { name: 'requests with only goals', text: shop(''), hasTables: true },
+  { name: 'a search for the largest load', text: search, hasTables: true },
   { name: 'added lines', text: counting('(duration: 1s, seeds: 1) { }'), hasTables: true, lines: ['at 100ms crash(server[1])'] },
 ])('$name: the light view and its details are the whole view, even after an edit', async ({ text, hasTables, variant, lines }) => {
   await client.change(uri, text);

@@ -8,12 +8,6 @@ import type { RunView } from './view-model.ts';
  */
 export type DetailLevel = 'tables' | 'everything';
 
-export interface Deferred {
-  /** Identifies the run in `dsys/runDetails`. */
-  readonly key: string;
-  readonly hasTables: boolean;
-}
-
 /** These replace the fields of a light view. */
 export type RunDetails = Pick<RunView, 'messages' | 'events' | 'states' | 'steps' | 'code' | 'texts' | 'omitted' | 'scene'>;
 

@@ -13,7 +13,6 @@ import type { DescribedStep, StepThroughView } from '../../pipeline/step-view.ts
 import type { SentencePart } from '../../words/violations.ts';
 import type { Diagram } from '../diagram/diagram.ts';
 import type { Story } from '../diagram/story.ts';
-import type { Deferred } from './run-details.ts';
 import type { Scene } from './scene.ts';
 
 /** Increment this when a change would make an older panel misread newer data. */
@@ -309,6 +308,12 @@ export interface ExploredView {
   readonly steps: readonly string[];
   /** Whether a limit or the user stopped the exploration before it had an answer. */
   readonly isOpen: boolean;
+}
+
+export interface Deferred {
+  /** Identifies the run in `dsys/runDetails`. */
+  readonly key: string;
+  readonly hasTables: boolean;
 }
 
 export interface RunView {

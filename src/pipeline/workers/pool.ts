@@ -11,11 +11,11 @@ import { ExploreTask, ShardTask } from './exploration/explore-task.ts';
 import type { GroupSeat } from './exploration/group-memory.ts';
 import type { Assignment, PoolTask } from './pool-task.ts';
 import { PoolWorker, type Task, WorkerBug } from './pool-worker.ts';
-import { type RecordChoice, type Recording, RecordTask } from './record-task.ts';
+import { type Recording, RecordTask } from './record-task.ts';
 import type { RemoteWorkers } from './remote-workers.ts';
 import { StepTask } from './step-task.ts';
 import { type RunChoice, type TraceEnd, TraceTask } from './trace-task.ts';
-import { Halt, type WorkerMessage } from './worker-messages.ts';
+import { Halt, type RecordChoice, type WorkerMessage } from './worker-messages.ts';
 
 /*
  * The worker pool that runs simulations, traces and explorations. Each worker thread has a memory limit, so a runaway

@@ -2,15 +2,7 @@ import { LazyTrace } from '../../execution/simulator/trace/lazy-trace.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import type { RunRequest } from '../api.ts';
 import type { Assignment, PoolTask, WorkerDeath } from './pool-task.ts';
-import type { RunChoice } from './trace-task.ts';
-import type { WorkerMessage } from './worker-messages.ts';
-
-/** An earlier run of a single-scenario request. */
-export interface RecordChoice extends RunChoice {
-  readonly digest: string;
-  /** Whether it ended as soon as it had lost a goal. */
-  readonly isPartial: boolean;
-}
+import type { RecordChoice, WorkerMessage } from './worker-messages.ts';
 
 /** A repetition has no trace if it was canceled, if it needed too much memory, or if it differs from the earlier run. */
 export type Recording = Trace | 'cancelled' | 'memory' | 'differs';

@@ -1,6 +1,7 @@
 import type { RunReport, RunRequest } from '../api.ts';
 import { type PoolHooks, SimulationPool } from './pool.ts';
-import type { RecordChoice, Recording } from './record-task.ts';
+import type { Recording } from './record-task.ts';
+import type { RecordChoice } from './worker-messages.ts';
 
 /** How long the workers of a run wait for the next one. */
 const maxIdleMs = 30_000;

@@ -10,7 +10,6 @@ import type { RunReport, RunRequest } from '../api.ts';
 import type { Plan, PlannedPart } from '../plan.ts';
 import type { SimulatedStep, StepChoice } from '../simulate-change.ts';
 import type { GroupSeat } from './exploration/group-memory.ts';
-import type { RecordChoice } from './record-task.ts';
 import type { SentResult } from './sent-result.ts';
 
 /** A message from the pool to a worker. Every order except `code`, `begin` and `forget` is completed by exactly one reply. */
@@ -37,6 +36,15 @@ export type WorkerOrder =
   | { readonly kind: 'record'; readonly campaign: number; readonly choice: RecordChoice }
   /** Runs one seed of a single-scenario request and streams its complete trace. */
   | { readonly kind: 'trace'; readonly campaign: number; readonly variant: string | null; readonly seed: number };
+
+/** An earlier run of a single-scenario request. */
+export interface RecordChoice {
+  readonly variant: string | null;
+  readonly seed: number;
+  readonly digest: string;
+  /** Whether it ended as soon as it had lost a goal. */
+  readonly isPartial: boolean;
+}
 
 export interface EncodedRuns {
   readonly blocks: readonly StoredBlock[];
