@@ -11,7 +11,7 @@ export default async function explore(workbench) {
   await workbench.openFile('explore.dsys');
   const editor = page.locator('.monaco-editor .view-lines');
   await editor.getByText('no run breaks OneLeader').waitFor();
-  await editor.getByText('a run of 6 steps breaks OneLeader').waitFor();
+  await editor.getByText('✗ breaks').waitFor();
   await workbench.picture('explore-behind-line');
   const lens = (title, nth) => page.locator('.codelens-decoration a', { hasText: title }).nth(nth);
 

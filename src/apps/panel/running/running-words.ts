@@ -15,11 +15,17 @@ export function writeTitle({ progress = {}, isStopped }: RunningView): string {
   if (!moment) return isStopped ? 'Stopped before the run began' : 'Starting…';
   if (seeds && countsSeeds(progress))
     return `${isStopped ? 'Stopped after' : 'Running:'} ${formatCount(seeds.done)} of ${formatCount(seeds.total)} seeds`;
-  return `${isStopped ? 'Stopped at' : 'Running:'} ${writeClock(moment.now, moment)} of ${writeClock(moment.duration, moment)}`;
+  return `${isStopped ? 'Stopped at' : 'Running:'} ${writeClock(roundNow(moment), moment)} of ${writeClock(moment.duration, moment)}`;
 }
 
 function countsSeeds({ seeds, isRepeat }: LiveProgress): boolean {
   return seeds !== undefined && seeds.done >= manySeeds && !isRepeat;
+}
+
+/** Rounded down to a second, or to less in a short run. */
+export function roundNow({ now, duration }: RunMoment): number {
+  const step = Math.min(1e9, 10 ** Math.floor(Math.log10(duration / 20)));
+  return now < duration ? step * Math.floor(now / step) : duration;
 }
 
 /** As on the axis, in ns. */

@@ -5,7 +5,7 @@ import type { RunningView } from '../../../output/editor-api/running-view.ts';
 import { buildButton, buildFrame } from '../frame/frame.ts';
 import { h, withCode } from '../shared/dom.ts';
 import { mountServed } from '../stage/served/mount.tsx';
-import { writePath, writeSentences, writeTitle } from './running-words.ts';
+import { roundNow, writePath, writeSentences, writeTitle } from './running-words.ts';
 
 export interface RunningHost {
   readonly stop: () => void;
@@ -47,8 +47,8 @@ export class RunningPage {
     this.button.textContent = this.isStopped ? 'Run again' : 'Stop';
     this.button.title = this.isStopped ? '' : 'Stop the run (Escape)';
     if (!moment) return;
-    const { duration, faults, now, served = { duration, from: 0, rows: [] } } = moment;
-    mountServed(this.chart, { runs: [{ served }], faults, now });
+    const { duration, faults, served = { duration, from: 0, rows: [] } } = moment;
+    mountServed(this.chart, { runs: [{ served }], faults, now: roundNow(moment) });
   }
 
   dispose(): void {
