@@ -30,6 +30,7 @@ const needingPrograms = [
   'test/apps/cli/queue-server.test.ts',
   'test/apps/cli/html-report.test.ts',
   'test/apps/panel/frame.test.ts',
+  'test/apps/panel/live.test.ts',
   'test/apps/panel/stage/examples.test.ts',
   'test/apps/panel/stage/components.test.ts',
   'test/apps/panel/stage/network-pictures.test.ts',

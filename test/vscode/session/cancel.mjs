@@ -3,6 +3,7 @@
 import { strict as assert } from 'node:assert';
 import { rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { expectAccessible } from '../accessibility.mjs';
 
 export const name = 'session: stop a long run';
 
@@ -52,6 +53,7 @@ export default async function cancel(workbench) {
   await panel.getByRole('heading', { name: /^Stopped at / }).waitFor();
   await panel.locator('.served-row').first().waitFor();
   await workbench.picture('run-stopped');
+  await expectAccessible(panel, 'stopped');
 
   await writeFile(file, town(40));
   await page.locator('.view-line', { hasText: /duration:\s40s/ }).waitFor();

@@ -16,6 +16,7 @@ export default async function runAndLook(workbench) {
   let panel = await workbench.webview();
   await panel.locator('.badge').waitFor();
   await panel.getByRole('heading', { name: /calls succeed|no answer|takes no writes|calls fail/ }).waitFor();
+  await panel.getByRole('button', { name: 'Network', exact: true }).click();
   await panel.getByRole('button', { name: /^etcd.*: crashed/ }).waitFor();
   await workbench.picture('summary-light');
   await panel.getByRole('button', { name: /^What happened/ }).click();
