@@ -322,6 +322,12 @@ export interface ExploredView {
   readonly isOpen: boolean;
 }
 
+export interface Deferred {
+  /** Identifies the run in `dsys/runDetails`. */
+  readonly key: string;
+  readonly hasTables: boolean;
+}
+
 export interface RunView {
   /** Set if the load of links has a goal. */
   readonly loads?: LoadMap | undefined;
@@ -395,6 +401,8 @@ export interface RunView {
   /** Missing unless the run was made with `keepsEvents`, and ran some statement. */
   readonly code?: CodeView | undefined;
   readonly plots: readonly PlotView[];
+  /** Set in a light view, until all its details are loaded. */
+  readonly deferred?: Deferred;
   /** Rows the trace had but this view left out, so that the panel can say so. */
   readonly omitted: { readonly messages: number; readonly events: number; readonly states: number };
 }

@@ -52,7 +52,7 @@ export function watchSpreads(kernel: Kernel): () => [string, Estimate][] {
 
 /** Starts to log what only the explanation of a spread needs. */
 export function logSpreadCauses(kernel: Kernel): void {
-  for (const host of kernel.hosts) for (const { kind, name } of host.program.shows) if (kind === 'spread') watchFirstEmissions(host, name);
+  for (const host of kernel.hosts) for (const { kind, name } of host.program.shows) if (kind === 'spread') watchItems(host, name);
   for (const metric of listAskedMetrics(kernel.scenario)) {
     if (metric.kind === 'time_to_reach') kernel.hops ??= new HopLog(kernel);
     if (metric.kind === 'reach') watchFirstEmissions(kernel.hosts[metric.deployment] as DeploymentHost, metric.event);
@@ -63,6 +63,24 @@ export function logSpreadCauses(kernel: Kernel): void {
 export function followReach(host: DeploymentHost, event: string): Arrivals {
   const [reach = startReach()] = watchFirstEmissions(host, event).values.values();
   return listArrivals(host, reach, null, 1);
+}
+
+/** The item of a `show spread` line that misses most working members, although it has had time. Undefined if there is none. */
+export function followLeastSpread(host: DeploymentHost, event: string): Arrivals | undefined {
+  const { members, kernel } = host;
+  const items = [...watchItems(host, event).values.values()];
+  const longest = items.reduce((most, { times }) => Math.max(most, times.at(-1)! - times[0]!), 0);
+  const working = members.filter((node) => !kernel.status.has(node, Flag.down | Flag.byzantine));
+  const finished = items.filter(({ times }) => items.length === 1 || times[0]! + 1.5 * longest <= kernel.end);
+  const counted = finished.map((item) => ({ item, missed: working.filter((node) => !item.reached.has(node)).length }));
+  const [least] = counted.sort((a, b) => b.missed - a.missed);
+  return least && listArrivals(host, least.item, null, items.length);
+}
+
+/** Their first field tells them apart. */
+function watchItems(host: DeploymentHost, event: string): EventLog {
+  host.spreads ??= new SpreadLog(host.program);
+  return host.spreads.watchEvent(event, 1);
 }
 
 function watchFirstEmissions(host: DeploymentHost, event: string): EventLog {

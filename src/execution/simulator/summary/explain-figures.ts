@@ -48,9 +48,27 @@ function explainReached(run: ObservedRun, metric: Metric, spread: ObservedSpread
   return explainHarm(run, subject, outcome, { faults, causes }, [tellUnreached(run, spread.unreached, arrivals)]);
 }
 
+/** How far the only item has spread, or one that misses a working member. That says more than the calls that started them. */
+export function explainShownSpread(run: ObservedRun): Explanation | null {
+  const spread = run.spreads.find(({ followLeast, members, reached }) => followLeast && members > 1 && reached > 0);
+  const least = spread?.followLeast?.();
+  if (!spread || !least) return null;
+  const arrivals = findAway(run, least);
+  const { nodes, times, missed, down, byzantine, away = [], values } = arrivals;
+  const excused = new Set([...down, ...byzantine, ...away]);
+  if (values > 1 && missed.every((node) => excused.has(node))) return null;
+  const explainUnreached = values > 1 ? () => [] : spread.explainUnreached;
+  const own = { ...spread, reached: nodes.length, reachedAt: times.at(-1) ?? 0, unreached: missed, explainUnreached };
+  const metric: Metric = { kind: 'reach', deployment: spread.deployment, event: spread.event };
+  return { ...explainReached(run, metric, own, arrivals), arrivals };
+}
+
 function followSpread(run: ObservedRun, metric: Metric): Arrivals | undefined {
   const arrivals = run.followSpread?.(metric);
-  if (!arrivals) return undefined;
+  return arrivals && findAway(run, arrivals);
+}
+
+function findAway(run: ObservedRun, arrivals: Arrivals): Arrivals {
   const { times, missed, down, byzantine } = arrivals;
   const during = run.faults.filter(({ from, to }) => from <= (times.at(-1) ?? -1) && to >= (times[0] ?? Infinity));
   const hit = new Set(during.flatMap(({ fault, nodes }) => (fault.kind === 'crash' || fault.kind === 'outage' ? nodes : [])));

@@ -16,7 +16,7 @@ import type { Call, Calls, OperationCalls } from '../clients/calls.ts';
 import { errorReplies } from '../clients/operation-calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import { explainFullUplink } from '../monitors/full-uplink.ts';
-import { followReach } from '../monitors/spread-metrics.ts';
+import { followLeastSpread, followReach } from '../monitors/spread-metrics.ts';
 import type { ServiceRequests } from '../result.ts';
 import { listAskedMetrics } from '../verdicts/asked-metrics.ts';
 import { doubtBundles } from '../verdicts/bundles.ts';
@@ -128,8 +128,8 @@ export interface ObservedRequests extends ServiceRequests {
 export interface ObservedSpread {
   readonly deployment: number;
   readonly event: string;
-  /** Whether its protocol shows it as what spreads. */
-  readonly isShown: boolean;
+  /** Set if its protocol shows it as what spreads. */
+  readonly followLeast: (() => Arrivals | undefined) | undefined;
   readonly members: number;
   /** How many of them have emitted it, and when the last of those first did. */
   readonly reached: number;
@@ -258,14 +258,16 @@ export function listLostStores(system: System, sample: RunSample): (string | und
 function observeSpreads({ kernel }: Calls): ObservedSpread[] {
   return kernel.hosts.flatMap(({ index: deployment, tallies, program, members }) =>
     tallies.map(({ nodes, reachedAt }, at) => {
+      const event = program.events[at]?.name ?? '';
+      const isShown = program.shows.some((show) => show.event === at);
       const isReached = (node: number): boolean => nodes[node] !== 0;
       const unreached = members.filter((node) => !isReached(node));
       const reached = members.length - unreached.length;
       const explainUnreached = (): Fact[] => kernel.outageLog?.explainUnreached(members, isReached, reachedAt) ?? [];
       return {
         deployment,
-        event: program.events[at]?.name ?? '',
-        isShown: program.shows.some(({ event }) => event === at),
+        event,
+        followLeast: isShown ? () => followLeastSpread(kernel.hosts[deployment] as DeploymentHost, event) : undefined,
         members: members.length,
         reached,
         reachedAt,

@@ -160,7 +160,7 @@ system Sessions {
 
   test('tells how far a cut flood came', async () => {
     await play('flood-cut', flood(8, 'ring(peer)', 'at 0s partition(peer[0..2], peer[3..7])'));
-    expect(await page.locator('h1').innerText()).toMatch(/^!.*Heard reaches 3 of 8 members after .*cut off/s);
+    expect(await page.locator('h1').innerText()).toMatch(/^!.*Heard reaches 3 of 8 members after the network splits/s);
   });
 
   test('of many floods, it plays one that misses a working node, and marks that node', async () => {
@@ -175,6 +175,7 @@ system Field {
 }`;
     const cutOff = async () => (await nodes()).filter((label) => label.includes('cut off')).map((label) => label.split(':')[0]);
     await play('corner', text);
+    expect(await page.locator('h1').innerText()).toMatch(/^!.*Heard reaches 17 of 20 members/s);
     expect(await page.locator('.stage-frame').textContent()).toMatch(/sensor\[19\].*never/);
     await pick('Network');
     expect(await cutOff()).toEqual(['sensor[19]']);
