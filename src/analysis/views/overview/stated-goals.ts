@@ -33,7 +33,7 @@ export function leadWithGoals(
   rows: readonly OverviewRow[],
 ): readonly Headline[] {
   const { verdict, code, harm } = headlines[0]!;
-  const isRisk = verdict === 'at-risk' && code === null && harm !== undefined;
+  const isRisk = verdict === 'at-risk' && code === null && (harm !== undefined || goals[0]?.explanation !== undefined);
   const [first, ...others] = goals.map(({ statement, doubt, explanation, help = null }): Headline => {
     const { text, span, service, namesSystem } = statement;
     const row = rows.find(({ kind, name }) => kind === 'service' && name === service)?.id ?? null;

@@ -30,7 +30,8 @@ interface Party {
 type Fate = Pick<Caller, 'fates' | 'look'>;
 
 const maxCallers = 3;
-const minHurtShare = 0.02;
+/** Callers with a smaller share of failed calls are only marked as a warning. */
+const minHurtShare = 0.1;
 const unknown: Fate = { fates: [], look: 'plain' };
 
 /** One for each zone, the hurt ones first. */
