@@ -34,6 +34,8 @@ const needingPrograms = [
   'test/apps/panel/stage/examples.test.ts',
   'test/apps/panel/stage/components.test.ts',
   'test/apps/panel/stage/network-pictures.test.ts',
+  'test/apps/panel/stage/generated.test.ts',
+  'test/apps/panel/stage/members.test.ts',
   'test/apps/panel/stage/spread.test.ts',
   'test/apps/panel/stage/stage.test.ts',
   'test/apps/panel/stage/figures.test.ts',

@@ -10,10 +10,12 @@ interface Calling {
   readonly callees: readonly (string | undefined)[];
 }
 
-/** Who calls the subject of a harm, or one of the other services and deployments that it has `affected`. */
-export function explainCallers(system: System, subject: Subject, affected: readonly string[] = []): Fact[] {
+/** Who calls the subject of a harm, or one of the other services and deployments that it has `affected`, apart from the `spared` workloads. */
+export function explainCallers(system: System, subject: Subject, affected: readonly string[] = [], spared: readonly string[] = []): Fact[] {
   const harmed = new Set<string | undefined>([subject.name, ...affected]);
-  const hurt = listCalling(system).filter(({ callees }) => callees.some((callee) => harmed.has(callee)));
+  const isHurt = ({ workload, callees }: Calling): boolean =>
+    subject.kind === 'caller' ? workload === subject.name : callees.some((callee) => harmed.has(callee));
+  const hurt = listCalling(system).filter((calling) => isHurt(calling) && !spared.includes(calling.workload));
   if (hurt.length === 0) return [];
   const names = [...new Set(hurt.map(({ workload }) => workload))];
   const arePlaced = hurt.every(({ clients }) => clients.length > 0);

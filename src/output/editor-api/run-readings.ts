@@ -91,7 +91,7 @@ export class RunReadings {
       if (time >= knownUntil) return { tone: 'unknown', text: 'leader unknown' };
       const failed = this.failedAt(time);
       const leads = (node: number): boolean => turns.findLast((turn) => turn.node === node && turn.time <= time)?.leads ?? false;
-      const nodes = claimants.filter((node) => leads(node) && failed.get(node) !== 'down');
+      const nodes = claimants.filter((node) => leads(node) && failed.get(node) !== 'down' && failed.get(node) !== 'byzantine');
       if (nodes.length === 0) return { tone: 'pause', text: 'no leader', nodes };
       if (nodes.length === 1) return { tone: 'ok', text: `${this.names(nodes)} leads`, nodes };
       return { tone: 'risk', text: `${this.names(nodes)} lead`, nodes };

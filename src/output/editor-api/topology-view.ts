@@ -70,7 +70,8 @@ export function topologyView(system: System): TopologyView {
 /** The clients that neither run a protocol nor serve. */
 function listCallers(system: System): Set<number> {
   const { workloads, traffic = [], services } = system;
-  const clients = new Set([...workloads, ...traffic].flatMap((calls) => calls.clients));
+  const ofScenarios = system.scenarios.flatMap(({ calls }) => calls);
+  const clients = new Set([...workloads, ...traffic, ...ofScenarios].flatMap((calls) => calls.clients));
   if (clients.size === 0) return clients;
   const serving = [
     ...listRunning(system).flatMap(({ members }) => members),

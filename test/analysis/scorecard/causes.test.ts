@@ -14,7 +14,7 @@ test.each([
     [/all of `events`/, /2min of `db`.*Lower the lag/, /500\/s, but can serve only 450\/s\. Add capacity/, /needs `events`.*`standby`/],
   ],
   ['cause-left-out', [/`api` can't start without `config`/, /Let `api` start without `config`/]],
-  ['two-thirds', [/a weight of 2 of 4, and 3 is needed/]],
+  ['two-thirds', [/a stake of 2 of 4, and 3 is needed/]],
 ])('the error of %s names every cause, with its help', (name, causes) => {
   const errors = check(read(name)).report.findings.filter(({ severity }) => severity === 'error');
   expect(errors).toHaveLength(1);

@@ -293,7 +293,8 @@ export class Cells {
 
 function halveSides(system: System, members: readonly number[], failure: ConcreteFailure): ConcreteFailure {
   if (failure.sides.length === 0 || members.length < 2) return failure;
-  const half = new Set(nodeNames(system, takeHalf(system, members)));
+  const byZone = members.toSorted((a, b) => (system.nodes[a]?.zone ?? 0) - (system.nodes[b]?.zone ?? 0));
+  const half = new Set(nodeNames(system, takeHalf(system, byZone)));
   return { ...failure, sides: [[...half], failure.sides.flat().filter((name) => !half.has(name))] };
 }
 

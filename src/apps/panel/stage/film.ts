@@ -44,7 +44,7 @@ export class Film {
   /** Those that suit it, the best first. */
   readonly pictures: readonly PictureName[];
   readonly isPredicted: boolean;
-  /** Whether it needs a timeline. */
+  /** Whether it needs a timeline. A predicted story is about the parts, and not their callers. */
   readonly hasTime: boolean;
   readonly topology: TopologyView;
   readonly flights: Flights;
@@ -75,7 +75,7 @@ export class Film {
     this.previous = previous;
     this.quorums = run.playback?.diagram.boxes.flatMap(({ votes, ...box }) => (votes ? { ...box, votes } : [])) ?? [];
     this.isPredicted = zeroMs > 0;
-    this.hasTime = !this.isPredicted || (run.playback?.story.end ?? 0) > 0;
+    this.hasTime = !this.isPredicted || ((run.playback?.story.end ?? 0) > 0 && explanation?.subject.kind !== 'caller');
     this.flights = new Flights(scene, durationMs);
     this.shown = new Shown(scene.shown);
     this.wave = findWave(run);

@@ -68,14 +68,17 @@ function findSteadySpell({ run }: Film, fromMs: number): Period {
 }
 
 /** The bins in a row with the largest sum. */
-function findWorstSpell(film: Film, counts: readonly number[]): Period {
+function findWorstSpell(film: Film, all: readonly number[]): Period {
+  const binMs = film.run.durationMs / all.length;
+  // Calls count at their start, which may be before the fault that fails them.
+  const later = all.map((count, bin) => ((bin + 1) * binMs > (film.run.bands[0]?.fromMs ?? 0) ? count : 0));
+  const counts = later.some(Boolean) ? later : all;
   let spell = { first: 0, end: 0, count: 0 };
   let worst = spell;
   for (const [bin, count] of counts.entries()) {
     spell = count > 0 ? { ...spell, end: bin + 1, count: spell.count + count } : { first: bin + 1, end: bin + 1, count };
     if (spell.count > worst.count) worst = spell;
   }
-  const binMs = film.run.durationMs / counts.length;
   return narrowToFault(film, worst.first * binMs, worst.end * binMs);
 }
 

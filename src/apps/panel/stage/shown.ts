@@ -83,11 +83,11 @@ export class Shown {
     return this.table.lines.some(({ kind }, line) => kind === 'leader' && this.states[line]?.get(node)?.[0] === 1);
   }
 
-  /** In order of their start. A crash ends one. */
+  /** In order of their start. A crash ends one, and what a Byzantine member claims is none. */
   listReigns({ bands, durationMs }: Pick<PlayedRun, 'bands' | 'durationMs'>): Reign[] {
     const { line, node, index, time, fullAt = Infinity } = this.table;
     const byMember = groupBy(this.listRows('leader'), (row) => `${line[row]} ${node[row]}`);
-    const crashes = bands.filter(({ kind }) => kind === 'crash' || kind === 'outage');
+    const crashes = bands.filter(({ kind }) => kind === 'crash' || kind === 'outage' || kind === 'byzantine');
     const toReigns = (row: number, at: number, rows: readonly number[]): Reign[] => {
       if (index[row] !== 1) return [];
       const toMs = Math.min(durationMs, (time[rows[at + 1] ?? -1] ?? fullAt) / 1e6);

@@ -89,10 +89,17 @@ function findCauses(evidence: Evidence, one: NodeValues, other: NodeValues): Fac
       senders: sent.map(nameSender),
     }));
   }
-  if (news) return [explainNews(evidence, news)];
-  if (history.trace.truncated) return [];
-  const cuts = listCuts(history).filter((cut) => cut.end === null && cut.reach.kind === 'sides' && separates(cut, one.node, other.node));
-  return cuts.some((cut) => hasDropped(history, cut)) ? [remark('kept-apart')] : [];
+  const isApart = (!news || news.other === 'lost') && areKeptApart(evidence, one.node, other.node);
+  if (isApart) return [remark('kept-apart')];
+  return news ? [explainNews(evidence, news)] : [];
+}
+
+/** One lost message says less than the partition that has lost it. */
+function areKeptApart({ history }: Evidence, one: number, other: number): boolean {
+  if (history.trace.truncated) return false;
+  return listCuts(history).some(
+    (cut) => cut.end === null && cut.reach.kind === 'sides' && separates(cut, one, other) && hasDropped(history, cut),
+  );
 }
 
 function explainDoubleVote(evidence: Evidence, rows: readonly [number, number]): Fact[] {

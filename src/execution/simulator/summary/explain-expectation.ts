@@ -45,7 +45,8 @@ export function explainMiss(run: ObservedRun, figure: Figure, { span }: Expectat
       ? { kind: 'never-answered', name: subjectText(metric), on: metric.callers?.on, limit, span }
       : { kind: 'expected', value, limit, isMet: false, span },
   ];
-  return explanation.facts.length > 0 ? addAsides(explanation, facts) : { ...explanation, facts };
+  const empty = metric.kind === 'count' && !isTooHigh ? run.operations.flatMap(({ emptyAnswers }) => emptyAnswers) : [];
+  return addAsides(explanation.facts.length > 0 ? addAsides(explanation, facts) : { ...explanation, facts }, empty);
 }
 
 /** The text of a metric names its callers already, and so does the outage of a single one. */

@@ -55,7 +55,7 @@ test('proof of work has no coalitions, and splits its brain between halves', () 
     system S { node miner[9]  timing partially_synchronous(delay: 12s, gst: 0s)  faults Firewall { partition with (heals: 2h) }
       run ProofOfWork(confirmations: 3) on miner }`);
   expect(overview.coalitions).toBeUndefined();
-  expect(overview.rows[0]?.cells[0]?.failure.sides.map(({ length }) => length)).toEqual([5, 4]);
+  expect(overview.rows[0]?.cells[0]?.failure.sides.map(({ length }) => length)).toEqual([4, 5]);
 });
 
 const signers = `import CometBFT from "dsys/products"

@@ -29,7 +29,8 @@ test('each member has one tile, whose area is its share of its column', () => {
       expect(tiles.flatMap(({ tile }) => tile.members.map(({ node }) => node)).sort((a, b) => a - b)).toEqual([...members.keys()]);
       expect(columns.every((column, at) => column.x + column.width <= (columns[at + 1]?.x ?? width) + 1e-6)).toBe(true);
       const misfits = tiles.filter(({ tile, column }) => {
-        const isInside = tile.x >= column.x - 1e-3 && tile.x + tile.width <= column.x + column.width + 1e-3 && tile.y + tile.height <= 300.001;
+        const isInside =
+          tile.x >= column.x - 1e-3 && tile.x + tile.width <= column.x + column.width + 1e-3 && tile.y + tile.height <= 300.001;
         return !isInside || Math.abs((tile.width * tile.height) / (column.width * 300) - tile.weight / column.weight) > 1e-6;
       });
       expect(misfits).toEqual([]);

@@ -55,7 +55,7 @@ function listParties({ topology: { nodes }, account, run: { summary } }: Film): 
   const callers = [...nodes.keys()].filter((node) => nodes[node]?.isCaller);
   if (callers.length === nodes.length) return [];
   // A caller that the words name stands alone.
-  const groups = groupBy(callers, (node) => (account.named.has(node) ? `node ${node}` : `zone ${nodes[node]?.zone}`));
+  const groups = groupBy(callers, (node) => (account.named.has(node) ? `node ${node}` : `${nodes[node]?.group} ${nodes[node]?.zone}`));
   return Array.from(groups.values(), (own) => ({ nodes: own, rows: [] }));
 }
 
@@ -72,7 +72,7 @@ function describeCaller(film: Film, party: Party): Caller {
     nodes,
     zone: otherZones.length === 0 ? zone : -1,
     targets: [...topology.nodes.keys()].filter((node) => listNames(node).some((name) => targets.includes(name))),
-    ...(rows.length > 0 ? countCalls(rows) : predictFate(film, names)),
+    ...(rows.length > 0 ? countCalls(film, rows) : predictFate(film, names)),
   };
 }
 
@@ -87,7 +87,7 @@ function nameCallers(topology: TopologyView, { nodes, rows: [row] }: Party): str
 }
 
 /** Over the whole run. */
-function countCalls(rows: readonly ServedRow[]): Fate {
+function countCalls({ run: { summary } }: Film, rows: readonly ServedRow[]): Fate {
   const { late, failed, total } = countSteps(rows.flatMap(({ steps }) => steps));
   if (total === 0) return unknown;
   const ofAll = (count: number, words: string): string[] => [
@@ -96,15 +96,23 @@ function countCalls(rows: readonly ServedRow[]): Fate {
     `${formatCount(count)} ${words}`,
   ];
   if (failed > 0) return { fates: ofAll(failed, failed === 1 ? 'fails' : 'fail'), look: failed < minHurtShare * total ? 'warn' : 'bad' };
-  return late > 0 ? { fates: ofAll(late, 'late'), look: 'warn' } : { fates: ofAll(total, 'answered'), look: 'good' };
+  if (late > 0) return { fates: ofAll(late, 'late'), look: 'warn' };
+  const empty = findFact([...(summary?.explanation?.facts ?? []), ...(summary?.explanation?.asides ?? [])], 'empty-answers');
+  const isOnlyCaller = summary?.served?.rows.every((row) => row.name !== empty?.name || rows.includes(row));
+  if (empty && isOnlyCaller && rows.some(({ name }) => name === empty.name))
+    return { fates: ofAll(empty.count, `${empty.count === 1 ? 'returns' : 'return'} ${empty.reply}`), look: 'warn' };
+  // An answer doesn't help if the run fails for what it contains.
+  const failsElsewhere = summary?.served?.rows.some(({ steps }) => countSteps(steps).failed > 0);
+  return { fates: ofAll(total, 'answered'), look: summary?.result === 'holds' || failsElsewhere ? 'good' : 'plain' };
 }
 
 function predictFate({ account: { explanation }, isPredicted }: Film, names: readonly string[]): Fate {
   if (!explanation || !isPredicted) return unknown;
   const { subject, outcome, facts, asides = [] } = explanation;
   const isOfCaller = subject.kind === 'caller';
-  const hurt = isOfCaller ? facts.flatMap((fact) => ('from' in fact ? fact.from : [])) : (findFact(asides, 'callers')?.clients ?? []);
-  if (!hurt.some((name) => names.includes(`${name}`))) return unknown;
-  const isCertain = isOfCaller || (outcome.kind === 'harmed' && outcome.isCertain && outcome.outcomes.includes('stops'));
+  const cutOff = isOfCaller ? facts.flatMap((fact) => ('from' in fact ? fact.from : [])) : [];
+  const isCutOff = cutOff.some((name) => names.includes(`${name}`));
+  if (!isCutOff && !findFact(asides, 'callers')?.clients.some((name) => names.includes(name))) return unknown;
+  const isCertain = isCutOff || (!isOfCaller && outcome.kind === 'harmed' && outcome.isCertain && outcome.outcomes.includes('stops'));
   return { fates: isCertain ? ['gets no answer', 'no answer'] : ['is at risk'], look: 'bad' };
 }

@@ -1,6 +1,7 @@
 // Below the columns: what each side has decided, and the callers.
 
 import type { VNode } from 'preact';
+import { shortenHashes } from '../../../../base/value-tree.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import { Arrow, fonts, Line, shorten } from '../figure/figure.tsx';
 import { listShared } from '../figure/members.tsx';
@@ -9,6 +10,7 @@ import { icons, lookOfCamp } from '../icons.tsx';
 import { describeNode } from '../network/nodes.tsx';
 import { classes, measure } from '../page.ts';
 import { asButton, asOverlay } from '../picture.ts';
+import { summarize } from '../state/value-words.ts';
 import type { Caller } from './callers.ts';
 import type { Column } from './layout.ts';
 import { findSpan, type Scene } from './scene.ts';
@@ -27,7 +29,7 @@ export function drawChains(scene: Scene): VNode[] {
     const numbers = at === 0 ? (marks.get('chains') ?? []) : [];
     const indent = 2 + numbers.length * (markSize + 4);
     const member = findFurthest(scene, side);
-    const labels = member === undefined ? [] : listShared({ moment }, [member]);
+    const labels = member === undefined ? [] : [...nameDecision(scene, member), ...listShared({ moment }, [member])];
     return (
       <g class="chain" transform={`translate(${x})`} {...ofFacts(marks.get('chains') ?? [])}>
         {member !== undefined && drawDecisions(scene, member, width)}
@@ -36,6 +38,13 @@ export function drawChains(scene: Scene): VNode[] {
       </g>
     );
   });
+}
+
+/** What the words call the first decision that differs. */
+function nameDecision({ moment: { fork, camps } }: Scene, member: number): string[] {
+  const camp = camps.get(member) ?? -1;
+  const value = fork?.camps[camp]?.value;
+  return fork && value !== undefined ? [`${lookOfCamp(camp).letter}${fork.position + 1} is ${shortenHashes(summarize(value, 24))}`] : [];
 }
 
 function findFurthest({ film, moment, roster }: Scene, { nodes, parts }: Side): number | undefined {
@@ -88,21 +97,26 @@ export function drawCallers(scene: Scene, width: number): VNode[] {
   return pills.map((pill) => drawPill(scene, pill));
 }
 
-function fitPill(scene: Scene, caller: Caller, room: number, whole: number): Pill {
+function fitPill(scene: Scene, told: Caller, room: number, whole: number): Pill {
+  const isGone = told.nodes.length > 0 && told.nodes.every((node) => scene.moment.faults.conditionOf(node) === 'crash');
+  const caller: Caller = isGone ? { ...told, fates: ['is down'], look: 'bad' } : told;
   const columns = listCalled(scene, caller);
   const marks = (scene.marks.get(`caller ${caller.name}`)?.length ?? 0) * markSize;
   const inner = room - marks - 28;
   const leastName = Math.min(90, measure(caller.name, fonts.strong));
-  const isGone = scene.film.isPredicted && caller.nodes.every((node) => scene.moment.faults.conditionOf(node) === 'crash');
-  const fate = (isGone ? ['is down'] : caller.fates).find((text) => leastName + measure(text) <= inner) ?? '';
+  const fate = caller.fates.find((text) => leastName + measure(text) <= inner) ?? '';
   const name = shorten(caller.name, inner - measure(fate), fonts.strong);
   const span = columns.length > 0 ? findSpan(columns) : { x: 0, width: whole };
   return { caller, columns, name, fate, width: marks + 28 + measure(name, fonts.strong) + measure(fate), x: span.x + span.width / 2 };
 }
 
 /** Those of its targets, or else of its zone, or else of its side. */
-function listCalled({ columns, sides, roster, moment }: Scene, { nodes, zone, targets }: Caller): Column[] {
-  const isSplit = nodes.some((node) => moment.faults.conditionOf(node) !== 'crash') && moment.faults.parts.length > 1;
+function listCalled({ film, columns, sides, roster, moment }: Scene, { nodes, zone, targets }: Caller): Column[] {
+  const { faults } = moment;
+  // The witness of a partition may only divide the members.
+  const isPlaced = (node: number): boolean =>
+    !film.isPredicted || faults.bands.every(({ reach }) => reach?.kind !== 'sides' || reach.sides.some((side) => side.includes(node)));
+  const isSplit = faults.parts.length > 1 && nodes.some((node) => faults.conditionOf(node) !== 'crash' && isPlaced(node));
   const near = columns.filter(({ side }) => !isSplit || nodes.some((node) => sides[side]?.nodes.has(node)));
   const called = near.filter(({ members }) => members.some(({ node }) => targets.includes(node)));
   if (targets.length > 0) return called;

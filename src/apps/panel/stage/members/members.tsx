@@ -2,6 +2,7 @@
 
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { counted } from '../../../../base/units.ts';
 import { nameNodes } from '../../../../output/editor-api/band-words.ts';
 import { bandWords } from '../../shared/fault-words.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
@@ -104,22 +105,34 @@ function drawHead({ film, moment, roster, columns, marks, choose }: Scene, colum
   const name = shorten(whole, width - indent, fonts.strong);
   const isPart = columns.some((other) => other !== column && other.side === side && other.rank !== ranks.uncounted);
   const share = roster.noun && rank !== ranks.uncounted && isPart ? formatWeight(roster, weight) : '';
-  const isAbsent = members.every(({ node }) => roster.absent.has(node));
-  const state = condition ? bandWords[condition] : (isAbsent && "doesn't count") || '';
+  const state = describeState(roster, column, condition);
   const nameEnd = indent + measure(name, fonts.strong) + 6;
   const more = [[share, state].filter(Boolean).join(', '), share, state].find((text) => text && nameEnd + measure(text) <= width) ?? '';
   const target = group === null ? null : roster.groups.get(members[0]?.node ?? -1)?.target;
-  const button = target && asButton([`${group}, a ${target.kind}`, state || 'up'].join(': '), target, choose);
+  const button =
+    target && asButton([`${group}, a ${target.kind}`, (isHitWhole(roster, column) && state) || 'up'].join(': '), target, choose);
   const y = headHeight - 14;
   return (
     <g class="column-head" {...ofFacts(numbers)}>
       {hasMarks && <FactMarks numbers={numbers} x={x + 11} y={y} />}
       <g {...button}>
-        <Line text={name} x={x + indent} y={y} font="strong" anchor="start" ink={condition} />
+        <Line text={name} x={x + indent} y={y} font="strong" anchor="start" ink={isHitWhole(roster, column) && condition} />
       </g>
       <Line text={more} x={x + nameEnd} y={y} anchor="start" ink={condition} />
     </g>
   );
+}
+
+function describeState(roster: Roster, stack: Stack, condition: Condition | undefined): string {
+  const { members } = stack;
+  if (!condition) return members.every(({ node }) => roster.absent.has(node)) ? "doesn't count" : '';
+  return isHitWhole(roster, stack) ? bandWords[condition] : `${counted(members.length, 'node')} ${bandWords[condition]}`;
+}
+
+/** A zone isn't down just because its only member is. */
+function isHitWhole({ groups, named }: Roster, { group, members }: Stack): boolean {
+  const { kind } = groups.get(members[0]?.node ?? -1)?.target ?? {};
+  return group === null || kind !== 'zone' || named.has(group);
 }
 
 /** The one that all of its members have. */

@@ -65,7 +65,7 @@ function buildRoster(film: Footage): Roster {
     needed: votes?.needed,
     noun: isWeighted ? (topology.weightName ?? 'weight') : null,
     box,
-    groups: groupNodes(topology, counted, named),
+    groups: groupNodes(topology, counted, named, Boolean(account.explanation?.trigger.phase)),
     named,
     absent: new Set(all.filter((node) => absent.includes(topology.nodes[node]?.name ?? ''))),
     quorums,
@@ -96,7 +96,12 @@ function listQuorums({ system, account, topology }: Footage): Set<number>[] {
 type Grouping = (node: number) => Group | undefined;
 
 /** By the kind of domain that the words name; otherwise by zone, by any domain, by role or by node group. */
-function groupNodes(topology: TopologyView, counted: ReadonlyMap<number, number>, named: ReadonlySet<string>): Roster['groups'] {
+function groupNodes(
+  topology: TopologyView,
+  counted: ReadonlyMap<number, number>,
+  named: ReadonlySet<string>,
+  isStep: boolean,
+): Roster['groups'] {
   const { nodes, zones, domains = [] } = topology;
   const voters = [...counted.keys()];
   const namedKinds = domains.filter(({ name }) => named.has(name)).map(({ kind }) => kind);
@@ -110,7 +115,8 @@ function groupNodes(topology: TopologyView, counted: ReadonlyMap<number, number>
   const votingGroups = new Set(voters.map((node) => nodes[node]?.group));
   const findGroup = (node: number): Group | undefined => {
     const { role, group = '' } = nodes[node] ?? {};
-    if (!counted.has(node) && role === undefined && votingGroups.has(group)) return { name: 'no vote', target: null };
+    if (!counted.has(node) && role === undefined && votingGroups.has(group))
+      return { name: isStep ? 'no member' : 'no vote', target: null };
     return chosen && counted.has(node) ? chosen(node) : { name: role ?? group, target: null };
   };
   return new Map(nodes.map((_, node) => [node, findGroup(node)]));

@@ -28,7 +28,10 @@ export function drawTiles(scene: Scene): VNode[] {
   const { film, columns } = scene;
   const tiles = columns.flatMap((column) => column.tiles);
   const heaviest = tiles.toSorted((a, b) => b.weight - a.weight).filter(({ members }) => members.length === 1);
-  const named = new Set([...heaviest.slice(0, maxNames), ...heaviest.filter((tile) => film.account.named.has(findNode(tile)))]);
+  const named = new Set([
+    ...heaviest.slice(0, heaviest.length > maxTabStops ? maxNames : maxTabStops),
+    ...heaviest.filter((tile) => film.account.named.has(findNode(tile))),
+  ]);
   const stops = new Set(heaviest.slice(0, maxTabStops));
   return tiles
     .sort((a, b) => findNode(a) - findNode(b))
@@ -70,7 +73,17 @@ function drawTile(scene: Scene, tile: Tile, isNamed: boolean, isTabStop: boolean
   const look = classes(state.condition, state.leads && 'leader', state.camp >= 0 && lookOfCamp(state.camp).hue);
   const isTarget = scene.callers.some(({ targets }) => targets.includes(node));
   return (
-    <g key={node} class={classes('stage-node tile', look, isTarget && 'is-target', node === selected && 'selected')} {...ofFacts(numbers)}>
+    <g
+      key={node}
+      class={classes(
+        'stage-node tile',
+        look,
+        isTarget && 'is-target',
+        weight === undefined && 'is-uncounted',
+        node === selected && 'selected',
+      )}
+      {...ofFacts(numbers)}
+    >
       <g {...asButton(label, { kind: 'node', node }, choose)} tabindex={isTabStop || node === selected ? 0 : -1}>
         {drawBody(tile)}
         <title>{label}</title>
@@ -103,11 +116,11 @@ function listRows(scene: Scene, tile: Tile, state: NodeState, isNamed: boolean, 
   const size = isNamed ? (nameSizes.find(fits) ?? (width > 90 ? 12 : undefined)) : undefined;
   if (size === undefined) {
     const index = /\[\d+\]$/.exec(name)?.[0] ?? name;
-    return measure(index) + 3 < width ? [writeRow(index, 'dim')] : [];
+    return measure(index) + 3 < width ? [...(height > 60 && width > 36 ? drawSign(state) : []), writeRow(index, 'dim')] : [];
   }
   const title = writeRow(shorten(name, width - 6, `600 ${size}px`), 'name', size);
   const details = [share, ...listDetails(scene, findNode(tile), state)].filter((text) => text && measure(text) + 8 < width);
-  const sign = height > 84 ? drawSign(state) : [];
+  const sign = height > 66 ? drawSign(state) : [];
   return [...sign, title, ...details.map((text) => writeRow(text, text === share ? 'dim' : ''))];
 }
 

@@ -77,7 +77,7 @@ export function Network(props: PictureProps): VNode {
     layout.indexedGroup !== undefined && <span>{`[i] is ${layout.indexedGroup}[i]`}</span>,
     newLinks.length > 0 && <Key path={icons.line} look="good" text={film.isPredicted ? 'the fix adds it' : 'new link'} />,
     faults.stranded.size > 0 && <Key path={icons.dot} look="bad dotted" text="cut off" />,
-    topology.nodes.some(({ isSinglePoint }) => isSinglePoint) && (
+    topology.nodes.some(({ isSinglePoint }, node) => isSinglePoint && !faults.conditionOf(node)) && (
       <Key path={icons.dot} look="warn" text="its loss alone splits the network" />
     ),
     moment.culprits.length > 0 && <Key path={icons.dot} look="bad" text="broke here" />,

@@ -44,8 +44,14 @@ function buildScene(film: Film, choose: Choose): ServedScene {
       const [label, target] = findTarget(film, row, served) ?? [];
       return label && target ? asButton(label, target, choose) : undefined;
     },
-    showsOpen: film.account.explanation?.outcome.kind === 'calls-overdue',
+    showsOpen: film.account.explanation?.outcome.kind === 'calls-overdue' || served.rows.some(endsInFailure),
   };
+}
+
+/** Its bars then end early, although nothing has recovered. */
+function endsInFailure({ steps, open }: ServedRow): boolean {
+  const [good = 0, late = 0, failed = 0] = steps.findLast((step) => step.some(Boolean)) ?? [];
+  return open > 0 && failed > good + late;
 }
 
 /** A stall of writes has their deployment as its subject, and is the longest wait of any of its operations. */
