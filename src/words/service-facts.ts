@@ -60,8 +60,9 @@ function describeNodesLeft({ names, left, total, needed, part, areFaulty, quorum
   return `${has} ${share} left, and ${need}`;
 }
 
-function describeWeightLeft({ names, left, total, needed, part, weightName = 'weight' }: FactOf<'too-few'>): string {
-  const has = part ? `${parts[part]} has` : `${listNames(names)} ${agree(names, 'keeps', 'keep')}`;
+function describeWeightLeft({ names, left, total, needed, part, areFaulty, weightName = 'weight' }: FactOf<'too-few'>): string {
+  const keeps = `${areFaulty ? 'without the Byzantine nodes, ' : ''}${listNames(names)} ${agree(names, 'keeps', 'keep')}`;
+  const has = part ? `${parts[part]} has` : keeps;
   // The next whole unit of a small total can be far above the share that the protocol asks for.
   if (needed > total || (Number.isInteger(total) && (total < 100 || needed - left <= 1)))
     return `${has} a ${weightName} of ${formatNumber(left)} of ${formatNumber(total)}, and ${formatNumber(needed)} is needed`;

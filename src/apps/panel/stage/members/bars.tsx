@@ -108,6 +108,7 @@ function describeSide({ moment, roster, sides, needed }: Scene, side: Side): { r
   const agree = (weight: number, one: string, several: string): string => (roster.noun || weight === 1 ? one : several);
   if (needed === undefined && lying > 0) return { weight: lying, predicate: `${agree(lying, 'is', 'are')} Byzantine` };
   const { weight } = side;
+  if (lying > 0) return { weight, predicate: agree(weight, 'is correct', 'are correct') };
   const areSomeSilent = roster.absent.size > 0 || conditions.some(({ condition }) => silent.includes(condition));
   return { weight, predicate: areSomeSilent ? agree(weight, 'works', 'work') : agree(weight, 'is up', 'are up') };
 }
