@@ -77,8 +77,8 @@ export const runFacts: FactTable<RunFact> = {
     },
   },
   'no-answers': {
-    sentence: ({ from, to, isUnfinished }) =>
-      `from ${formatTime(from)}, no call is answered for ${isUnfinished ? 'at least ' : ''}${formatTime(to - from)}`,
+    sentence: ({ from, to, isUnfinished, isOfChosen }) =>
+      `from ${formatTime(from)}, ${isOfChosen ? 'none of these calls' : 'no call'} is answered for ${isUnfinished ? 'at least ' : ''}${formatTime(to - from)}`,
   },
   'fails-at-end': { sentence: () => 'calls wait again when the run ends' },
   'other-causes': {

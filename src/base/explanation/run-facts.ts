@@ -156,7 +156,7 @@ type RunCause =
 type RunCourse =
   | { readonly kind: 'injected'; readonly fault: Fault }
   | { readonly kind: 'outage-period'; readonly from: number; readonly to: number; readonly isUnfinished: boolean }
-  | { readonly kind: 'no-answers'; readonly from: number; readonly to: number; readonly isUnfinished: boolean }
+  | { readonly kind: 'no-answers'; readonly from: number; readonly to: number; readonly isUnfinished: boolean; readonly isOfChosen?: true }
   | { readonly kind: 'fails-at-end' }
   | { readonly kind: 'other-causes'; readonly from: number | null }
   | { readonly kind: 'failure-period'; readonly from: number; readonly to: number }

@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../base/group-by.ts';
 import { nodeLabel } from '../../base/node-label.ts';
-import { counted, enumerated, integerRanges } from '../../base/units.ts';
+import { counted, enumerated, formatTime, integerRanges } from '../../base/units.ts';
 import type { FaultReach } from '../../execution/simulator/trace/annex.ts';
-import type { BandKind, BandView, TopologyView } from './view-model.ts';
+import type { BandKind, BandView, RunView, TopologyView } from './view-model.ts';
 
 const conditions: Readonly<Record<BandKind, string>> = {
   crash: 'down',
@@ -41,6 +41,13 @@ export function describeBands(same: readonly BandView[], topology: TopologyView)
   const whole = topology.domains?.find((each) => nodes.length > 1 && `${each.nodes}` === `${nodes}`);
   if (whole) return `\`${whole.name}\` is ${conditions[kind]}`;
   return `${nameNodes(nodes, topology)} ${nodes.length === 1 ? 'is' : 'are'} ${conditions[kind]}`;
+}
+
+/** Where bands overlap, only the text can tell that one of them ends. */
+export function describePeriod(same: readonly BandView[], { bands, topology }: Pick<RunView, 'bands' | 'topology'>): string {
+  const { toMs } = same[0] as BandView;
+  const isHidden = bands.some((other) => other.fromMs <= toMs && toMs < other.toMs);
+  return `${describeBands(same, topology)}${isHidden ? ` until ${formatTime(toMs * 1e6)}` : ''}`;
 }
 
 function describeOutage(domain: string, { zones, domains }: TopologyView): string {

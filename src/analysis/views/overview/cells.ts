@@ -293,8 +293,12 @@ export class Cells {
 
 function halveSides(system: System, members: readonly number[], failure: ConcreteFailure): ConcreteFailure {
   if (failure.sides.length === 0 || members.length < 2) return failure;
-  const byZone = members.toSorted((a, b) => (system.nodes[a]?.zone ?? 0) - (system.nodes[b]?.zone ?? 0));
-  const half = new Set(nodeNames(system, takeHalf(system, byZone)));
+  const weigh = (nodes: readonly number[]): number => nodes.reduce((sum, node) => sum + (system.nodes[node]?.weight ?? 1), 0);
+  const total = weigh(members);
+  // Among equally even splits, one between zones is the likeliest.
+  const candidates = [...groupBy(members, (node) => system.nodes[node]?.zone).values(), takeHalf(system, members)];
+  const errors = candidates.map((side) => Math.abs(2 * weigh(side) - total));
+  const half = new Set(nodeNames(system, candidates[errors.indexOf(Math.min(...errors))]!));
   return { ...failure, sides: [[...half], failure.sides.flat().filter((name) => !half.has(name))] };
 }
 

@@ -20,7 +20,7 @@ import { columnsOf } from './columns.ts';
 import { yearlyOverview } from './downtime.ts';
 import { overviewHeadlines, uncheckedHeadline, withProblems, withWarnings } from './headlines.ts';
 import { loadOverviewOf } from './load.ts';
-import { leadWithGoals, type StatedGoal, withWorstSplit } from './stated-goals.ts';
+import { leadWithEstimate, leadWithGoals, type StatedGoal, withWorstSplit } from './stated-goals.ts';
 import {
   cellStatuses,
   type Headline,
@@ -90,7 +90,7 @@ export function buildOverview(input: OverviewInput): SystemOverview {
   return {
     system: code.name,
     span,
-    headline: system ? addCallers(system, headline) : headline,
+    headline: system ? addCallers(system, leadWithEstimate(headline)) : headline,
     others,
     columns,
     rows: withProblems(rows, [headline, ...others]),

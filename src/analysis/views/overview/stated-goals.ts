@@ -47,6 +47,20 @@ export function leadWithGoals(
   return [{ ...first, verdict, text: first.verdict === 'holds' ? `${first.text}. A risk remains` : first.text }, ...others, ...rest];
 }
 
+/** A finding is about the expectation of a scenario, and the overview about the spread. */
+export function leadWithEstimate(headline: Headline): Headline {
+  const { subject, facts = [], arrivals } = headline.explanation ?? {};
+  const time = findFact(facts, 'spread-time');
+  if (!headline.explanation || !subject || !arrivals || !time || time.limit === null) return headline;
+  const explanation: Explanation = {
+    ...headline.explanation,
+    subject: { kind: 'event', name: time.event },
+    outcome: { kind: 'estimated-spread', scenario: subject.name, share: time.share, time: time.takes, limit: time.limit },
+    facts: facts.filter((fact) => fact !== time),
+  };
+  return { ...headline, text: writeHeadline(explanation), cause: phraseReasons(explanation.facts) || null, explanation };
+}
+
 /** A finding names the first split that it meets, and the overview the one that cuts off the most nodes. */
 export function withWorstSplit(system: System, headline: Headline, rows: readonly OverviewRow[], effort: number): Headline {
   const { explanation } = headline;

@@ -72,7 +72,9 @@ export function listLeadingFacts<Told extends Pick<Fact, 'kind'>>(facts: readonl
   const effects = facts.filter(({ kind }) => !timelineKinds.includes(kind));
   const specific = effects.filter(({ kind }) => kind !== 'authored');
   const kept = specific.length >= 2 && specific.some(({ kind }) => kind !== 'needs' && kind !== 'down') ? specific : effects;
-  return kept.toSpliced(1, Math.max(0, kept.length - maxFacts));
+  // In a step of a change, what is absent says more than who needs it.
+  const told = kept.length > maxFacts && kept[0]?.kind === 'plan-step' ? kept.filter(({ kind }) => kind !== 'needs') : kept;
+  return told.toSpliced(1, Math.max(0, told.length - maxFacts));
 }
 
 function listHeadlineNames({ subject, outcome, trigger }: Explanation): string[][] {

@@ -54,7 +54,8 @@ function nameCallers(explanation: Explanation, metric: Metric): Explanation {
   const { subject, outcome } = explanation;
   const callers = callersText(callersOf(metric));
   if (!callers || subject.kind === 'metric' || (outcome.kind === 'down-for' && outcome.caller)) return explanation;
-  return { ...explanation, subject: { ...subject, callers } };
+  const asides = explanation.asides?.map((fact): Fact => (fact.kind === 'no-answers' ? { ...fact, isOfChosen: true } : fact));
+  return { ...explanation, subject: { ...subject, callers }, ...(asides && { asides }) };
 }
 
 function findOperation({ operations, chosen }: ObservedRun, metric: Metric): ObservedOperation | undefined {

@@ -61,7 +61,7 @@ test('only the nodes of a protocol lead or verify', () => {
 
 test.each(['Ethereum', 'CometBFT'])('%s names the threshold, and the stake that must move', (product) => {
   const text = read('stake-fix').replaceAll('Ethereum', product);
-  expect(check(text).errors.at(-1)?.message).toContain('keeps 48% of the weight, and 67% is needed');
+  expect(check(text).errors.at(-1)?.message).toContain('keeps 48% of the stake, and 67% is needed');
   expect(fixes(text)).toEqual(['Move 19% of the stake from `client[0]` to `client[2]`, `client[3]` and `client[4]`']);
 });
 

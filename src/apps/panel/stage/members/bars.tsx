@@ -81,7 +81,7 @@ function listTitles(scene: Scene, side: Side): Title[] {
   const { weight, predicate } = describeSide(scene, side);
   const [part, least] = formatTally(roster, weight, needed ?? -1);
   const amount = noun ? part : `${part} of ${formatCount(total)}`;
-  const whole = [amount, noun && `of the ${noun}`, predicate].filter(Boolean).join(' ');
+  const whole = [amount, noun ? `of the ${noun}` : !predicate && needed === undefined && 'nodes', predicate].filter(Boolean).join(' ');
   const owner = sides.length === 1 && roster.nodes.length > roster.counted.size ? nameCounted(scene) : undefined;
   const plain = [...(owner ? [`${owner}: ${whole}`] : []), whole, amount];
   const withNeeds = needed === undefined ? [] : plain.map((has) => ({ has: `${has}, `, needs: `needs ${least}` }));

@@ -100,7 +100,7 @@ function countCalls({ run: { summary } }: Film, rows: readonly ServedRow[]): Fat
   const empty = findFact([...(summary?.explanation?.facts ?? []), ...(summary?.explanation?.asides ?? [])], 'empty-answers');
   const isOnlyCaller = summary?.served?.rows.every((row) => row.name !== empty?.name || rows.includes(row));
   if (empty && isOnlyCaller && rows.some(({ name }) => name === empty.name))
-    return { fates: ofAll(empty.count, `${empty.count === 1 ? 'returns' : 'return'} ${empty.reply}`), look: 'warn' };
+    return { fates: [`${formatCount(empty.count)} of ${counted(empty.total, 'answer')} to ${empty.name}: ${empty.reply}`], look: 'warn' };
   // An answer doesn't help if the run fails for what it contains.
   const failsElsewhere = summary?.served?.rows.some(({ steps }) => countSteps(steps).failed > 0);
   return { fates: ofAll(total, 'answered'), look: summary?.result === 'holds' || failsElsewhere ? 'good' : 'plain' };

@@ -79,6 +79,7 @@ function drawTile(scene: Scene, tile: Tile, isNamed: boolean, isTabStop: boolean
         'stage-node tile',
         look,
         isTarget && 'is-target',
+        roster.absent.has(node) && 'pause',
         weight === undefined && 'is-uncounted',
         node === selected && 'selected',
       )}
@@ -120,7 +121,7 @@ function listRows(scene: Scene, tile: Tile, state: NodeState, isNamed: boolean, 
   }
   const title = writeRow(shorten(name, width - 6, `600 ${size}px`), 'name', size);
   const details = [share, ...listDetails(scene, findNode(tile), state)].filter((text) => text && measure(text) + 8 < width);
-  const sign = height > 66 ? drawSign(state) : [];
+  const sign = height > 48 ? drawSign(state) : [];
   return [...sign, title, ...details.map((text) => writeRow(text, text === share ? 'dim' : ''))];
 }
 

@@ -86,15 +86,27 @@ export function readLatency({ goal, p99 }: ServedRow): { readonly statistic: str
 export function sortByHarm(callers: readonly Caller[], subject: string | undefined): Caller[] {
   const rated = callers.map((caller) => {
     const rows = caller.rows.filter((row) => row !== undefined);
-    const { failed, total } = countSteps(addSteps(rows.map(({ steps }) => steps)));
+    const { late, failed, total } = countSteps(addSteps(rows.map(({ steps }) => steps)));
     const { name, others } = rows[0] as ServedRow;
     const slowest = Math.max(...rows.map((row) => readLatency(row).time ?? 0));
     const isMissed = rows.some((row) => row.isMissed);
-    return { caller, name, isMissed, isMerged: others !== undefined, share: failed / Math.max(1, total), slowest };
+    return {
+      caller,
+      name,
+      isMissed,
+      isMerged: others !== undefined,
+      share: failed / Math.max(1, total),
+      lateShare: late / Math.max(1, total),
+      slowest,
+    };
   });
   rated.sort(
     (a, b) =>
-      Number(b.isMissed) - Number(a.isMissed) || Number(a.isMerged) - Number(b.isMerged) || b.share - a.share || b.slowest - a.slowest,
+      Number(b.isMissed) - Number(a.isMissed) ||
+      Number(a.isMerged) - Number(b.isMerged) ||
+      b.share - a.share ||
+      b.lateShare - a.lateShare ||
+      b.slowest - a.slowest,
   );
   const byName = [...groupBy(rated, ({ name }) => name)].sort(([a], [b]) => Number(b === subject) - Number(a === subject));
   return byName.flatMap(([, own]) => own.map(({ caller }) => caller));

@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { groupBy } from '../../../../base/group-by.ts';
 import { nodeLabel } from '../../../../base/node-label.ts';
-import { describeBands, groupBands } from '../../../../output/editor-api/band-words.ts';
+import { describePeriod, groupBands } from '../../../../output/editor-api/band-words.ts';
 import type { FaultPeriod, ServedRow, Served as Summary } from '../../../../output/editor-api/call-counts.ts';
 import type { BandView } from '../../../../output/editor-api/view-model.ts';
 import type { NumberedFact } from '../account.ts';
@@ -73,7 +73,7 @@ function findRow({ topology }: Film, { names, nodes }: NumberedFact, rows: reado
 
 /** If the summary describes another seed than the film, only the summary tells what happened. */
 function tellCourse(film: Film, subject: string | undefined, choose: Choose): Course {
-  const { summary, bands, topology } = film.run;
+  const { summary, bands } = film.run;
   const timeline = summary?.picture?.kind === 'timeline' ? summary.picture : undefined;
   const { kind } = film.account.explanation?.outcome ?? {};
   const told = kind === 'stalls' || kind === 'down-for' ? timeline?.strips.filter(({ name }) => name === subject) : undefined;
@@ -84,7 +84,7 @@ function tellCourse(film: Film, subject: string | undefined, choose: Choose): Co
       .slice(0, maxFaults)
       .map((same): FaultPeriod => {
         const { fromMs, toMs } = same[0] as BandView;
-        return { from: 1e6 * fromMs, to: 1e6 * toMs, label: describeBands(same, topology) };
+        return { from: 1e6 * fromMs, to: 1e6 * toMs, label: describePeriod(same, film.run) };
       }),
     marks: listMarks(film).filter((mark) => mark.kind !== 'event' && mark.untilMs === undefined),
     lanes: [...listReignLanes(film, choose), ...outages],

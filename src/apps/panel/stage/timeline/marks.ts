@@ -2,7 +2,7 @@
 
 import { uniqueBy } from '../../../../base/group-by.ts';
 import { isOut } from '../../../../output/diagram/story.ts';
-import { describeBands, groupBands } from '../../../../output/editor-api/band-words.ts';
+import { describePeriod, groupBands } from '../../../../output/editor-api/band-words.ts';
 import type { Film } from '../film.ts';
 import { measure } from '../page.ts';
 
@@ -22,7 +22,7 @@ const maxReserved = 4;
 
 /** The most important first. */
 export function listMarks(film: Film): Mark[] {
-  const { verdicts, bands, topology, durationMs } = film.run;
+  const { verdicts, bands, durationMs } = film.run;
   const groups = groupBands(bands).slice(0, maxMarks);
   const violations = verdicts.flatMap(({ timeMs, broken }): Mark | [] =>
     timeMs === null ? [] : { timeMs, kind: 'violation', text: `${broken} broken` },
@@ -32,7 +32,7 @@ export function listMarks(film: Film): Mark[] {
       timeMs: same[0]?.fromMs ?? 0,
       untilMs: same[0]?.toMs,
       kind: 'fault',
-      text: describeBands(same, topology).replaceAll('`', ''),
+      text: describePeriod(same, film.run).replaceAll('`', ''),
     }),
   );
   const ends = groups.flatMap(([band]): Mark | [] =>
