@@ -148,7 +148,8 @@ const [maxZones, maxLabel] = [9, 11];
 
 /** Groups nodes by their innermost zones, or else by the outermost ones. Inside `east`, the zone `east_a` is just `a`. */
 function zonesOf({ domains }: ServiceGraph, all: readonly number[], place: number): NodeGroup[] {
-  const around = (node: number): FailureDomain[] => domains.filter(({ kind, nodes }) => kind === 'zone' && nodes.includes(node));
+  const zones = domains.filter(({ kind }) => kind === 'zone').map((zone) => ({ zone, nodes: new Set(zone.nodes) }));
+  const around = (node: number): FailureDomain[] => zones.flatMap(({ zone, nodes }) => (nodes.has(node) ? zone : []));
   const groupings = [-1, 0].map((end) => groupBy(all, (node) => around(node).at(end)?.name ?? ''));
   const groups = groupings.find(({ size }) => size <= maxZones) ?? new Map([['', all]]);
   const outer = domains[place]?.name ?? '';

@@ -116,6 +116,9 @@ test.each(cases)('%i nodes with seed %i', (count, seed) => {
   for (const { node } of plot.members.slice(0, 20)) expect(findMemberAt(layout, layout.points.get(node)!)?.node).toBe(node);
 
   // A frame costs no more for a crowd.
-  const dots = [...traceDots(listStreaks(plot, layout), layout, plot.timesMs[plot.timesMs.length >> 1]!).values()].join('');
+  const dots = [...traceDots(listStreaks(plot, layout), layout, plot.timesMs[plot.timesMs.length >> 1]!).values()]
+    .flat()
+    .map(([, path]) => path)
+    .join('');
   expect(dots.split('M').length).toBeLessThan(3_000);
 });

@@ -44,7 +44,10 @@ describe.runIf(hasBrowser)('a spread', () => {
     await panel.expectTidyAtBothWidths();
 
     const slider = page.locator('.spread').getByRole('slider', { name: 'Time' });
-    const countPending = async () => (await page.locator('.dots.pending path').first().getAttribute('d')).split('M').length - 1;
+    const countPending = async () =>
+      page.evaluate(
+        "[...document.querySelectorAll('.dots.pending path:not(.core)')].map((path) => path.getAttribute('d')).join().split('M').length - 1",
+      );
     expect(await countPending()).toBe(0);
     await slider.press('Home');
     await slider.press('ArrowRight');

@@ -19,6 +19,7 @@ interface Row {
 }
 
 const maxNames = 12;
+const minTextRoom = 20;
 /** More tiles have no room for labels, and needn't ask for them in each frame. */
 const maxLabelled = 60;
 const nameSizes: readonly number[] = [17, 14, 12];
@@ -89,9 +90,11 @@ function drawTile(scene: Scene, tile: Tile, isNamed: boolean, isTabStop: boolean
         {drawBody(tile)}
         <title>{label}</title>
       </g>
-      <g {...asOverlay} transform={translate(findMiddle(tile))}>
-        {stackRows(listRows(scene, tile, state, isNamed, share), tile.height - 4)}
-      </g>
+      {Math.min(tile.width, tile.height) > minTextRoom && (
+        <g {...asOverlay} transform={translate(findMiddle(tile))}>
+          {stackRows(listRows(scene, tile, state, isNamed, share), tile.height - 4)}
+        </g>
+      )}
       {hasMarks && <FactMarks numbers={numbers} x={tile.x + 16} y={tile.y + 16} />}
     </g>
   );

@@ -16,6 +16,9 @@ export function traceCurve({ timesMs, audience }: Curve, { left, right, timeAt, 
   return `${path}H${right}`;
 }
 
+/** Each strip of the picture has paths of its own, so that a frame repaints only where the time is. */
+const stripWidth = 32;
+
 export const dotLooks = ['pending', 'heard', 'warn', 'bad', 'faulty'] as const;
 export type DotLook = (typeof dotLooks)[number];
 
@@ -42,26 +45,36 @@ export function listStreaks({ lateMs }: Plot, { bands, rise }: Layout): Streak[]
   );
 }
 
-/** For each look, a path whose round caps are the dots. Those that hear after the time are pending. */
-export function traceDots(streaks: readonly Streak[], { rise, dot }: Layout, timeMs: number): Map<DotLook, string> {
+/** For each look, paths whose round caps are the dots. Those that hear after the time are pending. */
+export function traceDots(
+  streaks: readonly Streak[],
+  { rise, dot }: Layout,
+  timeMs: number,
+): Map<DotLook, [strip: number, path: string][]> {
   const trace = ({ x, y }: Streak, from: number, to: number): string => {
     const start = (level: number): string => `M${x.toFixed(1)} ${(y - level * rise).toFixed(1)}`;
     if (from >= to) return '';
     if (rise < 0.75 * dot) return `${start(from)}v${(-(to - 1 - from) * rise).toFixed(1)}`;
     return Array.from({ length: to - from }, (_, at) => `${start(from + at)}v0`).join('');
   };
-  const parts = streaks.flatMap((streak): (readonly [DotLook, string])[] => {
-    const { timesMs, look } = streak;
+  const parts = streaks.flatMap((streak) => {
+    const { timesMs, look, x } = streak;
     const count = timesMs[0] === Infinity ? timesMs.length : countUpTo(timesMs, timeMs);
+    const strip = Math.floor(x / stripWidth);
     return [
-      [look, trace(streak, 0, count)],
-      ['pending', trace(streak, count, timesMs.length)],
+      { look, strip, path: trace(streak, 0, count) },
+      { look: 'pending' as const, strip, path: trace(streak, count, timesMs.length) },
     ];
   });
+  const join = (own: typeof parts): [number, string][] =>
+    Array.from(
+      groupBy(own, ({ strip }) => strip),
+      ([strip, same]) => [strip, same.map(({ path }) => path).join('')],
+    );
   return new Map(
     Array.from(
-      groupBy(parts, ([look]) => look),
-      ([look, own]) => [look, own.map(([, path]) => path).join('')],
+      groupBy(parts, ({ look }) => look),
+      ([look, own]) => [look, join(own)],
     ),
   );
 }

@@ -61,8 +61,12 @@ function Plotted({ film, plot, timeMs, size, view, selected, player, choose }: P
           {below}
           {dotLooks.map((look) => (
             <g key={look} class={`dots ${look}`} data-facts={look === 'bad' || look === 'faulty' ? plot.facts.never.join(' ') : undefined}>
-              <path d={dots.get(look) ?? ''} stroke-width={thickness} />
-              {isHollow(look) && <path class="core" d={dots.get(look) ?? ''} stroke-width={thickness - 2.6} />}
+              {dots.get(look)?.map(([strip, path]) => (
+                <g key={strip}>
+                  <path d={path} stroke-width={thickness} />
+                  {isHollow(look) && <path class="core" d={path} stroke-width={thickness - 2.6} />}
+                </g>
+              ))}
             </g>
           ))}
           <Picker arrangement={arrangement} choose={choose} />
