@@ -232,7 +232,7 @@ function pointAt(topology: Declared['topology'] | null | undefined, declarations
 function showStaleness(staleness: Staleness | null, invalid: string | undefined): void {
   isStale = staleness !== null;
   if (systems) markInvalid(root, invalid);
-  else markStale(root, staleness);
+  else markStale(root, running && staleness === 'running' ? null : staleness);
   pointing.show(isStale ? undefined : declared);
 }
 

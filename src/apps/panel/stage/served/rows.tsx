@@ -41,8 +41,8 @@ export function CallerRows({ caller, runs, columns, rows: { pitch, lead }, extra
     const names = isCompared ? [protocol] : [caller.title, caller.note, writeTotal(row)].filter(Boolean).slice(0, pitch < 52 ? 2 : 3);
     return (
       <g class="served-row" transform={`translate(0 ${lead + run * pitch})`} {...ofFacts(facts)}>
-        <g class="served-name" style={color && { '--ink': color }} {...extras.asButton?.(row, run)}>
-          <rect x="1" y="1" width={columns.left - 6} height={pitch - 2} rx="4" />
+        <g class="served-name" style={color && { '--ink': color }}>
+          <rect x="1" y="1" width={columns.left - 6} height={pitch - 2} rx="4" {...extras.asButton?.(row, run)} />
           {names.map((text, at) => (
             <Line
               text={text}

@@ -103,10 +103,13 @@ function drawChoice(label: Label, { plot, layout: { points, dot, right } }: Arra
   const hasHeard = x < right + neverGap;
   const foot = label.y + label.height;
   return (
-    <g {...asButton(text, { kind: 'node', node }, choose)} {...ofFacts(hasHeard ? facts : plot.facts.never)}>
-      {hasHeard && <circle class="ring" cx={x} cy={y} r={dot / 2 + 1.5} />}
-      {hasHeard && foot < y - dot / 2 - 4 && <path class="thread" d={`M${x} ${y - dot / 2 - 2}V${foot}`} />}
-      {drawLabel(label)}
+    <g {...ofFacts(hasHeard ? facts : plot.facts.never)}>
+      {drawLabel({ ...label, shown: '' })}
+      <g {...asButton(text, { kind: 'node', node }, choose)}>
+        {hasHeard && <circle class="ring" cx={x} cy={y} r={dot / 2 + 1.5} />}
+        {hasHeard && foot < y - dot / 2 - 4 && <path class="thread" d={`M${x} ${y - dot / 2 - 2}V${foot}`} />}
+        {drawLabel({ ...label, facts: [] })}
+      </g>
     </g>
   );
 }
