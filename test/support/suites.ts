@@ -29,6 +29,7 @@ const needingPrograms = [
   'test/apps/cli/queue.test.ts',
   'test/apps/cli/queue-server.test.ts',
   'test/apps/cli/html-report.test.ts',
+  'test/apps/cli/html-pictures.test.ts',
   'test/apps/panel/frame.test.ts',
   'test/apps/panel/live.test.ts',
   'test/apps/panel/stage/examples.test.ts',

@@ -58,7 +58,11 @@ async function readme() {
     await page.locator('.codelens-decoration a', { hasText }).first().click();
     const frame = page.locator('iframe.webview.ready');
     await frame.waitFor();
-    await (await workbench.webview()).locator('h1', { hasNotText: '…' }).first().waitFor();
+    await (await workbench.webview())
+      .locator('h1', { hasNotText: /…|^Running/ })
+      .first()
+      .waitFor();
+    await (await workbench.webview()).getByRole('button', { name: 'Stop', exact: true }).waitFor({ state: 'detached' });
     await page.locator('.notification-toast').waitFor({ state: 'detached' });
     await showOnlyPanel(page, workbench);
     await page.mouse.move(0, 0);
@@ -86,7 +90,10 @@ async function animation() {
   await record(4_000);
   await product.click({ position: { x: 8, y: 8 } });
   await workbench.quickFix(/Simulate this failure/);
-  const slider = (await workbench.webview()).getByRole('slider', { name: 'Time', exact: true });
+  const replay = await workbench.webview();
+  // The story is about the ring.
+  await replay.getByRole('button', { name: 'Network', exact: true }).click();
+  const slider = replay.getByRole('slider', { name: 'Time', exact: true });
   await slider.waitFor();
   await page.locator('.notification-toast').waitFor({ state: 'detached' });
   await record(1_500);
@@ -129,6 +136,8 @@ async function walkthrough() {
   await workbench.openFile('two-rings.dsys');
   await page.locator('.squiggly-error').first().waitFor();
   await page.locator('.statusbar-item', { hasText: 'checking' }).waitFor({ state: 'hidden' });
+  // The lenses move the lines, which must not happen under the pointer.
+  await page.locator('.codelens-decoration a', { hasText: 'survive' }).waitFor();
   await page
     .locator('.view-line span', { hasText: /^stays_connected$/ })
     .first()

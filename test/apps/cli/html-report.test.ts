@@ -195,7 +195,7 @@ describe.runIf(await findChromium())('in a browser', () => {
       }
       await page.evaluate("dispatchEvent(new Event('beforeprint'))");
       expect(await page.locator('.system h1').count()).toBe(2);
-      expect(await page.locator('.on-paper .card').count()).toBe(4);
+      expect(await page.locator('.on-paper .members .tile').count()).toBe(9);
 
       const { html } = await report('analyze', 'chain.dsys');
       expect(html).toContain('Eclipse Public License');

@@ -26,6 +26,7 @@ system Town {
   }
 }
 `;
+const other = 'protocol Other { operation Add()  on op: Add { reply } }\n';
 
 /** @param {import('../workbench.mjs').Workbench} workbench */
 export default async function cancel(workbench) {
@@ -62,5 +63,12 @@ export default async function cancel(workbench) {
   await panel.getByRole('button', { name: 'Messages', exact: true }).click();
   await panel.getByText(/[\d,]{6} messages · digest/).waitFor();
   await workbench.picture('trace-loaded');
+
+  await writeFile(file, town(20_000).replace('run Counting', 'run Counting or Other') + other);
+  await page.locator('.codelens-decoration a', { hasText: 'Compare' }).first().click();
+  await panel.getByText(/So far, [\d,]+ of [\d,]+ calls failed/).waitFor();
+  assert.equal(await panel.getByText('This is the previous run.').count(), 0);
+  await panel.getByRole('button', { name: 'Stop' }).click();
+  await panel.getByText('There is no verdict.').waitFor();
   await rm(file);
 }

@@ -6,10 +6,10 @@ import path from 'node:path';
 export const name = 'session: errors of a large system follow an edit, and get their fixes';
 
 const text = `system Store {
-  node keeper[3]
+  node keeper[4]
   node other[1000]
-  faults Two { crash 2 of keeper }
   faults Three { crash 3 of keeper }
+  faults Four { crash 4 of keeper }
   run Keep on keeper
 }
 protocol Keep {
@@ -25,15 +25,15 @@ export default async function lateFixes(workbench) {
   await workbench.openFile('large.dsys');
   await workbench.showProblems('large.dsys');
   const problem = (hasText) => page.locator('.markers-panel .monaco-list-row', { hasText }).first();
-  await problem('1 of 3 nodes').waitFor();
+  await problem('keeper[0] and keeper[1] crash').waitFor();
 
   const word = (line, hasText) => page.locator('.view-line', { hasText: line }).locator('span span', { hasText }).first();
-  await word(/node\s+keeper/, /^3$/).dblclick();
-  await page.keyboard.type('4');
-  await problem('2 of 4 nodes').waitFor();
+  await word(/node\s+keeper/, /^4$/).dblclick();
+  await page.keyboard.type('5');
+  await problem('keeper[1] and keeper[2] crash').waitFor();
 
   await word(/run\s+Keep/, /Keep/).click();
-  const fix = page.locator('.action-widget .monaco-list-row', { hasText: /from 4 to 7 nodes/ }).first();
+  const fix = page.locator('.action-widget .monaco-list-row', { hasText: /from 5 to 9 nodes/ }).first();
   // VS Code drops a request for fixes if the problems change meanwhile, and then says that there are none.
   const none = page.locator('.monaco-editor-overlaymessage', { hasText: 'No code actions available' });
   for (let attempt = 0; attempt < 5 && !(await fix.isVisible()); attempt++) {
@@ -45,7 +45,7 @@ export default async function lateFixes(workbench) {
   await fix.waitFor();
   await workbench.picture('late-fixes');
   await fix.click({ force: true });
-  await problem('`Keep` on `keeper`').waitFor({ state: 'detached' });
+  await problem('Keep stops').waitFor({ state: 'detached' });
   await workbench.command('View: Revert and Close Editor');
   await workbench.tab('large.dsys').waitFor({ state: 'detached' });
   // Deleting the file can make VS Code's explorer show an error dialog, which blocks the next session.

@@ -6,6 +6,8 @@ export const name = 'session: a new file runs as it is, and completion teaches l
 export default async function newFile(workbench) {
   const { page } = workbench;
   const row = (hasText) => page.locator('.quick-input-list .monaco-list-row', { hasText });
+  // In a window that is still starting, VS Code's own command fails.
+  await page.locator('.activitybar a[aria-label^="Testing"]').waitFor();
   await workbench.command('Create: New File...');
   await row('Distributed System').click();
   await row('validators').waitFor();

@@ -45,9 +45,11 @@ export default async function service(workbench) {
   await line(/\[a,\sc,\sb\]/).click();
   await page.keyboard.press('Control+z');
   await verdict(/Checkout stops if zone a fails/).waitFor();
-  await panel.getByRole('button', { name: 'a, a zone: down' }).waitFor();
+  await panel.getByRole('button', { name: /^Etcd.*: down/ }).waitFor();
   await workbench.picture('system-stops');
   await expectAccessible(panel, 'system view');
+  await panel.getByRole('button', { name: 'Members', exact: true }).click();
+  await panel.locator('[data-target="zone 0"][aria-label$=": down"]').waitFor();
   await panel.getByRole('button', { name: /Move etcd\[1\]/ }).press('Enter');
   await verdict(/Checkout stays up/).waitFor();
 
