@@ -85,7 +85,10 @@ test('analyze writes one page whose policy allows only its own script and style'
   expect(html).toContain(`default-src 'none'; script-src 'sha256-${hashOf('script')}'; style-src 'sha256-${hashOf('style')}';`);
   expect(html.match(/<\/script|<!--|<img/gi)).toEqual(['</script', '</script']);
   expect(html).not.toContain(folder);
-  expect(html).not.toContain('org.eclipse.elk');
+});
+
+test('a report without cards leaves out the program that lays them out', async () => {
+  expect((await report('analyze', 'open.dsys')).html.includes('org.eclipse.elk')).toBe(false);
 });
 
 test('a failing scenario comes before what the checks have found to hold', async () => {

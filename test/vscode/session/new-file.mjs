@@ -7,14 +7,18 @@ export default async function newFile(workbench) {
   const { page } = workbench;
   const row = (hasText) => page.locator('.quick-input-list .monaco-list-row', { hasText });
   // In a window that is still starting, VS Code's own command fails.
-  await page.locator('.activitybar a[aria-label^="Testing"]').waitFor();
+  await page.waitForFunction(() => performance.getEntriesByName('code/LifecyclePhase/Eventually').length > 0);
   await workbench.command('Create: New File...');
   await row('Distributed System').click();
   await row('validators').waitFor();
   await workbench.picture('new-file');
   await row('network').click();
   await page.locator('.editor-actions a[aria-label^="Run Simulation"]').first().click();
-  await (await workbench.webview()).getByRole('button', { name: /^site\[7\]: up/ }).waitFor();
+  const panel = await workbench.webview();
+  await panel.locator('.badge').waitFor();
+  await workbench.picture('new-run');
+  await panel.getByRole('button', { name: 'Network', exact: true }).click();
+  await panel.getByRole('button', { name: /^site\[7\]: up/ }).waitFor();
 
   await page
     .locator('.view-line span', { hasText: /^\s*link\s*$/ })
