@@ -95,6 +95,7 @@ async function animation() {
   await replay.getByRole('button', { name: 'Network', exact: true }).click();
   const slider = replay.getByRole('slider', { name: 'Time', exact: true });
   await slider.waitFor();
+  await waitForTrace(replay);
   await page.locator('.notification-toast').waitFor({ state: 'detached' });
   await record(1_500);
   // A viewer that shows no animation shows the first frame.
@@ -113,9 +114,16 @@ async function animation() {
     .locator('.badge', { hasText: /passed/i })
     .first()
     .waitFor();
+  await waitForTrace(panel);
   await page.locator('.notification-toast').waitFor({ state: 'detached' });
   await record(4_000);
   await writeFile(path.join(images, 'playback.png'), animatedPng(frames));
+}
+
+/** The panel asks for it a moment after it has drawn the network. */
+async function waitForTrace(panel) {
+  await panel.waitForTimeout(1_000);
+  await panel.getByText('Loading the trace').waitFor({ state: 'detached' });
 }
 
 /** One picture for each step. */
