@@ -91,8 +91,6 @@ async function animation() {
   await product.click({ position: { x: 8, y: 8 } });
   await workbench.quickFix(/Simulate this failure/);
   const replay = await workbench.webview();
-  // The story is about the ring.
-  await replay.getByRole('button', { name: 'Network', exact: true }).click();
   const slider = replay.getByRole('slider', { name: 'Time', exact: true });
   await slider.waitFor();
   await waitForTrace(replay);

@@ -1,13 +1,13 @@
 // Takes the moments of a run that goes on. Looking at a run never changes it. Times are in ns.
 
 import { groupBy } from '../../base/group-by.ts';
+import { createSteps, type Served, type ServedRow } from '../../base/served-rows.ts';
 import type { FaultAction, Scenario } from '../../language/model/scenario.ts';
 import type { System } from '../../language/model/system.ts';
 import type { Kernel } from './kernel.ts';
 import type { RunMoment } from './run-moment.ts';
 import { countServedSoFar } from './summary/called.ts';
 import { faultPeriods } from './summary/fault-periods.ts';
-import { createSteps, type Served, type ServedRow } from './summary/served-rows.ts';
 import type { FaultPeriod } from './summary/summary.ts';
 import type { RequestLog } from './traffic/request-log.ts';
 

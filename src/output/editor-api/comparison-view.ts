@@ -1,8 +1,8 @@
 // One scenario with every protocol of `run A or B`. It survives JSON.
 
 import type { OverviewCell } from '../../analysis/views/overview/system-overview.ts';
+import type { Served } from '../../base/served-rows.ts';
 import type { Unit } from '../../base/units.ts';
-import type { Served } from '../../execution/simulator/summary/served-rows.ts';
 import type { FaultPeriod } from '../../execution/simulator/summary/summary.ts';
 
 export interface ComparisonView {

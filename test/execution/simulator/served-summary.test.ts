@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
+import type { Served, ServedRow } from '../../../src/base/served-rows.ts';
 import { Calls } from '../../../src/execution/simulator/clients/calls.ts';
 import { countServedSoFar } from '../../../src/execution/simulator/summary/called.ts';
-import type { Served, ServedRow } from '../../../src/execution/simulator/summary/served-rows.ts';
 import { requestOutcomes } from '../../../src/execution/simulator/trace/annex.ts';
 import { EventKind, type Trace } from '../../../src/execution/simulator/trace/trace.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';

@@ -321,8 +321,3 @@ export interface LoadCase {
   readonly mean: number | null;
   readonly p99: number | null;
 }
-
-/** Where no node has twice the usual neighbors, only their order would decide which count as hubs. */
-export function hasHubs({ neighbors }: Pick<TopologyOverview, 'neighbors'>): boolean {
-  return neighbors.most >= 2 * neighbors.median;
-}

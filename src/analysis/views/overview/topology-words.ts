@@ -9,9 +9,9 @@ import {
   listed,
   roundTo,
 } from '../../../base/units.ts';
+import { hasHubs } from '../../../theory/graphs/has-hubs.ts';
 import { type Between, minPlottedNodes } from '../../../theory/graphs/profile.ts';
 import type { BusyLink, TopologyOverview, TopologyUnderFaults } from './system-overview.ts';
-import { hasHubs } from './system-overview.ts';
 
 /** The percentage of failed nodes at which the text compares luck with an attack. */
 const comparedLoss = 20;
@@ -90,7 +90,7 @@ function formatBetween({ least, most }: Between, format: (value: number) => stri
 
 function describePercolation({ percolation: { random, hubs }, neighbors, hasOneWayLinks }: TopologyOverview): string {
   const byLuck = `${formatShareDown(random[comparedLoss]!)} after ${comparedLoss}% fail at random`;
-  const byAttack = hasHubs({ neighbors }) ? `; ${formatShareDown(hubs[comparedLoss]!)} without the top ${comparedLoss}% of hubs` : '';
+  const byAttack = hasHubs(neighbors) ? `; ${formatShareDown(hubs[comparedLoss]!)} without the top ${comparedLoss}% of hubs` : '';
   return `${byLuck}${byAttack}${hasOneWayLinks ? ', ignoring directions' : ''}`;
 }
 

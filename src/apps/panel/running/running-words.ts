@@ -1,8 +1,8 @@
 // The sentences about a run that goes on, or that the user has stopped.
 
+import { countSteps } from '../../../base/served-rows.ts';
 import { counted, formatCount, formatTime } from '../../../base/units.ts';
 import type { RunMoment } from '../../../execution/simulator/run-moment.ts';
-import { countSteps } from '../../../execution/simulator/summary/served-rows.ts';
 import type { LiveProgress, RunningView } from '../../../output/editor-api/running-view.ts';
 import { writeTime } from '../stage/timeline/axis.tsx';
 
@@ -60,9 +60,9 @@ function writeSeeds(progress: LiveProgress): string {
 
 /** Says why the time has started again, or why some rows are still empty. */
 function writeStage({ isRepeat, moment }: LiveProgress): string {
-  if (isRepeat) return 'This seed runs again, to explain the result.';
-  if (moment?.isForGoals) return 'The seed runs again, to measure the goals.';
-  return moment?.requests === 'later' ? 'The protocols run first, and then the requests to services.' : '';
+  const order = moment?.requests === 'later' ? ['The protocols run first, and then the requests to services.'] : [];
+  if (isRepeat) return ['This seed runs again, to explain the result.', ...order].join(' ');
+  return [...(moment?.isForGoals ? ['The seed runs again, to measure the goals.'] : []), ...order].join(' ');
 }
 
 function writeCalls({ served }: RunMoment): string {

@@ -1,6 +1,7 @@
 /* Finds the records of a run's operations and services, and the lines about them. */
 
 import { uniqueBy } from '../../../base/group-by.ts';
+import type { Served } from '../../../base/served-rows.ts';
 import { callersOf } from '../../../language/model/callers.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { CallRecord } from '../clients/call-record.ts';
@@ -9,7 +10,6 @@ import type { DeploymentHost } from '../deployment-host.ts';
 import type { RequestLog } from '../traffic/request-log.ts';
 import { limitOf } from './limit.ts';
 import { type Called, type CallLine, countServed } from './served.ts';
-import type { Served } from './served-rows.ts';
 import type { Watched } from './timeline.ts';
 
 const callMetrics: readonly Metric['kind'][] = ['success', 'throughput', 'latency', 'downtime'];

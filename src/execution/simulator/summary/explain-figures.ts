@@ -41,7 +41,8 @@ export function explainReach(run: ObservedRun, metric: Metric, limit: Limit | un
 function explainReached(run: ObservedRun, metric: Metric, spread: ObservedSpread, arrivals: Arrivals | undefined): Explanation {
   const subject: Subject = { kind: 'event', name: spread.event };
   const outcome: Outcome = { kind: 'reaches', count: spread.reached, total: spread.members, by: spread.reachedAt };
-  if (spread.reached === spread.members) return explainHarmless(run, subject, outcome);
+  const earlier = run.faults.filter(({ from }) => from <= spread.reachedAt);
+  if (spread.reached === spread.members) return explainHarmless({ ...run, faults: earlier }, subject, outcome);
   const causes = spread.explainUnreached();
   if (causes.length > 0) return explainHarm(run, subject, outcome, blameAt(run, causes, run.faults, spread.reachedAt));
   const faults = listFaultsBehindSpread(run, metric, spread.unreached);

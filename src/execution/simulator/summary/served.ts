@@ -1,12 +1,12 @@
 /* How the callers of each zone were served over time. It is plain data of a bounded size, so a picture needs no trace. Times are in ns. */
 
 import { groupBy } from '../../../base/group-by.ts';
+import { addSteps, countSteps, createSteps, findStep, type Served, type ServedRow, type Step } from '../../../base/served-rows.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import { type Callers, callersText, isAmong } from '../../../language/model/callers.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { CallRecord, CallSource } from '../clients/call-record.ts';
 import { statistic } from '../verdicts/statistic.ts';
-import { addSteps, countSteps, createSteps, findStep, type Served, type ServedRow, type Step } from './served-rows.ts';
 
 /** An operation or a service with its calls. */
 export interface Called {

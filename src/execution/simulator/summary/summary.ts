@@ -3,9 +3,9 @@
 
 import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
 import type { Limit, ZoneCalls } from '../../../base/explanation/run-facts.ts';
+import type { Served } from '../../../base/served-rows.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Result } from '../../../base/statement.ts';
-import type { Served } from './served-rows.ts';
 
 export interface RunSummary {
   readonly result: Result['kind'];

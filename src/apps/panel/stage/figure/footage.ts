@@ -73,7 +73,9 @@ export function isAboutLinks({ account: { explanation }, topology }: Footage): b
   const { trigger, facts } = explanation;
   if (trigger.faults.some(({ kind, noun }) => kind === 'cut' || noun === 'link')) return true;
   if (topology.complete || trigger.faults.some(({ kind }) => kind === 'partition' || kind === 'isolation')) return false;
-  return facts.some(({ kind }) => kind === 'split' || linkKinds.includes(kind));
+  return facts.some(
+    (fact) => fact.kind === 'split' || (fact.kind === 'too-few' && fact.part !== undefined) || linkKinds.includes(fact.kind),
+  );
 }
 
 /** Whether only one component has nodes, so that no picture of components says more. */

@@ -3,8 +3,8 @@
 import { findFact } from '../../../../base/explanation/explanation.ts';
 import { groupBy } from '../../../../base/group-by.ts';
 import { nodeLabel } from '../../../../base/node-label.ts';
+import { countSteps, type ServedRow } from '../../../../base/served-rows.ts';
 import { counted, formatCount } from '../../../../base/units.ts';
-import { countSteps, type ServedRow } from '../../../../execution/simulator/summary/served-rows.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import type { Film } from '../film.ts';
 

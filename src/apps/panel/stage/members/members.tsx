@@ -110,7 +110,12 @@ function drawHead({ film, moment, roster, columns, marks, choose }: Scene, colum
   const more = [[share, state].filter(Boolean).join(', '), share, state].find((text) => text && nameEnd + measure(text) <= width) ?? '';
   const target = group === null ? null : roster.groups.get(members[0]?.node ?? -1)?.target;
   const button =
-    target && asButton([`${group}, a ${target.kind}`, (isHitWhole(roster, column) && state) || 'up'].join(': '), target, choose);
+    target &&
+    asButton(
+      [whole === `zone ${group}` ? whole : `${group}, a ${target.kind}`, (isHitWhole(roster, column) && state) || 'up'].join(': '),
+      target,
+      choose,
+    );
   const y = headHeight - 14;
   return (
     <g class="column-head" {...ofFacts(numbers)}>

@@ -1,9 +1,9 @@
 // What is left of a network as more and more nodes fail, with its goal, its fault models and its fix.
 
 import type { VNode } from 'preact';
-import { hasHubs } from '../../../../analysis/views/overview/system-overview.ts';
 import { findFact } from '../../../../base/explanation/explanation.ts';
 import { counted, formatRatio, formatShareDown } from '../../../../base/units.ts';
+import { hasHubs } from '../../../../theory/graphs/has-hubs.ts';
 import { CaptionRoom } from '../captions.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import type { Film } from '../film.ts';
@@ -102,7 +102,7 @@ function listLines({ system }: Film, [first]: readonly ModelOutcome[], { place, 
     return { text, look, points, point: points[Math.floor(labelled * (points.length - 1))]! };
   };
   const kind = (first?.mean ?? null) === null ? 'hubs' : 'random';
-  const showsHubs = hasHubs(system.overview.topology);
+  const showsHubs = hasHubs(system.overview.topology.neighbors);
   const fixed = (showsHubs || kind === 'random') && system.overview.headline.fix?.percolation?.[kind];
   return [
     ...(showsHubs ? [toLine(curves.hubs, names.hubs, 'bad', 0.5)] : []),

@@ -1,7 +1,5 @@
 /* The rows of the Served picture, and their sums. Times are in ns. */
 
-import type { Statistic } from '../../../language/model/builtins/metrics.ts';
-
 export interface Served {
   /** The steps of each row divide this time evenly. */
   readonly duration: number;
@@ -34,7 +32,7 @@ export interface ServedRow {
   /** Of the answered calls. Null without any, or if the row mixes operations or services. */
   readonly p99: number | null;
   /** A line's limit for the latency of these callers, and its statistic of their answered calls. */
-  readonly goal?: { readonly statistic: Statistic; readonly limit: number; readonly measured: number | null };
+  readonly goal?: { readonly statistic: string; readonly limit: number; readonly measured: number | null };
 }
 
 export type StepCounts = Readonly<Record<'good' | 'late' | 'failed' | 'total', number>>;
