@@ -20,7 +20,7 @@ const tellOfNews = (lines: string, property = '') =>
   system S { zone near, far  node a[40] in near  node b[30] in far  run P on nodes  scenario R (duration: 4s) { ${lines} } }`);
 
 test.each([
-  ['at 2s partition(a, b)', '`Heard` reaches all 70 members by 1s, although zone `far` is cut off.'],
+  ['at 2s partition(a, b)', '`Heard` reaches all 70 members by 1s.'],
   ['at 0s partition(a, b)', '`Heard` reaches 40 of 70 members after zone `far` is cut off.'],
 ])('how far an event spreads with %s', (fault, sentence) => {
   expect(tellOfNews(`${fault}  expect reach(Heard) >= 99%`)).toBe(sentence);
