@@ -12,6 +12,7 @@ import { checked } from './analysis/checks/changes/support.ts';
 import { folderWith, Package } from './apps/cli/dsys.ts';
 import { findingsIndex } from './support/findings-index.ts';
 import { findDeadLinks, leadsSomewhere } from './support/links.ts';
+import { guideAround, isForwarding } from './support/manual.ts';
 import { backbone, chain, readme, readmeBlocks, shop } from './support/readme.ts';
 import { replayTutorial } from './support/tutorial.ts';
 
@@ -85,13 +86,12 @@ test('examples/README.md lists every example under exactly one topic', () => {
   expect(listed.sort()).toEqual(filesIn('examples').sort());
 });
 
-describe('docs/guides/first-simulation.md', () => {
-  const [bank, scenario] = blocksOf('docs/guides/first-simulation.md') as [string, string];
+describe('the outage in docs/guides/simulation.md', () => {
+  const [bank, scenario] = blocksOf('docs/guides/simulation.md') as [string, string];
+  const outage = guideAround('simulation', 'Simulate a protocol').before;
 
   test('its scenarios fit the checkout', () => {
-    const scenarios = [...read('docs/guides/first-simulation.md').matchAll(/```text\n((?:scenario|workload) .*?)```/gs)].map(
-      ([, text]) => text,
-    );
+    const scenarios = [...outage.matchAll(/```text\n((?:scenario|workload) .*?)```/gs)].map(([, text]) => text);
     expect(scenarios).toHaveLength(2);
     expect(codesOf(read('examples/checkout.dsys').replace(/}\s*$/, `${scenarios.join('')}}`))).toEqual([]);
   });
@@ -129,8 +129,8 @@ test('docs/guides/migrations.md quotes what its examples get', () => {
   expect([...codesOf(shop), ...codesOf(upgrade)]).toEqual([]);
 });
 
-describe('docs/reference/language.md', () => {
-  const page = read('docs/reference/language.md');
+describe('the reference of the language', () => {
+  const page = ['language', 'protocols', 'authors'].map((name) => read(`docs/reference/${name}.md`)).join('');
   const blocks = [...page.matchAll(/```dsys ?(\w*)\n([\s\S]*?)```/g)].map(([, place = '', text = '']) => ({ place, text }));
   const [bank, ...others] = blocks as [(typeof blocks)[number], ...typeof blocks];
 
@@ -155,8 +155,11 @@ function whole(place: string, text: string): string {
   return `system S {\n  zone eu  zone us  node replica[3] in [eu, us, eu]  node client in us\n${text}}`;
 }
 
-test.each(['docs/guides/simulation.md', 'docs/guides/trace.md'])('the opening example of %s has no findings', (page) => {
-  expect(codesOf(blocksOf(page)[0] as string)).toEqual([]);
+test.each([
+  ['simulation', 'Simulate a protocol'],
+  ['trace', "Check an implementation's log"],
+])('the opening example of %s.md under "%s" has no findings', (page, heading) => {
+  expect(codesOf(/```dsys\n(.*?)```/s.exec(guideAround(page, heading).after)?.[1] as string)).toEqual([]);
 });
 
 test.each([
@@ -200,7 +203,7 @@ describe('links', () => {
   const pages = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'examples/README.md', ...manual.map((name) => `docs/${name}`)];
 
   test('the index lists every page of the manual', () => {
-    const sorted = manual.filter((name) => /^(guides|reference|background)\//.test(name));
+    const sorted = manual.filter((name) => /^(guides|reference|background)\//.test(name) && !isForwarding(read(`docs/${name}`)));
     expect(sorted.filter((name) => !read('docs/README.md').includes(`](${name})`))).toEqual([]);
   });
 

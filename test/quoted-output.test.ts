@@ -17,6 +17,7 @@ function blocksOf(page: string, kinds: string): string[] {
 const example = (guide: string, kind: string, part = ''): string =>
   blocksOf(`guides/${guide}`, kind).find((text) => text.includes(part)) ?? '';
 const shop = example('load', 'dsys');
+const calls = blocksOf('guides/trace', 'json').at(-1) ?? '';
 const tickets = example('recovery', 'dsys');
 
 const small = `import Etcd from "dsys/products"
@@ -39,7 +40,7 @@ const corrupted = `system Shop {
 
 const sourced = `system Shop {
   zone eu_west_1 { zone eu_west_1a, eu_west_1b, eu_west_1c }
-  ${example('sources', 'text').split('\n')[0]}
+  ${example('audit', 'text', 'source:').split('\n')[0]}
   faults ZoneLoss { outage any zone }
   service Checkout { needs serving(700/s, web)  survives ZoneLoss with (rto: 3min) }
 }`;
@@ -61,12 +62,12 @@ spec:
 
 /** The page, a part of the quote, and the command with its files. */
 const quotes: readonly (readonly [string, string, string, Record<string, string>])[] = [
-  ['guides/audit', '$ dsys', 'audit', { 'etcd.yaml': example('audit', 'yaml') }],
+  ['guides/audit', 'etcd.yaml', 'audit', { 'etcd.yaml': example('audit', 'yaml') }],
   ['guides/exploring', 'ledger.dsys', 'explore', { 'ledger.dsys': example('exploring', 'dsys') }],
   ['guides/exploring', 'Standstill', 'explore', { 'shop.dsys': example('exploring', 'dsys', 'Standstill') }],
   ['guides/exploring', 'bank.dsys', 'explore', { 'bank.dsys': example('exploring', 'dsys', 'Transfers') }],
-  ['guides/judge', 'lock.dsys', 'judge', { 'lock.dsys': example('judge', 'dsys'), 'calls.jsonl': example('judge', 'json') }],
-  ['guides/judge', 'skew.edn', 'judge list-append', { 'skew.edn': example('judge', 'edn') }],
+  ['guides/trace', 'lock.dsys', 'judge', { 'lock.dsys': example('trace', 'dsys', 'specification'), 'calls.jsonl': calls }],
+  ['guides/trace', 'skew.edn', 'judge list-append', { 'skew.edn': example('trace', 'edn') }],
   ['guides/ledgers', 'After step', 'plan', { 'chain.dsys': example('ledgers', 'dsys', 'change Rotate') }],
   ['guides/load', 'Load of', 'analyze', { 'a.dsys': shop }],
   ['guides/load', 'is overloaded', 'check', { 'a.dsys': shop.replace('calls: 2', 'calls: 5') }],
@@ -74,11 +75,11 @@ const quotes: readonly (readonly [string, string, string, Record<string, string>
   ['guides/load', '`Home` is', 'check', { 'a.dsys': example('load', 'dsys', 'Portal').replace(/prefers .*/, 'needs serving(Rates)') }],
   ['guides/recovery', 'Checkout meets', 'check', { 'a.dsys': tickets }],
   ['guides/simulation', 'Chaos_Seed', 'run', { 'a.dsys': example('simulation', 'dsys', 'AsyncCopy') }],
-  ['guides/sources', 'DS3901', 'audit', { 'shop.dsys': sourced, 'k8s/web.yaml': web }],
+  ['guides/audit', 'DS3901', 'audit', { 'shop.dsys': sourced, 'k8s/web.yaml': web }],
   ['guides/topology', '500 nodes', 'analyze', { 'a.dsys': example('topology', 'dsys', 'Overlay') }],
-  ['guides/trace', '$ dsys', 'trace', { 'election.dsys': example('trace', 'dsys'), 'run.jsonl': example('trace', 'json') }],
+  ['guides/trace', '$ dsys trace', 'trace', { 'election.dsys': example('trace', 'dsys'), 'run.jsonl': example('trace', 'json') }],
   ['reference/repair', 'Repaired', 'check --fix', { 'shop.dsys': small }],
-  ['reference/replays', 'FAIL', 'run --findings', { 'shop.dsys': corrupted }],
+  ['reference/runs', 'FAIL', 'run --findings', { 'shop.dsys': corrupted }],
 ];
 
 /** Each takes minutes, so the sample leaves them out. */
@@ -90,7 +91,7 @@ const longQuotes: typeof quotes = ['Limit', 'SydneyDown'].map((scenario) => {
 /** The page, and a part of the quotes that the tests of its feature compare. */
 const testedElsewhere = [
   ...['tutorial', 'quorums', 'proving', 'review'].map((guide) => [`guides/${guide}`, '$ dsys']),
-  ['guides/first-simulation', 'at worst'],
+  ['guides/simulation', 'at worst'],
   ['guides/migrations', '`add fresh'],
   ['guides/migrations', 'During step'],
   ['guides/propagation', '≈'],

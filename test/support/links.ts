@@ -3,8 +3,11 @@ import { dirname, join } from 'node:path';
 
 /** The relative links of a Markdown file that lead to no file or heading. */
 export function findDeadLinks(page: string): string[] {
-  const targets = [...readFileSync(page, 'utf8').matchAll(/\]\((?!https?:)([^)\s]+)\)/g)].map((match) => match[1] as string);
-  return targets.filter((target) => !leadsSomewhere(page, target));
+  return linksOf(readFileSync(page, 'utf8')).filter((target) => !leadsSomewhere(page, target));
+}
+
+export function linksOf(text: string): string[] {
+  return [...text.matchAll(/\]\((?!https?:)([^)\s]+)\)/g)].map((match) => match[1] as string);
 }
 
 export function leadsSomewhere(page: string, target: string): boolean {
@@ -14,7 +17,7 @@ export function leadsSomewhere(page: string, target: string): boolean {
 }
 
 /** The headings of a page as GitHub writes them in links. */
-function headingsOf(page: string): string[] {
+export function headingsOf(page: string): string[] {
   return [...page.matchAll(/^#+ (.*)$/gm)].map(([, title = '']) =>
     title
       .toLowerCase()

@@ -308,7 +308,7 @@ export function referencePage(): string {
 
 const introduction = `# Built-ins
 
-The words of the language. For how they work together, see [language.md](language.md).
+The words of the language. For how they work together, see [the language](language.md) and [protocols](protocols.md).
 
 In a signature, \`?\` marks what can be left out, and \`…\` what can be repeated. Some types stand for several:
 

@@ -5,8 +5,8 @@ import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { RunningCode } from '../../../src/language/model/running-code.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
 
-const examples = ['exploring', 'exploring-large'].flatMap((page) =>
-  [...readFileSync(new URL(`../../../docs/guides/${page}.md`, import.meta.url), 'utf8').matchAll(/^```dsys\n(.*?)^```/gms)].map(
+const examples = ['guides/exploring', 'reference/explorer'].flatMap((page) =>
+  [...readFileSync(new URL(`../../../docs/${page}.md`, import.meta.url), 'utf8').matchAll(/^```dsys\n(.*?)^```/gms)].map(
     ([, text], at) => [`${page} ${at + 1}`, text!] as const,
   ),
 );

@@ -5,7 +5,6 @@ import { replayOf } from '../../../src/execution/explorer/output/replay.ts';
 import { notCheckedIn } from '../../../src/execution/simulator/verdicts/not-checked.ts';
 import { searchText } from '../../../src/output/report/exploration-text.ts';
 import { runExplorations } from '../../../src/pipeline/explore.ts';
-import { guideAround } from '../../support/manual.ts';
 import { isSoak, numbersOf } from '../../support/tries.ts';
 import { checked, type ExploredText, exploredText, reportOf } from './kit.ts';
 import { leaderChanges } from './known-models.ts';
@@ -252,7 +251,8 @@ test.runIf(isSoak).each(Object.entries(leaderChanges))('a hunt reaches %s, and t
   expect(resultOf(text)).toMatchObject({ passed: true, explored: { found: [{ does: 'reaches', scenario: expect.anything() }] } });
 });
 
-const page = guideAround('exploring-large', 'Find a bug that lies too deep to explore').after;
+const manual = readFileSync(new URL('../../../docs/reference/explorer.md', import.meta.url), 'utf8');
+const page = manual.split('## Find a bug that lies too deep to explore')[1]!;
 
 describe('figure 8 of the Raft paper', () => {
   const [, rule] = /delete\s`(.*?)`/.exec(page)!;
@@ -286,12 +286,12 @@ describe('figure 8 of the Raft paper', () => {
     expect(result.explored!.states + result.explored!.otherStates!).toBeLessThan(50_000);
   });
 
-  test.runIf(isSoak)('is found by the hunt in docs/guides/exploring-large.md', { timeout: 600_000 }, () => {
+  test.runIf(isSoak)('is found by the hunt in docs/reference/explorer.md', { timeout: 600_000 }, () => {
     expectFound(resultOf(recipe('FourTerms').replace(', states: 20000', '')));
   });
 });
 
-test('the examples of docs/guides/exploring-large.md pass without a proof', () => {
+test('the examples of docs/reference/explorer.md pass without a proof', () => {
   for (const [, text] of page.matchAll(/```dsys\n([\s\S]*?)```/g)) {
     const result = resultOf(text!.replace('states: 20000', 'states: 2000'));
     expect(result).toMatchObject({ passed: true, explored: { isProof: false } });
