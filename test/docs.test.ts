@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { nodeLibrary } from '../src/language/frontend/node-library.ts';
@@ -11,7 +11,7 @@ import { headlineOf, listReasons } from '../src/words/findings.ts';
 import { checked } from './analysis/checks/changes/support.ts';
 import { folderWith, Package } from './apps/cli/dsys.ts';
 import { findingsIndex } from './support/findings-index.ts';
-import { findDeadLinks, leadsSomewhere } from './support/links.ts';
+import { findDeadLinks, headingsOf, leadsSomewhere, linksOf } from './support/links.ts';
 import { guideAround, isForwarding } from './support/manual.ts';
 import { backbone, chain, readme, readmeBlocks, shop } from './support/readme.ts';
 import { replayTutorial } from './support/tutorial.ts';
@@ -212,6 +212,20 @@ describe('links', () => {
     expect(printed.filter((target) => !leadsSomewhere(join(root, 'docs/README.md'), target))).toEqual([]);
     const expected = new Set(['README.md', 'architecture.md', ...printed.map((target) => target.split('#')[0])]);
     expect(new Set(manual.filter((name) => /^[^/]+\.md$/.test(name)))).toEqual(expected);
+  });
+
+  test('none leads to a place that only forwards', () => {
+    const hasMoved = (page: string, target: string): boolean => {
+      const [path = '', heading = ''] = target.split('#');
+      const file = path === '' ? page : posix.join(posix.dirname(page), path);
+      if (!file.endsWith('.md')) return false;
+      const forwarded = /^#+ Moved$.*/ms.exec(read(file))?.[0] ?? '';
+      return isForwarding(read(file)) || headingsOf(forwarded).includes(heading);
+    };
+    const stale = pages
+      .filter((page) => page.endsWith('.md'))
+      .flatMap((page) => linksOf(read(page)).flatMap((target) => (hasMoved(page, target) ? `${page}: ${target}` : [])));
+    expect(stale).toEqual([]);
   });
 
   test('no code fence has text after it, which would keep its block open', () => {
