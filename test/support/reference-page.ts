@@ -275,12 +275,12 @@ function oldSpellingsSection(): string {
   ].join('\n');
 }
 
-/** The arguments of all actions, those that several share once. */
+/** The arguments of all actions, those that several share once. The table of the actions has their examples. */
 function actionArguments(): Readonly<Record<string, WordEntry>> {
   const found: Record<string, WordEntry> = {};
-  for (const { arguments: words, example } of Object.values(faultActionWords)) {
+  for (const { arguments: words } of Object.values(faultActionWords)) {
     for (const [name, word] of Object.entries(words)) {
-      const entry = isReferenceWord(word) ? { signature: name, summary: word.summary, example } : valueEntry(name, word);
+      const entry = isReferenceWord(word) ? { signature: name, summary: word.summary, example: '' } : valueEntry(name, word);
       found[`${entry.signature} ${entry.summary}`] ??= entry;
     }
   }
@@ -337,9 +337,9 @@ function tableText(words: readonly WordEntry[]): string {
   return [head, ...rows].join('\n');
 }
 
-/** The example only gives the word a literal value, as in `mttr: 2h`, or compares it with one. */
+/** There is no example, or it only gives the word a literal value, as in `mttr: 2h`, or compares it with one. */
 function isObvious({ example }: WordEntry): boolean {
-  return /^(\w+: [\w.%/]+|requires \w+ \w+( [<>=]+ [\w.%/]+)?|\w+\([\d., ]+\) == \d+)$/.test(example);
+  return example === '' || /^(\w+: [\w.%/]+|requires \w+ \w+( [<>=]+ [\w.%/]+)?|\w+\([\d., ]+\) == \d+)$/.test(example);
 }
 
 /** A bar would end the cell, even in code. */
