@@ -7,7 +7,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { nodeLibrary } from '../src/language/frontend/node-library.ts';
-import { audit } from '../src/platforms/audit/audit.ts';
+import { audit } from '../src/tools/audit/audit.ts';
 import { report } from './report.ts';
 
 interface Labelled {

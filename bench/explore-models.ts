@@ -2,7 +2,7 @@
 // with symmetric nodes, a search with only the reductions that 5fc7739b had.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { explore } from '../src/execution/explorer/explore.ts';
+import { explore } from '../src/tools/explorer/explore.ts';
 import { ringElection, twoPhaseCommit } from '../test/execution/explorer/known-models.ts';
 import { prepare } from './dsys.ts';
 import { cpuTimeOf, ewd840InPromela, ewd998InPromela, hasSpin, ringInPromela, spin } from './promela.ts';

@@ -3,9 +3,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { explore } from '../src/execution/explorer/explore.ts';
-import { BreadthFirstSearch } from '../src/execution/explorer/search/bfs.ts';
-import { setUp } from '../src/execution/explorer/search/setup.ts';
+import { explore } from '../src/tools/explorer/explore.ts';
+import { BreadthFirstSearch } from '../src/tools/explorer/search/bfs.ts';
+import { setUp } from '../src/tools/explorer/search/setup.ts';
 import { plainSearch } from '../test/execution/explorer/plain-search.ts';
 import { prepare } from './dsys.ts';
 import { explorePaxos, paxos, proposals } from './paxos.ts';

@@ -2,9 +2,9 @@
 // Also the time of the hunts that reach a second leader of `EtcdRaft` and a view change of `Pbft`.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { explore } from '../src/execution/explorer/explore.ts';
-import { statesOf } from '../src/execution/explorer/hunt/middle.ts';
 import type { Exploration } from '../src/language/model/exploration.ts';
+import { explore } from '../src/tools/explorer/explore.ts';
+import { statesOf } from '../src/tools/explorer/hunt/middle.ts';
 import { leaderChanges } from '../test/execution/explorer/known-models.ts';
 import { type Prepared, prepare } from './dsys.ts';
 import { goalOf } from './released-explorer.ts';

@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { externalProgram } from '../src/execution/programs/external-program.ts';
-import { readProgram } from '../src/execution/programs/read-program.ts';
+import { externalProgram } from '../src/tools/programs/external-program.ts';
+import { readProgram } from '../src/tools/programs/read-program.ts';
 import { type Prepared, prepare, simulate } from './dsys.ts';
 import { percentile, report } from './report.ts';
 

@@ -4,10 +4,10 @@
 import { readFileSync } from 'node:fs';
 import { nodeLibrary } from '../src/language/frontend/node-library.ts';
 import { Workspace } from '../src/language/frontend/workspace.ts';
-import { auditModel } from '../src/pipeline/sources/compare.ts';
-import { SourceInventory } from '../src/pipeline/sources/inventory.ts';
-import { audit } from '../src/platforms/audit/audit.ts';
-import { hclParser } from '../src/platforms/audit/terraform/hcl/parser.ts';
+import { audit } from '../src/tools/audit/audit.ts';
+import { auditModel } from '../src/tools/audit/sources/compare.ts';
+import { SourceInventory } from '../src/tools/audit/sources/inventory.ts';
+import { hclParser } from '../src/tools/audit/terraform/hcl/parser.ts';
 import { report } from './report.ts';
 
 const library = nodeLibrary(import.meta.url);

@@ -183,7 +183,7 @@ function writeOptionalScript(name, script, folders) {
 /** The HCL parser has files of its own, which only commands that meet Terraform's source load. */
 async function buildHclParser() {
   const grammar = 'node_modules/@tree-sitter-grammars/tree-sitter-hcl';
-  await bundle('src/platforms/audit/terraform/hcl/parser.ts', 'shared/hcl.cjs', {
+  await bundle('src/tools/audit/terraform/hcl/parser.ts', 'shared/hcl.cjs', {
     ...forNode,
     // tree-sitter declares its own `require`, from a dynamic import.
     supported: {},
@@ -209,7 +209,7 @@ const shared = await buildShared();
 writeEntryPoints(shared);
 await Promise.all([
   bundle('src/apps/start/start.ts', 'shared/start.cjs', forNode),
-  bundle('src/execution/programs/wasi/thread.ts', 'worker/wasi.cjs', forNode),
+  bundle('src/tools/programs/wasi/thread.ts', 'worker/wasi.cjs', forNode),
   bundle('src/apps/api/index.ts', 'api/index.cjs', forNode),
   bundle('src/apps/extension/main.ts', 'extension/extension.cjs', { ...forNode, external: ['vscode'] }),
   bundle('src/apps/panel/main.ts', 'panel/panel.js', forBrowser),

@@ -41,13 +41,13 @@ const otherText: Exceptions = {
   'analysis/checks/lint/index-out-of-range.ts': [1, 'source text'],
   'pipeline/repair/write-edits.ts': [1, 'source text'],
   'apps/panel/editor.ts': [1, 'an error of the browser'],
-  'output/report/proof-text.ts': [1, 'source text'],
+  'tools/prover/report/proof-text.ts': [1, 'source text'],
   'output/report/finding-text.ts': [1, 'an edit'],
   'output/report/trace-text.ts': [1, 'a value'],
-  'pipeline/diff/audits.ts': [1, 'the text of a manifest'],
-  'pipeline/diff/edited-files.ts': [1, 'the text of a template'],
-  'pipeline/diff/resource-settings.ts': [1, 'a value'],
-  'pipeline/suggest-lemmas.ts': [1, 'source text'],
+  'tools/audit/diff/audits.ts': [1, 'the text of a manifest'],
+  'tools/audit/diff/edited-files.ts': [1, 'the text of a template'],
+  'tools/audit/diff/resource-settings.ts': [1, 'a value'],
+  'tools/prover/pipeline/suggest-lemmas.ts': [1, 'source text'],
 };
 
 function searchesIn(file: string, text = readFileSync(new URL(file, root), 'utf8')): number {

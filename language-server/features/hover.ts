@@ -14,6 +14,7 @@ import { type DetailsParams, lensCommands, showDetailsCommand } from '../../src/
 import { describeQuorum } from '../../src/output/editor-api/quorum-words.ts';
 import { cardsMarkdown } from '../../src/output/report/analysis-markdown.ts';
 import { markdownFence, markdownText } from '../../src/output/report/markdown.ts';
+import { describeProof } from '../../src/tools/prover/editor/proofs.ts';
 import { wordAt } from '../completion/context.ts';
 import { toRange, touches } from '../host/convert.ts';
 import { limits } from '../host/limits.ts';
@@ -23,7 +24,6 @@ import type { BackgroundAnalysis } from '../state/background-analysis.ts';
 import { changeHover } from './changes.ts';
 import { hoverHarms } from './harm-hover.ts';
 import { keywordAt } from './keyword-hover.ts';
-import { describeProof } from './proofs.ts';
 import { summaryAt } from './summaries.ts';
 
 const detailsPatienceMs = 30_000;

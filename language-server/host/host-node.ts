@@ -24,7 +24,7 @@ export const host: Host = {
   prover: new URL('../worker/prover.cjs', import.meta.url),
 
   readProgram: async (name, path) => {
-    const { readProgram, UnusableProgram } = await import('../../src/execution/programs/read-program.ts');
+    const { readProgram, UnusableProgram } = await import('../../src/tools/programs/read-program.ts');
     try {
       return readProgram(name, path);
     } catch (error) {
@@ -54,7 +54,7 @@ export const host: Host = {
   },
 
   terraformFolders: async (folder) => {
-    const { bundledHclParser, diskAccess, foldersWithin } = await import('../../src/platforms/audit/terraform/source/node-folders.ts');
+    const { bundledHclParser, diskAccess, foldersWithin } = await import('../../src/tools/audit/terraform/source/node-folders.ts');
     const read = (path: string): string | undefined => {
       const text = host.readText(pathToFileURL(path).href);
       return typeof text === 'string' ? text.replace(/\r\n?/g, '\n') : undefined;

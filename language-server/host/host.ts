@@ -1,8 +1,8 @@
 import type { Connection, ConnectionOptions } from 'vscode-languageserver';
-import type { UserProgram } from '../../src/execution/programs/user-program.ts';
+import type { UserProgram } from '../../src/execution/simulator/user-program.ts';
 import type { Library } from '../../src/language/frontend/library.ts';
 import type { Pages } from '../../src/language/frontend/pages.ts';
-import type { TerraformFolders } from '../../src/platforms/audit/terraform/source/folders.ts';
+import type { TerraformFolders } from '../../src/tools/audit/terraform/source/folders.ts';
 
 /**
  * The platform services that the server needs. `host-node.ts` and `host-web.ts` implement them for Node and for

@@ -11,6 +11,7 @@ import {
   type Position,
   type Range,
 } from 'vscode-languageserver';
+import { proofLenses } from '../../src/tools/prover/editor/proofs.ts';
 import { completion } from '../completion/completion.ts';
 import { incomingCalls, outgoingCalls, prepareCallHierarchy } from '../features/call-hierarchy.ts';
 import { codeActions, findFixesAt, fixesPatienceMs, lacksFix, mergeEqual, riskActions } from '../features/code-actions.ts';
@@ -20,7 +21,6 @@ import { foldingRanges } from '../features/folding.ts';
 import { formatting } from '../features/formatting.ts';
 import { hover } from '../features/hover.ts';
 import { inlayHints } from '../features/inlay-hints.ts';
-import { proofLenses } from '../features/proofs.ts';
 import { QuorumFixes } from '../features/quorum-fixes.ts';
 import { references } from '../features/references.ts';
 import { prepareRename, rename } from '../features/rename.ts';

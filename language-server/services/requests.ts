@@ -29,9 +29,9 @@ import {
   type TopologyParams,
 } from '../../src/output/editor-api/messages.ts';
 import type { ProveParams } from '../../src/output/editor-api/proof-view.ts';
+import { prove } from '../../src/tools/prover/editor/proofs.ts';
 import { checkWorkspace } from '../features/check-workspace.ts';
 import { details } from '../features/hover.ts';
-import { prove } from '../features/proofs.ts';
 import { selectionRange } from '../features/selection-ranges.ts';
 import { SystemViews, topologyWithCard } from '../features/topology.ts';
 import { addLines, runWithLines } from '../runs/added-lines.ts';

@@ -6,17 +6,17 @@ import type { ServiceSummary } from '../analysis/views/summary/service-summary.t
 import type { Finding, Severities } from '../base/finding.ts';
 import type { UnusedValues } from '../base/ignored-value.ts';
 import type { Caveat } from '../base/statement.ts';
-import type { SavedProgress } from '../execution/checkpoint/saved-exploration.ts';
-import type { ResumeRefusal } from '../execution/explorer/search/checkpoint.ts';
-import type { UserProgram } from '../execution/programs/user-program.ts';
 import { defaultSimulatorLimits } from '../execution/simulator/limits.ts';
 import type { LoadSearchReport, ScenarioResult } from '../execution/simulator/result.ts';
 import type { TraceMode } from '../execution/simulator/scenario.ts';
 import type { ShrinkOptions } from '../execution/simulator/shrink/shrink-result.ts';
+import type { UserProgram } from '../execution/simulator/user-program.ts';
 import type { Schedule } from '../language/model/builtins/schedules.ts';
 import type { System } from '../language/model/system.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
 import type { Value } from '../language/model/values.ts';
+import type { SavedProgress } from '../tools/explorer/checkpoint/saved-exploration.ts';
+import type { ResumeRefusal } from '../tools/explorer/search/checkpoint.ts';
 
 /**
  * The interface between the core and its front ends, which only read text and show results:

@@ -1,1 +1,1 @@
-export type { DescribedStep, StepThroughView } from '../execution/explorer/output/step-view.ts';
+export type { DescribedStep, StepThroughView } from '../tools/explorer/output/step-view.ts';

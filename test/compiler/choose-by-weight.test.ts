@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { compileDeployment } from '../../src/compiler/compile.ts';
-import { explore } from '../../src/execution/explorer/explore.ts';
+import { explore } from '../../src/tools/explorer/explore.ts';
 import { systemOf } from '../support/compile-text.ts';
 import { runScenarioOf } from '../support/one-system.ts';
 

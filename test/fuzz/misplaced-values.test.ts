@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readCalls } from '../../src/execution/recorded/read.ts';
+import { readCalls } from '../../src/tools/recorded/read.ts';
 import { audited, captured } from '../platforms/audit/audited.ts';
 
 const plan = captured('aws-plan.txt');

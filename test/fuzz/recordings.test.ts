@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { RecordingError } from '../../src/execution/recorded/calls.ts';
-import { judge } from '../../src/execution/recorded/judge.ts';
-import { readCalls } from '../../src/execution/recorded/read.ts';
-import { checkLog } from '../../src/execution/recorded/trace/check-log.ts';
-import { readLog } from '../../src/execution/recorded/trace/log.ts';
 import { nodeLibrary } from '../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import { type Criterion, criteria } from '../../src/language/model/builtins/criteria.ts';
+import { RecordingError } from '../../src/tools/recorded/calls.ts';
+import { judge } from '../../src/tools/recorded/judge.ts';
+import { readCalls } from '../../src/tools/recorded/read.ts';
+import { checkLog } from '../../src/tools/recorded/trace/check-log.ts';
+import { readLog } from '../../src/tools/recorded/trace/log.ts';
 import { systemOf } from '../support/compile-text.ts';
 import { fuzz, mutatedFiles, resultOrError } from '../support/mutations.ts';
 import { tries } from '../support/tries.ts';

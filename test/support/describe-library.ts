@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { risksOf } from '../../src/analysis/views/summary/risks.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
-import { runExplorations } from '../../src/pipeline/explore.ts';
+import { runExplorations } from '../../src/tools/explorer/workers/explore.ts';
 import { silentRoles } from './borders.ts';
 import { checkedFile, library, libraryEntries } from './library.ts';
 import { expectedPage, writtenPage } from './library-page.ts';

@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Span } from '../../src/base/source.ts';
 import { compileDeployment } from '../../src/compiler/compile.ts';
-import { explore } from '../../src/execution/explorer/explore.ts';
-import { claimOf } from '../../src/execution/explorer/output/result.ts';
 import type { Property, ProtocolCode } from '../../src/language/model/code.ts';
 import type { ScenarioCode } from '../../src/language/model/system-code.ts';
 import { markdownCell, markdownText } from '../../src/output/report/markdown.ts';
 import { wrapped } from '../../src/output/report/wrap.ts';
 import type { CheckedSystem, CheckReport } from '../../src/pipeline/api.ts';
+import { explore } from '../../src/tools/explorer/explore.ts';
+import { claimOf } from '../../src/tools/explorer/output/result.ts';
 import { type LibraryEntry, libraryEntries, libraryFile } from './library.ts';
 import { showsLibraryFile } from './products.ts';
 

@@ -1,6 +1,5 @@
 import { shellWord } from '../../base/shell-word.ts';
 import { counted } from '../../base/units.ts';
-import type { SavedProgress } from '../../execution/checkpoint/saved-exploration.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import type { Schedule } from '../../language/model/builtins/schedules.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
@@ -11,6 +10,7 @@ import { foundBreak, isMeasurement, isSearchable, listSearchSchedules, searchRun
 import type { CampaignHooks } from '../../pipeline/workers/campaign-task.ts';
 import { defaultWorkers, SimulationPool } from '../../pipeline/workers/pool.ts';
 import type { RemoteWorkers } from '../../pipeline/workers/remote-workers.ts';
+import type { SavedProgress } from '../../tools/explorer/checkpoint/saved-exploration.ts';
 import { installed } from './installation.ts';
 import type { Monitor } from './monitor.ts';
 import { progressText } from './progress-text.ts';

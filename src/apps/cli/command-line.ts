@@ -1,9 +1,10 @@
 import { Argument, Command, Option } from 'commander';
 import { levelNames } from '../../execution/history/transactions/model.ts';
-import { defaultSteps } from '../../execution/prover/result.ts';
 import { type Criterion, criteria } from '../../language/model/builtins/criteria.ts';
 import { type ExportFormat, exportFormats, type GraphFormat } from '../../output/report/exports/formats.ts';
 import { thorough } from '../../pipeline/api.ts';
+import { auditCommand, withRepository } from '../../tools/audit/cli/repository/options.ts';
+import { defaultSteps } from '../../tools/prover/result.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { toolVersion } from '../api/installation.ts';
 import { maxSeed } from '../api/max-seed.ts';
@@ -35,7 +36,6 @@ import {
   type Watched,
   type WorkerOptions,
 } from './options.ts';
-import { auditCommand, withRepository } from './repository/options.ts';
 import {
   collect,
   coloured,
@@ -181,7 +181,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
     )
       .addHelpText('after', '\nExample: dsys explore bank.dsys TwoProposals')
       .action(async (file: string, name: string | undefined, options: ExploreOptions) =>
-        (await import('./commands/explore.ts')).explore(terminal, file, name, options),
+        (await import('../../tools/explorer/cli/explore.ts')).explore(terminal, file, name, options),
       );
   },
 
@@ -195,7 +195,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
       .addOption(new Option('--format <format>', 'format of the output').choices(['text', 'json']).default('text'))
       .addHelpText('after', '\nExample: dsys prove vote.dsys')
       .action(async (file: string, name: string | undefined, options: ProveOptions) =>
-        (await import('./commands/prove.ts')).prove(terminal, file, name, options),
+        (await import('../../tools/prover/cli/prove.ts')).prove(terminal, file, name, options),
       );
   },
 
@@ -384,7 +384,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
 
   audit(command, terminal) {
     auditCommand(reported(command, [...documentFormats, 'html'])).action(async (paths: string[], options: AuditOptions) =>
-      (await import('./commands/audit.ts')).audit(terminal, paths, options),
+      (await import('../../tools/audit/cli/audit.ts')).audit(terminal, paths, options),
     );
   },
 
@@ -417,7 +417,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
       ),
     ).action(async (spec: string, histories: string[], options: JudgeOptions) => {
       const criterion = command.getOptionValueSource('criterion') === 'default' ? undefined : options.criterion;
-      await (await import('./commands/judge.ts')).judge(terminal, spec, histories, { ...options, criterion });
+      await (await import('../../tools/recorded/cli/judge.ts')).judge(terminal, spec, histories, { ...options, criterion });
     });
   },
 
@@ -432,7 +432,7 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
         .option('--strict', 'fail on anything not checked')
         .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text')),
     ).action(async (spec: string, logs: string[], options: TraceOptions) =>
-      (await import('./commands/trace.ts')).trace(terminal, spec, logs, options),
+      (await import('../../tools/recorded/cli/trace.ts')).trace(terminal, spec, logs, options),
     );
   },
 

@@ -12,7 +12,7 @@ import { configuredPaths } from '../api/configuration.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { collectFiles } from '../api/files.ts';
 import { compilePythonPattern } from './python-pattern.ts';
-import { listTracked } from './repository/tracked-files.ts';
+import { listTracked } from './tracked-files.ts';
 
 const configName = '.pre-commit-config.yaml';
 

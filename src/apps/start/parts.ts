@@ -11,7 +11,7 @@ export const parts: Readonly<Record<'cli' | 'server' | 'worker' | 'analysis' | '
   server: () => import('../../../language-server/main.ts'),
   web: () => import('../../../language-server/web.ts'),
   worker: () => import('../../pipeline/workers/worker.ts'),
-  prover: () => import('../../pipeline/workers/prover-worker.ts'),
+  prover: () => import('../../tools/prover/workers/prover-worker.ts'),
   analysis: () => import('../../pipeline/workers/analysis-worker.ts'),
 };
 

@@ -1,7 +1,7 @@
 import type { Host, Payload, Program } from '../../compiler/program.ts';
 import type { Kernel } from './kernel.ts';
 
-/** The deployment of an `external protocol`, whose nodes run the user's own code (`src/execution/programs`). */
+/** The deployment of an `external protocol`, whose nodes run the user's own code (`src/tools/programs`). */
 export interface ForeignProgram extends Program {
   /** Whether the user has named no program, so that stored runs can be judged but not repeated. */
   readonly isMissing: boolean;

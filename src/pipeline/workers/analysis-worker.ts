@@ -4,16 +4,16 @@ import type { Fix, Severities } from '../../base/finding.ts';
 import type { UnusedValues } from '../../base/ignored-value.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { Value } from '../../language/model/values.ts';
+import { exploredCard } from '../../tools/explorer/workers/explored-card.ts';
+import { stepViewOf } from '../../tools/explorer/workers/step-through.ts';
 import type { CheckedSystem, CheckReport, DeploymentCard, GrowingCard } from '../api.ts';
 import { deploymentCards } from '../cards.ts';
 import { type CheckOptions, checkSystem, rememberOneAnalysis } from '../check.ts';
 import { type DesignAnswer, designFor, quorumFix } from '../design.ts';
 import { openLazily, type WorkspaceSnapshot } from '../edited-copies.ts';
-import { exploredCard } from '../explored-card.ts';
 import { type MappedOverview, mappedOverviewOfCode } from '../mapped-overview.ts';
 import { advisedOverview, type SystemOverview } from '../overview.ts';
 import { overviewsOf, type ServiceOverview } from '../services.ts';
-import { stepViewOf } from '../step-through.ts';
 import type { StepThroughView } from '../step-view.ts';
 import { findUnusedValues } from '../unused/unused-values.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { failsStrict } from '../../../src/base/statement.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
-import { runExplorations } from '../../../src/pipeline/explore.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
+import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';
 import { checkedFile } from '../../support/library.ts';
 import { told } from '../../support/told.ts';
 

@@ -4,8 +4,8 @@ import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
-import { runExplorations } from '../../../src/pipeline/explore.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
+import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
 
 /* Specifications that used to pass although part of them was ignored. */

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { catalogue, entryNamed } from '../../../src/platforms/audit/catalogue.ts';
+import { catalogue, entryNamed } from '../../../src/tools/audit/catalogue.ts';
 import { apart, audited, budget, imported, set, together } from '../../platforms/audit/manifests.ts';
 import { casesOf } from '../../support/tries.ts';
 import { check } from './commands.ts';

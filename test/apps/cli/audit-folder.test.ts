@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { AuditInput } from '../../../src/apps/cli/audit-input.ts';
+import { AuditInput } from '../../../src/tools/audit/cli/audit-input.ts';
 
 test('a listing in a folder is reported as skipped, unless it is named or only quoted in a README', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsys-audit-'));

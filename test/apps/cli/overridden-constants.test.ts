@@ -6,10 +6,10 @@ import { afterAll, assert, describe, expect, it } from 'vitest';
 import { Checker } from '../../../src/apps/api/checker.ts';
 import { isSameCode, specificationOf } from '../../../src/apps/cli/campaign-specification.ts';
 import { CampaignTarget, readCampaign } from '../../../src/apps/cli/campaign-target.ts';
-import { checkOrigin, originOf } from '../../../src/apps/cli/exploration-origin.ts';
 import { isSpan } from '../../../src/base/source.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
-import { runExplorations } from '../../../src/pipeline/explore.ts';
+import { checkOrigin, originOf } from '../../../src/tools/explorer/cli/exploration-origin.ts';
+import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';
 import { editCampaign } from '../../support/campaigns.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
 

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { removeSaved } from '../../../src/execution/checkpoint/checkpoint-file.ts';
+import { removeSaved } from '../../../src/tools/explorer/checkpoint/checkpoint-file.ts';
 import { Package } from './dsys.ts';
 
 /* An exploration goes on after a kill, with the result of one that nobody disturbed. */

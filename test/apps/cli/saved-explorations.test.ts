@@ -5,15 +5,10 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, assert, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { Checker } from '../../../src/apps/api/checker.ts';
 import { Stopped, UsageError } from '../../../src/apps/api/exit-code.ts';
-import { checkOrigin, originOf } from '../../../src/apps/cli/exploration-origin.ts';
-import { SavedExploration } from '../../../src/apps/cli/saved-exploration.ts';
-import type { SavedProgress } from '../../../src/execution/checkpoint/saved-exploration.ts';
-import {
-  type StepChange,
-  stepChanges,
-  stepChangesSince,
-  stepSemanticsVersion,
-} from '../../../src/execution/explorer/search/step-semantics.ts';
+import type { SavedProgress } from '../../../src/tools/explorer/checkpoint/saved-exploration.ts';
+import { checkOrigin, originOf } from '../../../src/tools/explorer/cli/exploration-origin.ts';
+import { SavedExploration } from '../../../src/tools/explorer/cli/saved-exploration.ts';
+import { type StepChange, stepChanges, stepChangesSince, stepSemanticsVersion } from '../../../src/tools/explorer/search/step-semantics.ts';
 import { exploredText, OftenSaved, outcomeOf } from '../../execution/explorer/kit.ts';
 import { Package } from './dsys.ts';
 
@@ -69,7 +64,7 @@ describe.each([
   ['5fc7739b-one-worker', 'election.dsys', 'Cluster.Election/1.search'],
   ['5fc7739b-two-workers', 'table.dsys', 'Table.Rolls/0.search'],
 ])('%s', (saved, file, search) => {
-  // If this fails after a change to the explorer, the change needs an entry in src/execution/explorer/search/step-semantics.ts.
+  // If this fails after a change to the explorer, the change needs an entry in src/tools/explorer/search/step-semantics.ts.
   it('resumes after zeros and a new comment with the result of an uninterrupted search, unless a step change affects it', async () => {
     const { system } = wanted(file);
     const [reason] = stepChangesSince(1, system, system.explorations[0] ?? assert.fail());

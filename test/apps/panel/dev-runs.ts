@@ -4,8 +4,8 @@ import { EventKind } from '../../../src/execution/simulator/trace/trace.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { type Origin, protocolVersion, type ToPanel } from '../../../src/output/editor-api/panel-messages.ts';
 import { toViewModel } from '../../../src/output/editor-api/to-view-model.ts';
-import { runExplorations } from '../../../src/pipeline/explore.ts';
-import { stepViewOf } from '../../../src/pipeline/step-through.ts';
+import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';
+import { stepViewOf } from '../../../src/tools/explorer/workers/step-through.ts';
 import { bankRun, faultyRun, madeUpResult, madeUpSystem, span, TraceBuilder } from './made-up-run.ts';
 
 const origin: Origin = { uri: 'file:///bank.dsys', system: 'Bank', scenario: 'LeaderCrash', seed: 17 };

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { sweepSummary } from '../../../src/execution/simulator/summary/sweep.ts';
 import { toViewModel } from '../../../src/output/editor-api/to-view-model.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
-import { runExplorations } from '../../../src/pipeline/explore.ts';
+import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';
 import { checkedFile } from '../../support/library.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { stepChanges } from '../../../src/execution/explorer/search/step-semantics.ts';
+import { stepChanges } from '../../../src/tools/explorer/search/step-semantics.ts';
 import { checkedFile } from '../../support/library.ts';
 import { numbersOf } from '../../support/tries.ts';
 import { clockFaultRuns } from './clock-fault-runs.ts';

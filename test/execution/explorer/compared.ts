@@ -1,7 +1,7 @@
-import { replayOf } from '../../../src/execution/explorer/output/replay.ts';
 import { specificationsFor } from '../../../src/execution/simulator/verdicts/specifications.ts';
 import type { Scenario } from '../../../src/language/model/scenario.ts';
 import type { System } from '../../../src/language/model/system.ts';
+import { replayOf } from '../../../src/tools/explorer/output/replay.ts';
 import { type ExploredText, exploredText } from './kit.ts';
 
 const specifications = new WeakMap<Scenario, ReturnType<typeof specificationsFor>>();

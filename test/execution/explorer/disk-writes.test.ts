@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { stepChanges } from '../../../src/execution/explorer/search/step-semantics.ts';
 import { atomicWriteAssumption, mayTearWrites } from '../../../src/language/model/disk-writes.ts';
+import { stepChanges } from '../../../src/tools/explorer/search/step-semantics.ts';
 import { checkedFile } from '../../support/library.ts';
 import { reportOf } from './kit.ts';
 

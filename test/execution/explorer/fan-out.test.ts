@@ -1,7 +1,7 @@
 import { assert, expect, test } from 'vitest';
-import { excessiveFanOut } from '../../../src/execution/explorer/search/fan-out.ts';
 import { PreparedSystem } from '../../../src/pipeline/prepared-system.ts';
-import { stepViewOf } from '../../../src/pipeline/step-through.ts';
+import { excessiveFanOut } from '../../../src/tools/explorer/search/fan-out.ts';
+import { stepViewOf } from '../../../src/tools/explorer/workers/step-through.ts';
 import { checked, reportOf } from './kit.ts';
 
 const chatter = (nodes: number, send: string, attributes = 'timeouts: 1') => `protocol Chatter {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { resultOf } from '../../../src/execution/explorer/output/result.ts';
+import { resultOf } from '../../../src/tools/explorer/output/result.ts';
 import { exploredText, reportOf } from './kit.ts';
 
 function resultFor(properties: string, lines: string) {

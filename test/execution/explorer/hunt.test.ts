@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../src/base/random.ts';
-import { replayOf } from '../../../src/execution/explorer/output/replay.ts';
 import { notCheckedIn } from '../../../src/execution/simulator/verdicts/not-checked.ts';
 import { searchText } from '../../../src/output/report/exploration-text.ts';
-import { runExplorations } from '../../../src/pipeline/explore.ts';
+import { replayOf } from '../../../src/tools/explorer/output/replay.ts';
+import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';
 import { guideAround } from '../../support/manual.ts';
 import { isSoak, numbersOf } from '../../support/tries.ts';
 import { checked, type ExploredText, exploredText, reportOf } from './kit.ts';

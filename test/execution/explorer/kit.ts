@@ -1,16 +1,16 @@
 import { compileDeployment } from '../../../src/compiler/compile.ts';
-import { CheckpointFile, findSaved } from '../../../src/execution/checkpoint/checkpoint-file.ts';
-import type { SavedProgress } from '../../../src/execution/checkpoint/saved-exploration.ts';
-import { type ExplorationResult, type ExploreOptions, explore } from '../../../src/execution/explorer/explore.ts';
-import { Coverage } from '../../../src/execution/explorer/output/coverage.ts';
-import { stepSemanticsVersion } from '../../../src/execution/explorer/search/step-semantics.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import type { Exploration } from '../../../src/language/model/exploration.ts';
 import type { System } from '../../../src/language/model/system.ts';
 import type { CheckReport, RunReport } from '../../../src/pipeline/api.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
-import { runExplorations } from '../../../src/pipeline/explore.ts';
+import { CheckpointFile, findSaved } from '../../../src/tools/explorer/checkpoint/checkpoint-file.ts';
+import type { SavedProgress } from '../../../src/tools/explorer/checkpoint/saved-exploration.ts';
+import { type ExplorationResult, type ExploreOptions, explore } from '../../../src/tools/explorer/explore.ts';
+import { Coverage } from '../../../src/tools/explorer/output/coverage.ts';
+import { stepSemanticsVersion } from '../../../src/tools/explorer/search/step-semantics.ts';
+import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';
 
 const uri = 'file:///explored.dsys';
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
 
-const folder = new URL('../../../src/execution/explorer/', import.meta.url);
+const folder = new URL('../../../src/tools/explorer/', import.meta.url);
 const read = (file: string) => readFileSync(new URL(file, folder), 'utf8');
 
 /** By file, the explorer's files that it imports, including imports of types. */

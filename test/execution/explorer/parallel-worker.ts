@@ -1,7 +1,7 @@
 import { parentPort } from 'node:worker_threads';
-import type { SavedProgress } from '../../../src/execution/checkpoint/saved-exploration.ts';
-import type { ExploreOptions } from '../../../src/execution/explorer/explore.ts';
 import { Dismissed, type GroupMemory, SharedMemoryCoordinator } from '../../../src/pipeline/workers/exploration/group-memory.ts';
+import type { SavedProgress } from '../../../src/tools/explorer/checkpoint/saved-exploration.ts';
+import type { ExploreOptions } from '../../../src/tools/explorer/explore.ts';
 import { exploredText, OftenSaved, outcomeOf } from './kit.ts';
 
 /* One of the workers that divide a search, then the next one; the first one tells what came of it. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../src/base/random.ts';
-import { replayOf } from '../../../src/execution/explorer/output/replay.ts';
+import { replayOf } from '../../../src/tools/explorer/output/replay.ts';
 import { numbersOf } from '../../support/tries.ts';
 import { exploredText } from './kit.ts';
 import { plainRules, randomRules } from './plain-rules.ts';

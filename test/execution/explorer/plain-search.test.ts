@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../src/base/random.ts';
-import { stepTexts } from '../../../src/execution/explorer/output/steps-text.ts';
+import { stepTexts } from '../../../src/tools/explorer/output/steps-text.ts';
 import { numbersOf } from '../../support/tries.ts';
 import { exploredText } from './kit.ts';
 import { plainSearch } from './plain-search.ts';

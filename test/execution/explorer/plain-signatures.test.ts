@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Random } from '../../../src/base/random.ts';
 import type { Instance, Payload, Program } from '../../../src/compiler/program.ts';
 import { Signed } from '../../../src/compiler/runtime/values.ts';
-import { replayOf } from '../../../src/execution/explorer/output/replay.ts';
+import { replayOf } from '../../../src/tools/explorer/output/replay.ts';
 import { numbersOf } from '../../support/tries.ts';
 import { exploredText } from './kit.ts';
 import { PlainHost } from './plain-search.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { runExplorations } from '../../../src/pipeline/explore.ts';
+import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';
 import { checked, exploredText, reportOf } from './kit.ts';
 
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');

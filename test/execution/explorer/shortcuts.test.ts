@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { Random } from '../../../src/base/random.ts';
-import { missesPerTrial, ViewMemo } from '../../../src/execution/explorer/properties/view-memo.ts';
-import { Shortcuts } from '../../../src/execution/explorer/transitions/shortcuts.ts';
+import { missesPerTrial, ViewMemo } from '../../../src/tools/explorer/properties/view-memo.ts';
+import { Shortcuts } from '../../../src/tools/explorer/transitions/shortcuts.ts';
 import { numbersOf } from '../../support/tries.ts';
 import { exploredText, outcomeOf } from './kit.ts';
 

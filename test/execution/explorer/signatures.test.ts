@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { compileDeployment } from '../../../src/compiler/compile.ts';
-import { unsupportedFeatures } from '../../../src/execution/explorer/environment/unsupported.ts';
 import { runOnce } from '../../../src/execution/simulator/run-once.ts';
+import { unsupportedFeatures } from '../../../src/tools/explorer/environment/unsupported.ts';
 import { checked, exploredText, reportOf } from './kit.ts';
 
 /** The properties that break when the fix of the first finding is applied and its scenario is simulated. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { Random } from '../../../src/base/random.ts';
-import { AscendingColumn } from '../../../src/execution/explorer/states/columns.ts';
-import { PackedState } from '../../../src/execution/explorer/states/packed-state.ts';
-import { PairInterner } from '../../../src/execution/explorer/states/pair-interner.ts';
-import { StateSet } from '../../../src/execution/explorer/states/state-set.ts';
+import { AscendingColumn } from '../../../src/tools/explorer/states/columns.ts';
+import { PackedState } from '../../../src/tools/explorer/states/packed-state.ts';
+import { PairInterner } from '../../../src/tools/explorer/states/pair-interner.ts';
+import { StateSet } from '../../../src/tools/explorer/states/state-set.ts';
 import { seedFrom } from '../../support/tries.ts';
 
 const numbersBelow = (stream: string) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { stepChanges } from '../../../src/execution/explorer/search/step-semantics.ts';
+import { stepChanges } from '../../../src/tools/explorer/search/step-semantics.ts';
 import { checkedFile } from '../../support/library.ts';
 
 const { affects } = stepChanges.find(({ reason }) => reason.includes('from left to right'))!;

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../src/base/random.ts';
-import type { StepThroughView } from '../../../src/execution/explorer/output/step-view.ts';
 import { EventKind } from '../../../src/execution/simulator/trace/trace.ts';
 import type { SystemCode } from '../../../src/language/model/system-code.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
-import { runExplorations } from '../../../src/pipeline/explore.ts';
-import { stepViewOf } from '../../../src/pipeline/step-through.ts';
+import type { StepThroughView } from '../../../src/tools/explorer/output/step-view.ts';
+import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';
+import { stepViewOf } from '../../../src/tools/explorer/workers/step-through.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
 import { seedFrom } from '../../support/tries.ts';
 import { checked, twoLeaders } from './kit.ts';

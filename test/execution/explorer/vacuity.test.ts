@@ -1,8 +1,8 @@
 /** What the result of an exploration says that it left out. */
 import { describe, expect, test } from 'vitest';
 import { quotedBy } from '../../../src/analysis/views/summary/accepted-gaps.ts';
-import { resultOf } from '../../../src/execution/explorer/output/result.ts';
 import { notCheckedIn, resultOfVerdict } from '../../../src/execution/simulator/verdicts/not-checked.ts';
+import { resultOf } from '../../../src/tools/explorer/output/result.ts';
 import { exploredText, reportOf } from './kit.ts';
 
 const outcome = (text: string) => reportOf(text).results[0]!;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Disk } from '../../../src/execution/programs/disk.ts';
-import { OpenFiles } from '../../../src/execution/programs/open-files.ts';
+import { Disk } from '../../../src/tools/programs/disk.ts';
+import { OpenFiles } from '../../../src/tools/programs/open-files.ts';
 import { casesOf, seedFrom } from '../../support/tries.ts';
 
 const pickFrom = (draws: Iterator<number>) => (count: number) => draws.next().value % count;

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { services } from '../../../src/execution/programs/services.ts';
-import { gridOf } from '../../../src/execution/programs/wire.ts';
 import { EventKind } from '../../../src/execution/simulator/trace/trace.ts';
+import { services } from '../../../src/tools/programs/services.ts';
+import { gridOf } from '../../../src/tools/programs/wire.ts';
 import { checkedFile } from '../../support/library.ts';
 import { casesOf, seedFrom } from '../../support/tries.ts';
 import { nodeWith, simulate, systemWith } from './support.ts';

@@ -1,8 +1,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { readProgram } from '../../../src/execution/programs/read-program.ts';
 import { EventKind } from '../../../src/execution/simulator/trace/trace.ts';
 import { defaultLimits, type RunRequest } from '../../../src/pipeline/api.ts';
+import { readProgram } from '../../../src/tools/programs/read-program.ts';
 import { folderWith } from '../../apps/cli/dsys.ts';
 import { checkedFile } from '../../support/library.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';

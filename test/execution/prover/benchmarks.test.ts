@@ -1,8 +1,8 @@
 /** `--suggest` completes standard benchmarks and proofs of the library whose lemmas have been removed. docs/guides/proving.md has Raft. */
 import { expect, test } from 'vitest';
-import { defaultSteps } from '../../../src/execution/prover/result.ts';
 import { libraryUri } from '../../../src/language/frontend/library.ts';
-import { suggestLemmas } from '../../../src/pipeline/suggest-lemmas.ts';
+import { suggestLemmas } from '../../../src/tools/prover/pipeline/suggest-lemmas.ts';
+import { defaultSteps } from '../../../src/tools/prover/result.ts';
 import { benchmark, lemmasFor, library, proved, uri } from './support.ts';
 import { z3 } from './z3.ts';
 

@@ -1,15 +1,15 @@
-import { escaped, integer, or, same } from '../../../src/execution/prover/formula.ts';
-import { RandomWalk, type WalkMessage, type WalkStep } from '../../../src/execution/prover/random-walk.ts';
-import { Queries } from '../../../src/execution/prover/solver.ts';
-import { messageType } from '../../../src/execution/prover/statements.ts';
-import { type Step, TransitionSystem } from '../../../src/execution/prover/transition-system.ts';
-import { type ListValue, type MapValue, optional, type Symbolic, scalar, setOf, termOf } from '../../../src/execution/prover/values.ts';
 import { expand } from '../../../src/language/model/expand/expand.ts';
 import type { LemmasCode } from '../../../src/language/model/lemmas.ts';
 import type { System } from '../../../src/language/model/system.ts';
 import type { SystemCode } from '../../../src/language/model/system-code.ts';
 import { triggerName } from '../../../src/language/model/trigger-names.ts';
 import type { Type } from '../../../src/language/model/types.ts';
+import { escaped, integer, or, same } from '../../../src/tools/prover/formula.ts';
+import { RandomWalk, type WalkMessage, type WalkStep } from '../../../src/tools/prover/random-walk.ts';
+import { Queries } from '../../../src/tools/prover/solver.ts';
+import { messageType } from '../../../src/tools/prover/statements.ts';
+import { type Step, TransitionSystem } from '../../../src/tools/prover/transition-system.ts';
+import { type ListValue, type MapValue, optional, type Symbolic, scalar, setOf, termOf } from '../../../src/tools/prover/values.ts';
 import { checked } from './support.ts';
 import { z3 } from './z3.ts';
 

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { CodeLens, CompletionItem, DocumentSymbol, WorkspaceEdit } from 'vscode-languageserver-protocol';
-import { describeProof } from '../../../language-server/features/proofs.ts';
 import { libraryUri } from '../../../src/language/frontend/library.ts';
 import type { ProofView } from '../../../src/output/editor-api/proof-view.ts';
 import type { CheckedSystem } from '../../../src/pipeline/api.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
-import { provedOf } from '../../../src/pipeline/proved.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
+import { describeProof } from '../../../src/tools/prover/editor/proofs.ts';
+import { provedOf } from '../../../src/tools/prover/pipeline/proved.ts';
 import { LspClient } from '../../support/lsp-client.ts';
 import { election, electionLemmas, uri, workspaceOf } from './support.ts';
 

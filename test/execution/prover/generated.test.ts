@@ -1,10 +1,10 @@
 /** Compares the compiler, the prover and the explorer on generated code. The prover's guards are off, so that they hide nothing. */
 import { expect, test } from 'vitest';
-import { Untranslatable } from '../../../src/execution/prover/frame.ts';
-import { RandomWalk } from '../../../src/execution/prover/random-walk.ts';
 import { expand } from '../../../src/language/model/expand/expand.ts';
 import type { System } from '../../../src/language/model/system.ts';
 import type { SystemCode } from '../../../src/language/model/system-code.ts';
+import { Untranslatable } from '../../../src/tools/prover/frame.ts';
+import { RandomWalk } from '../../../src/tools/prover/random-walk.ts';
 import { numbersOf } from '../../support/tries.ts';
 import { exploredText } from '../explorer/kit.ts';
 import { compare } from './comparison.ts';

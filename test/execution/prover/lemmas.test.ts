@@ -1,10 +1,10 @@
 /** Lemmas in the language, the simulator and the explorer. None of this needs Z3. */
 import { describe, expect, it } from 'vitest';
-import { RandomWalk } from '../../../src/execution/prover/random-walk.ts';
 import { expand } from '../../../src/language/model/expand/expand.ts';
 import type { System } from '../../../src/language/model/system.ts';
 import type { SystemCode } from '../../../src/language/model/system-code.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
+import { RandomWalk } from '../../../src/tools/prover/random-walk.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
 import { seedsOf } from '../../support/tries.ts';
 import { checked, deployments, election, electionLemmas, errorsOf, lemmasFor, systemFor } from './support.ts';

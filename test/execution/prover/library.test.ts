@@ -1,12 +1,12 @@
 /** Repeats the library's proofs. UPDATE=1 rewrites their record. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { Induction, prove } from '../../../src/execution/prover/prove.ts';
-import { lemmasHash, protocolHash, type RecordedProof, recordOf } from '../../../src/execution/prover/record.ts';
-import { defaultSteps } from '../../../src/execution/prover/result.ts';
-import { TransitionSystem } from '../../../src/execution/prover/transition-system.ts';
 import { libraryPath } from '../../../src/language/frontend/library.ts';
 import type { LemmasCode } from '../../../src/language/model/lemmas.ts';
+import { Induction, prove } from '../../../src/tools/prover/prove.ts';
+import { lemmasHash, protocolHash, type RecordedProof, recordOf } from '../../../src/tools/prover/record.ts';
+import { defaultSteps } from '../../../src/tools/prover/result.ts';
+import { TransitionSystem } from '../../../src/tools/prover/transition-system.ts';
 import { guideAround } from '../../support/manual.ts';
 import { plantedBugs } from '../../support/planted.ts';
 import { checked, deployments, lemmasFor, library, libraryProofs } from './support.ts';
@@ -34,7 +34,7 @@ it.each(blocks.map((lemmas) => [lemmas.protocol.name, lemmas] as const))('%s is 
   expect(record()).toContainEqual(entry);
 });
 
-it('no recorded proof is stale; src/execution/prover/README.md says how to renew one', () => {
+it('no recorded proof is stale; src/tools/prover/README.md says how to renew one', () => {
   const current = blocks.map((lemmas) => [lemmas.protocol.name, protocolHash(lemmas.protocol), lemmasHash(lemmas)]);
   expect(record().map((each) => [each.protocol, each.protocolHash, each.lemmasHash])).toEqual(current.sort());
   expect(Object.keys(deployments).sort()).toEqual(record().map(({ protocol }) => protocol));

@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { proofHeadline } from '../../../src/output/report/proof-text.ts';
-import { z3Version } from '../../../src/pipeline/workers/z3.ts';
+import { proofHeadline } from '../../../src/tools/prover/report/proof-text.ts';
+import { z3Version } from '../../../src/tools/prover/workers/z3.ts';
 import { folderWith, Package } from '../../apps/cli/dsys.ts';
 import { replayTutorial } from '../../support/tutorial.ts';
 import { election, electionLemmas, proved } from './support.ts';

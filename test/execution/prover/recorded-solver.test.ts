@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { prove } from '../../../src/execution/prover/prove.ts';
+import { prove } from '../../../src/tools/prover/prove.ts';
 import { type Answers, type Mode, RecordedSolver } from './recorded-solver.ts';
 import { checked, election, electionLemmas } from './support.ts';
 import { realZ3 } from './z3.ts';

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Solver } from '../../../src/execution/prover/solver.ts';
+import type { Solver } from '../../../src/tools/prover/solver.ts';
 
 /** The solver's output, by the hash of its setup and of all commands since the last reset. */
 export type Answers = Map<string, string>;

@@ -1,9 +1,9 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { Induction } from '../../../src/execution/prover/prove.ts';
-import { defaultSteps } from '../../../src/execution/prover/result.ts';
-import { testByRuns } from '../../../src/execution/prover/test-runs.ts';
-import { TransitionSystem } from '../../../src/execution/prover/transition-system.ts';
 import type { LemmasCode } from '../../../src/language/model/lemmas.ts';
+import { Induction } from '../../../src/tools/prover/prove.ts';
+import { defaultSteps } from '../../../src/tools/prover/result.ts';
+import { testByRuns } from '../../../src/tools/prover/test-runs.ts';
+import { TransitionSystem } from '../../../src/tools/prover/transition-system.ts';
 import { checked as checkedSystem } from '../explorer/kit.ts';
 import { benchmark, checked, election, electionLemmas, errorsOf, proved } from './support.ts';
 import { z3 } from './z3.ts';

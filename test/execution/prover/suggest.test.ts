@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { defaultSteps } from '../../../src/execution/prover/result.ts';
-import { suggestLemmas } from '../../../src/pipeline/suggest-lemmas.ts';
+import { suggestLemmas } from '../../../src/tools/prover/pipeline/suggest-lemmas.ts';
+import { defaultSteps } from '../../../src/tools/prover/result.ts';
 import { election, uri } from './support.ts';
 import { z3 } from './z3.ts';
 

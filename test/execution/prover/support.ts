@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { type ProveOptions, prove } from '../../../src/execution/prover/prove.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import type { LemmasCode } from '../../../src/language/model/lemmas.ts';
+import { type ProveOptions, prove } from '../../../src/tools/prover/prove.ts';
 import { z3 } from './z3.ts';
 
 export const uri = 'file:///proof.dsys';

@@ -3,10 +3,10 @@
  * the formulas contradict them. To show that it would notice, they also ask about each step with its effects left out.
  */
 import { describe, expect, it } from 'vitest';
-import { not } from '../../../src/execution/prover/formula.ts';
-import { Untranslatable } from '../../../src/execution/prover/frame.ts';
-import { TransitionSystem } from '../../../src/execution/prover/transition-system.ts';
 import type { LemmasCode } from '../../../src/language/model/lemmas.ts';
+import { not } from '../../../src/tools/prover/formula.ts';
+import { Untranslatable } from '../../../src/tools/prover/frame.ts';
+import { TransitionSystem } from '../../../src/tools/prover/transition-system.ts';
 import { compare } from './comparison.ts';
 import { checked, deployments, lemmasFor, library, systemFor } from './support.ts';
 import { z3 } from './z3.ts';

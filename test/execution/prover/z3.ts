@@ -6,14 +6,14 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { once } from '../../../src/base/once.ts';
-import type { Solver } from '../../../src/execution/prover/solver.ts';
-import { loadZ3 } from '../../../src/pipeline/workers/z3.ts';
+import type { Solver } from '../../../src/tools/prover/solver.ts';
+import { loadZ3 } from '../../../src/tools/prover/workers/z3.ts';
 import { type Answers, RecordedSolver } from './recorded-solver.ts';
 
 export const realZ3 = once(() => loadZ3([import.meta.url]));
 
 /** These choose Z3's version and options. Some options outlast a reset, so a query's own text doesn't show all that apply to it. */
-const setup = ['pipeline/workers/z3-version', 'pipeline/workers/z3', 'pipeline/workers/z3-instance', 'execution/prover/solver']
+const setup = ['tools/prover/workers/z3-version', 'tools/prover/workers/z3', 'tools/prover/workers/z3-instance', 'tools/prover/solver']
   .map((path) => readFileSync(new URL(`../../../src/${path}.ts`, import.meta.url), 'utf8').replaceAll('\r', ''))
   .join('');
 

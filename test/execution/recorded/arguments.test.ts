@@ -1,10 +1,10 @@
 /* In a JSON history, `args` may give an argument by name, by position or as a single value. The models must judge all three alike. */
 import { expect, test } from 'vitest';
 import { Random } from '../../../src/base/random.ts';
-import { judge } from '../../../src/execution/recorded/judge.ts';
-import type { Judgement } from '../../../src/execution/recorded/judgement.ts';
-import { modelNamed } from '../../../src/execution/recorded/models/index.ts';
-import { readCalls } from '../../../src/execution/recorded/read.ts';
+import { judge } from '../../../src/tools/recorded/judge.ts';
+import type { Judgement } from '../../../src/tools/recorded/judgement.ts';
+import { modelNamed } from '../../../src/tools/recorded/models/index.ts';
+import { readCalls } from '../../../src/tools/recorded/read.ts';
 import { seedsOf } from '../../support/tries.ts';
 
 interface Call {

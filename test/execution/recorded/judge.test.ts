@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { judge } from '../../../src/execution/recorded/judge.ts';
-import { casRegister } from '../../../src/execution/recorded/models/registers.ts';
-import { readCalls } from '../../../src/execution/recorded/read.ts';
-import { summaryOf } from '../../../src/execution/recorded/summary.ts';
 import type { Criterion } from '../../../src/language/model/builtins/criteria.ts';
 import type { SpecificationCode } from '../../../src/language/model/code.ts';
+import { judge } from '../../../src/tools/recorded/judge.ts';
+import { casRegister } from '../../../src/tools/recorded/models/registers.ts';
+import { readCalls } from '../../../src/tools/recorded/read.ts';
+import { summaryOf } from '../../../src/tools/recorded/summary.ts';
 import { systemOf } from '../../support/compile-text.ts';
 import { casesOf } from '../../support/tries.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type JudgeSettings, judge, optionMistake } from '../../../src/execution/recorded/judge.ts';
-import { modelNamed } from '../../../src/execution/recorded/models/index.ts';
-import { readCalls } from '../../../src/execution/recorded/read.ts';
+import { type JudgeSettings, judge, optionMistake } from '../../../src/tools/recorded/judge.ts';
+import { modelNamed } from '../../../src/tools/recorded/models/index.ts';
+import { readCalls } from '../../../src/tools/recorded/read.ts';
 import { systemOf } from '../../support/compile-text.ts';
 import { tries } from '../../support/tries.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { checkLog } from '../../../src/execution/recorded/trace/check-log.ts';
-import { readLog } from '../../../src/execution/recorded/trace/log.ts';
+import { checkLog } from '../../../src/tools/recorded/trace/check-log.ts';
+import { readLog } from '../../../src/tools/recorded/trace/log.ts';
 import { systemOf } from '../../support/compile-text.ts';
 
 const system = systemOf(`protocol P {

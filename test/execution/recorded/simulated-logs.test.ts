@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { checkLog } from '../../../src/execution/recorded/trace/check-log.ts';
-import { readLog } from '../../../src/execution/recorded/trace/log.ts';
 import { expand } from '../../../src/language/model/expand/expand.ts';
 import type { Deployment, System } from '../../../src/language/model/system.ts';
+import { checkLog } from '../../../src/tools/recorded/trace/check-log.ts';
+import { readLog } from '../../../src/tools/recorded/trace/log.ts';
 import { libraryFile, runnableFiles, uncheckedSystems } from '../../support/library.ts';
 import { type LoggedLine, simulatedLog } from '../../support/simulated-log.ts';
 import { isSoak, seedsOf, someOf } from '../../support/tries.ts';

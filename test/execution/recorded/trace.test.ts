@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { describe, expect, it } from 'vitest';
-import { checkLog } from '../../../src/execution/recorded/trace/check-log.ts';
-import { readLog } from '../../../src/execution/recorded/trace/log.ts';
 import type { Deployment } from '../../../src/language/model/system.ts';
+import { checkLog } from '../../../src/tools/recorded/trace/check-log.ts';
+import { readLog } from '../../../src/tools/recorded/trace/log.ts';
 import { systemOf } from '../../support/compile-text.ts';
 
 /** The first members of an election: who gets a majority of votes leads. */

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { ExplorationReport } from '../../../src/execution/simulator/result.ts';
-import { runExplorations } from '../../../src/pipeline/explore.ts';
+import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';
 import { type Planted, plantedBugs, systemWith } from '../../support/planted.ts';
 import { isSoak } from '../../support/tries.ts';
 import { large, unproved } from './exploration-sizes.ts';

@@ -24,9 +24,9 @@ import { statementsOf, strictFailure } from '../../../src/output/report/statemen
 import { plain } from '../../../src/output/report/style.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
-import { runExplorations } from '../../../src/pipeline/explore.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
-import { audit } from '../../../src/platforms/audit/audit.ts';
+import { audit } from '../../../src/tools/audit/audit.ts';
+import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
 
 const uri = 'file:///work/a.dsys';

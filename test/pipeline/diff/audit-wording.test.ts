@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest';
-import { auditChanges, type DataFile } from '../../../src/pipeline/diff/audits.ts';
-import type { Audit } from '../../../src/platforms/audit/audit.ts';
+import type { Audit } from '../../../src/tools/audit/audit.ts';
+import { auditChanges, type DataFile } from '../../../src/tools/audit/diff/audits.ts';
 import { apart, library, set } from '../../platforms/audit/manifests.ts';
 
 // Each version words every statement differently, and all statements of one version read the same.
-vi.mock(import('../../../src/platforms/audit/audit.ts'), async (importOriginal) => {
+vi.mock(import('../../../src/tools/audit/audit.ts'), async (importOriginal) => {
   const original = await importOriginal();
   const audit: typeof original.audit = (files, ...rest): Audit => {
     const result = original.audit(files, ...rest);

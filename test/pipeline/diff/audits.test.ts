@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { auditChanges } from '../../../src/pipeline/diff/audits.ts';
 import { inOrder } from '../../../src/pipeline/diff/change.ts';
+import { auditChanges } from '../../../src/tools/audit/diff/audits.ts';
 import { apart, budget, cluster, library, set, together } from '../../platforms/audit/manifests.ts';
 
 const filesOf = (side: string, texts: string[]) =>

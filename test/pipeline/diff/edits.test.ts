@@ -6,8 +6,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { parseAllDocuments, stringify } from 'yaml';
-import { auditChanges } from '../../../src/pipeline/diff/audits.ts';
-import { Judge } from '../../../src/platforms/audit/judge.ts';
+import { auditChanges } from '../../../src/tools/audit/diff/audits.ts';
+import { Judge } from '../../../src/tools/audit/judge.ts';
 import { library } from '../../platforms/audit/manifests.ts';
 import { someOf } from '../../support/tries.ts';
 

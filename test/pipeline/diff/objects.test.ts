@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { renderDiffJson, renderDiffMarkdown, renderDiffText } from '../../../src/output/report/diff.ts';
-import { objectChanges } from '../../../src/pipeline/diff/objects.ts';
+import { objectChanges } from '../../../src/tools/audit/diff/objects.ts';
 
 const base = `kind: StatefulSet
 metadata: { name: kv, namespace: one }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { catalogue, entryNamed } from '../../../src/platforms/audit/catalogue.ts';
-import { Judge } from '../../../src/platforms/audit/judge.ts';
-import { manifestsOf } from '../../../src/platforms/audit/kubernetes/manifests.ts';
-import { writeSystems } from '../../../src/platforms/audit/kubernetes/write-system.ts';
+import { catalogue, entryNamed } from '../../../src/tools/audit/catalogue.ts';
+import { Judge } from '../../../src/tools/audit/judge.ts';
+import { manifestsOf } from '../../../src/tools/audit/kubernetes/manifests.ts';
+import { writeSystems } from '../../../src/tools/audit/kubernetes/write-system.ts';
 import { check } from '../../analysis/engine/commands.ts';
 import { seedFrom } from '../../support/tries.ts';
 import { audited } from './audited.ts';

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../src/base/finding.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
-import { annotationMistakes } from '../../../src/platforms/audit/kubernetes/annotations.ts';
-import { type Resource, resourcesOf } from '../../../src/platforms/audit/kubernetes/documents.ts';
+import { annotationMistakes } from '../../../src/tools/audit/kubernetes/annotations.ts';
+import { type Resource, resourcesOf } from '../../../src/tools/audit/kubernetes/documents.ts';
 import { casesOf } from '../../support/tries.ts';
 import {
   apart,

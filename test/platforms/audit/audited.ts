@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
-import { audit } from '../../../src/platforms/audit/audit.ts';
-import type { InputFile } from '../../../src/platforms/audit/input.ts';
-import { Judge } from '../../../src/platforms/audit/judge.ts';
+import { audit } from '../../../src/tools/audit/audit.ts';
+import type { InputFile } from '../../../src/tools/audit/input.ts';
+import { Judge } from '../../../src/tools/audit/judge.ts';
 
 const library = nodeLibrary(import.meta.url);
 const judge = new Judge(library);

@@ -2,10 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { AuditInput } from '../../../src/apps/cli/audit-input.ts';
-import { projectOf } from '../../../src/platforms/audit/compose/project.ts';
-import { child, fieldsOf } from '../../../src/platforms/audit/compose/tree.ts';
-import { InputError, type InputFile } from '../../../src/platforms/audit/input.ts';
+import { AuditInput } from '../../../src/tools/audit/cli/audit-input.ts';
+import { projectOf } from '../../../src/tools/audit/compose/project.ts';
+import { child, fieldsOf } from '../../../src/tools/audit/compose/tree.ts';
+import { InputError, type InputFile } from '../../../src/tools/audit/input.ts';
 import { generatorSeed, tries } from '../../support/tries.ts';
 import { repository } from './repository.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { AuditInput } from '../../../src/apps/cli/audit-input.ts';
-import { audit } from '../../../src/platforms/audit/audit.ts';
-import { Judge } from '../../../src/platforms/audit/judge.ts';
+import { audit } from '../../../src/tools/audit/audit.ts';
+import { AuditInput } from '../../../src/tools/audit/cli/audit-input.ts';
+import { Judge } from '../../../src/tools/audit/judge.ts';
 import { library } from './manifests.ts';
 import { repository } from './repository.ts';
 

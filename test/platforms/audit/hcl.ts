@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { Evaluator } from '../../../src/platforms/audit/terraform/hcl/evaluate.ts';
-import { hclParser } from '../../../src/platforms/audit/terraform/hcl/parser.ts';
-import { isMap, itemsOf, Unknown, unknownIn, type Value } from '../../../src/platforms/audit/terraform/hcl/values.ts';
-import { folderOf, type TerraformFolders } from '../../../src/platforms/audit/terraform/source/folders.ts';
+import { Evaluator } from '../../../src/tools/audit/terraform/hcl/evaluate.ts';
+import { hclParser } from '../../../src/tools/audit/terraform/hcl/parser.ts';
+import { isMap, itemsOf, Unknown, unknownIn, type Value } from '../../../src/tools/audit/terraform/hcl/values.ts';
+import { folderOf, type TerraformFolders } from '../../../src/tools/audit/terraform/source/folders.ts';
 import { auditedFiles } from './audited.ts';
 
 const bytesOf = (name: string): Uint8Array => readFileSync(createRequire(import.meta.url).resolve(name));

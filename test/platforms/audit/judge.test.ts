@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
-import { catalogue } from '../../../src/platforms/audit/catalogue.ts';
-import { exactly, Judge } from '../../../src/platforms/audit/judge.ts';
-import type { Cluster, Member } from '../../../src/platforms/audit/reader.ts';
+import { catalogue } from '../../../src/tools/audit/catalogue.ts';
+import { exactly, Judge } from '../../../src/tools/audit/judge.ts';
+import type { Cluster, Member } from '../../../src/tools/audit/reader.ts';
 
 const judge = new Judge(nodeLibrary(import.meta.url));
 const settingsOf = (values: object) => Object.fromEntries(Object.entries(values).map(([name, value]) => [name, { value }]));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../src/base/finding.ts';
-import { audit } from '../../../src/platforms/audit/audit.ts';
+import { audit } from '../../../src/tools/audit/audit.ts';
 import { apart, audited, budget, clustersOf, findingsIn, fixed, found, library, set, survivedIn, together, uri } from './manifests.ts';
 
 const one = budget('maxUnavailable: 1');

@@ -1,11 +1,11 @@
 import type { Finding } from '../../../src/base/finding.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
-import { audit } from '../../../src/platforms/audit/audit.ts';
-import { Judge } from '../../../src/platforms/audit/judge.ts';
-import { manifestsOf } from '../../../src/platforms/audit/kubernetes/manifests.ts';
-import { objectsOf } from '../../../src/platforms/audit/kubernetes/objects.ts';
-import { kubernetesReader } from '../../../src/platforms/audit/kubernetes/reader.ts';
-import { writeSystems } from '../../../src/platforms/audit/kubernetes/write-system.ts';
+import { audit } from '../../../src/tools/audit/audit.ts';
+import { Judge } from '../../../src/tools/audit/judge.ts';
+import { manifestsOf } from '../../../src/tools/audit/kubernetes/manifests.ts';
+import { objectsOf } from '../../../src/tools/audit/kubernetes/objects.ts';
+import { kubernetesReader } from '../../../src/tools/audit/kubernetes/reader.ts';
+import { writeSystems } from '../../../src/tools/audit/kubernetes/write-system.ts';
 
 export const uri = 'file:///manifest.yaml';
 export const library = nodeLibrary(import.meta.url);

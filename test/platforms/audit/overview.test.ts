@@ -5,9 +5,9 @@ import { expect, test } from 'vitest';
 import { answersTo } from '../../../src/analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../../src/analysis/services/what-if-map.ts';
 import { overviewHeadlines } from '../../../src/analysis/views/overview/headlines.ts';
-import { audit } from '../../../src/platforms/audit/audit.ts';
-import { exactly, Judge } from '../../../src/platforms/audit/judge.ts';
-import { auditOverview } from '../../../src/platforms/audit/overview.ts';
+import { audit } from '../../../src/tools/audit/audit.ts';
+import { exactly, Judge } from '../../../src/tools/audit/judge.ts';
+import { auditOverview } from '../../../src/tools/audit/overview.ts';
 import { casesOf } from '../../support/tries.ts';
 import { cluster, library, set } from './manifests.ts';
 

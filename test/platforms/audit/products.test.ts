@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import operators from '../../../library/operators.json' with { type: 'json' };
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
-import { catalogue, entryNamed } from '../../../src/platforms/audit/catalogue.ts';
+import { catalogue, entryNamed } from '../../../src/tools/audit/catalogue.ts';
 import { apart, audited, budget, clustersOf, findingsIn, imported, library, set, together } from './manifests.ts';
 
 const manual = readFileSync(new URL('../../../docs/reference/audit.md', import.meta.url), 'utf8').replace(/\s+/g, ' ');

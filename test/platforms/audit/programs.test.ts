@@ -7,9 +7,9 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { AuditInput } from '../../../src/apps/cli/audit-input.ts';
-import { projectOf } from '../../../src/platforms/audit/compose/project.ts';
-import { child, fieldsOf, wordsOf } from '../../../src/platforms/audit/compose/tree.ts';
+import { AuditInput } from '../../../src/tools/audit/cli/audit-input.ts';
+import { projectOf } from '../../../src/tools/audit/compose/project.ts';
+import { child, fieldsOf, wordsOf } from '../../../src/tools/audit/compose/tree.ts';
 import { dsys, reported, repository } from './repository.ts';
 
 const lacks = (program: string) => spawnSync(program, ['version']).status !== 0;

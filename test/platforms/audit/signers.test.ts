@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { auditChanges } from '../../../src/pipeline/diff/audits.ts';
+import { auditChanges } from '../../../src/tools/audit/diff/audits.ts';
 import { audited } from './audited.ts';
 import { library } from './manifests.ts';
 

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
-import { auditModel } from '../../../src/pipeline/sources/compare.ts';
-import { SourceInventory } from '../../../src/pipeline/sources/inventory.ts';
+import { auditModel } from '../../../src/tools/audit/sources/compare.ts';
+import { SourceInventory } from '../../../src/tools/audit/sources/inventory.ts';
 import { told } from '../../support/told.ts';
 import { audited } from './audited.ts';
 

@@ -1,6 +1,6 @@
 // Terraform's source is evaluated into resources, which the rules for plans judge. What can't be evaluated is never said to survive.
 import { expect, test } from 'vitest';
-import { SourceInventory } from '../../../src/pipeline/sources/inventory.ts';
+import { SourceInventory } from '../../../src/tools/audit/sources/inventory.ts';
 import { audited, captured } from './audited.ts';
 import { auditedSource } from './hcl.ts';
 

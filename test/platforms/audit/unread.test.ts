@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { failsStrict } from '../../../src/base/statement.ts';
-import { withFewUnread } from '../../../src/platforms/audit/words.ts';
+import { withFewUnread } from '../../../src/tools/audit/words.ts';
 import { audited } from './audited.ts';
 
 const zone = 'topology.kubernetes.io/zone';

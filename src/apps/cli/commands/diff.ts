@@ -24,9 +24,14 @@ export async function diff(terminal: Terminal, args: readonly string[], options:
   // The readers of manifests take as long to load as a small comparison takes to run.
   const data =
     hasData || isTied
-      ? await (await import('../diff/infrastructure.ts')).infrastructureChanges(versions, args, options.render === true, library)
+      ? await (await import('../../../tools/audit/cli/diff/infrastructure.ts')).infrastructureChanges(
+          versions,
+          args,
+          options.render === true,
+          library,
+        )
       : undefined;
-  const models = data && isTied ? (await import('../diff/models.ts')).modelChanges(data, library) : undefined;
+  const models = data && isTied ? (await import('../../../tools/audit/cli/diff/models.ts')).modelChanges(data, library) : undefined;
   const hidden = models?.uncompared ?? [];
   const isIncomplete = data?.isIncomplete || hidden.length > 0;
   const ofProjects = addFixes(now, projectChanges(versions, thorough), thorough);

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { counted } from '../../../base/units.ts';
-import { programIds, type UserProgram } from '../../../execution/programs/user-program.ts';
+import { programIds, type UserProgram } from '../../../execution/simulator/user-program.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { parseSchedule } from '../../../language/model/text/schedule-text.ts';
 import type { Value } from '../../../language/model/values.ts';

@@ -8,7 +8,7 @@ import { readSourceFile } from '../../../language/project/read-file.ts';
 import { UsageError } from '../../api/exit-code.ts';
 import { readData } from '../../api/files.ts';
 import { reason } from '../../api/reason.ts';
-import { trackedButIgnored } from '../repository/tracked-files.ts';
+import { trackedButIgnored } from '../tracked-files.ts';
 import type { Commit } from './git.ts';
 
 /** The files of one version: those on disk, or those of a commit. Paths are absolute. */

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Queue, QueueEvents } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { counted } from '../../../base/units.ts';
-import { programIds } from '../../../execution/programs/user-program.ts';
+import { programIds } from '../../../execution/simulator/user-program.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { scheduleText } from '../../../language/model/text/schedule-text.ts';
 import type { RunRequest } from '../../../pipeline/api.ts';

@@ -4,7 +4,7 @@
  */
 import { sharedMemory } from '#threads';
 import { grown } from '../../../base/grown.ts';
-import type { WorkerCoordinator, WorkerGroup } from '../../../execution/explorer/parallel/worker-group.ts';
+import type { WorkerCoordinator, WorkerGroup } from './worker-group.ts';
 
 /** The words of the control memory. Three words for each worker follow them: `reachedBy`, `arrivedOf` and `rankOf`. */
 export const ControlWord = {

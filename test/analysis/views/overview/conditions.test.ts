@@ -9,7 +9,7 @@ import type { WhatIfMap } from '../../../../src/analysis/services/what-if-map.ts
 import { failsStrict } from '../../../../src/base/statement.ts';
 import { nodeLibrary } from '../../../../src/language/frontend/node-library.ts';
 import { mappedOverview } from '../../../../src/pipeline/mapped-overview.ts';
-import { audit } from '../../../../src/platforms/audit/audit.ts';
+import { audit } from '../../../../src/tools/audit/audit.ts';
 import { audited } from '../../../platforms/audit/audited.ts';
 import { check } from '../../engine/commands.ts';
 

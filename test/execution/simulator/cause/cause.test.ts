@@ -6,7 +6,7 @@ import { emptyLibrary } from '../../../../src/language/frontend/library.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import type { SystemCode } from '../../../../src/language/model/system-code.ts';
 import { defaultLimits } from '../../../../src/pipeline/api.ts';
-import { runExplorations } from '../../../../src/pipeline/explore.ts';
+import { runExplorations } from '../../../../src/tools/explorer/workers/explore.ts';
 import { writeCause } from '../../../../src/words/cause.ts';
 import { checkedFile } from '../../../support/library.ts';
 import { plantedText } from '../../../support/planted.ts';
