@@ -10,7 +10,7 @@ const phraseSearch = new RegExp(String.raw`${prose}\??\.(includes|startsWith|end
 
 /** These folders hardly see any text but our own, so any search is suspect there. */
 const judgingFolders =
-  /^src\/(analysis\/|pipeline\/|output\/report\/[^/]+$|platforms\/audit\/(audit|overview|words)|execution\/simulator\/verdicts\/)/;
+  /^src\/(analysis\/|pipeline\/|output\/report\/[^/]+$|tools\/(audit\/(audit|overview|words|diff\/|sources\/|cli\/audit-text)|prover\/(pipeline|report|workers)\/|explorer\/workers\/)|execution\/simulator\/verdicts\/)/;
 const anySearch = new RegExp(
   [
     String.raw`${prose}\??\.(includes|startsWith|endsWith|match|indexOf)\(`,
@@ -31,7 +31,7 @@ const dissection = new RegExp(
 );
 
 /** These folders have the names themselves, so they needn't get one back from its quoted form. */
-const namingFolders = /^(src\/execution|language-server)\//;
+const namingFolders = /^(src\/execution|src\/tools\/(?!audit\/(?!editor))\w+|language-server)\//;
 const unquoting = /\.replaceAll\('`', ''\)/;
 
 type Exceptions = Readonly<Record<string, readonly [lines: number, reason: string]>>;

@@ -57,15 +57,21 @@ const others = [
 
 const stages = ['analysis', 'apps', 'execution', 'language', 'output', 'pipeline', 'platforms'];
 
+/** The tests of `src/tools` are with the stage that each tool extends. */
+const ofTools = ['execution/explorer', 'execution/programs', 'execution/prover', 'execution/recorded', 'platforms/audit'];
+const mirrored = foldersIn('src').filter((folder) => folder !== 'tools');
+
 test('the folders of `test` mirror those of `src`', () => {
-  expect(foldersIn('test').filter((folder) => !others.includes(folder))).toEqual(foldersIn('src'));
-  const strays = stages.flatMap((stage) => foldersIn(`test/${stage}`).filter((part) => !foldersIn(`src/${stage}`).includes(part)));
-  expect(strays).toEqual([]);
+  expect(foldersIn('test').filter((folder) => !others.includes(folder))).toEqual(mirrored);
+  const strays = stages.flatMap((stage) =>
+    foldersIn(`test/${stage}`).flatMap((part) => (foldersIn(`src/${stage}`).includes(part) ? [] : `${stage}/${part}`)),
+  );
+  expect(strays).toEqual(ofTools);
 });
 
 test('the quick suite has tests of every part', () => {
   const parts = [
-    ...foldersIn('src'),
+    ...mirrored,
     'language-server',
     'library',
     ...stages.flatMap((stage) => foldersIn(`test/${stage}`).map((part) => `${stage}/${part}`)),

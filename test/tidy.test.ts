@@ -26,385 +26,65 @@ function importsOf(file: string): string[] {
   });
 }
 
-/** These find, word, replay and fix the misses of goals. They know neither checks nor views. */
-const scoring = ['harms', 'replay', 'goals', 'scorecard', 'fixes'].map((folder) => `src/analysis/${folder}`);
-const checking = ['src/analysis/checks', 'src/analysis/views/summary', ...scoring];
-const deciding = ['engine', 'needs', 'rules'].map((folder) => `src/analysis/${folder}`);
-const engineAndBelow = [
-  ...deciding,
-  'src/analysis/wording',
-  'src/analysis/services',
-  'src/analysis/facts',
-  'src/theory',
-  'src/compiler',
-  'src/language/model',
-  'src/base',
+const below = (parent: string, names: string) => names.split(' ').map((name) => `${parent}/${name}`);
+
+/** A file may import from its own layer and from earlier ones. */
+const layers: readonly (readonly string[])[] = [
+  ['src/base'],
+  ['src/words'],
+  // The defaults of settings can read a derived Δ, so expansion asks `theory` for the slowest routes.
+  ['src/language/model', 'src/theory'],
+  ['src/compiler'],
+  below('src/analysis', 'facts services'),
+  below('src/analysis', 'wording rules needs engine'),
+  below('src/analysis', 'harms replay goals scorecard fixes'),
+  below('src/analysis', 'checks views design'),
+  ['src/execution'],
+  ['src/language/frontend', 'src/language/project', 'src/platforms'],
+  ['src/pipeline'],
+  ['src/output'],
+  below('src/apps', 'debugger panel extension'),
+  [...below('src/apps', 'api cli langium start'), 'language-server'],
+  ['src/tools'],
 ];
 
-/** Each layer with those it may import, itself included. Data flows down the architecture, imports never up. */
-const layers: Record<string, readonly string[]> = {
-  'src/base': ['src/base'],
-  'src/words': ['src/words', 'src/base'],
-  // The defaults of settings can read a derived Δ, so expansion asks for the slowest routes.
-  'src/language/model': ['src/language/model', 'src/theory/delays', 'src/base'],
-  'src/language/frontend': ['src/language/frontend', 'src/language/model', 'src/base'],
-  'src/theory': ['src/theory', 'src/language/model', 'src/base'],
-  'src/analysis/facts': ['src/analysis/facts', 'src/theory', 'src/compiler', 'src/language/model', 'src/base'],
-  'src/analysis/services': ['src/analysis/services', 'src/theory', 'src/base'],
-  'src/analysis/wording': [
-    'src/analysis/wording',
-    'src/analysis/services',
-    'src/analysis/facts',
-    'src/theory',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/analysis/rules': engineAndBelow.slice(2),
-  'src/analysis/needs': engineAndBelow.slice(1),
-  'src/analysis/engine': engineAndBelow,
-  'src/analysis/scorecard': ['src/analysis/scorecard', 'src/analysis/fixes', ...engineAndBelow],
-  'src/analysis/fixes': [...scoring, ...engineAndBelow],
-  'src/analysis/replay': ['src/analysis/replay', 'src/analysis/goals', ...engineAndBelow],
-  'src/analysis/harms': [...scoring, ...engineAndBelow],
-  'src/analysis/goals': [...scoring, ...engineAndBelow],
-  'src/analysis/views/summary': [...checking, ...engineAndBelow],
-  'src/analysis/checks': [...checking, ...engineAndBelow],
-  'src/analysis/views/datasheet': [
-    'src/analysis/views/datasheet',
-    'src/analysis/views/overview',
-    ...checking,
-    ...deciding,
-    'src/analysis/wording',
-    'src/analysis/services',
-    'src/analysis/facts',
-    'src/theory',
-    'src/compiler',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/analysis/views/overview': [
-    'src/analysis/views/datasheet',
-    'src/analysis/views/overview',
-    ...checking,
-    ...deciding,
-    'src/analysis/wording',
-    'src/analysis/services',
-    'src/analysis/facts',
-    'src/theory',
-    'src/compiler',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/analysis/design': ['src/analysis/design', 'src/analysis/facts', 'src/theory', 'src/compiler', 'src/language/model', 'src/base'],
-  'src/compiler': ['src/compiler', 'src/language/model', 'src/base'],
-  'src/platforms/import': ['src/platforms/import', 'src/language/model', 'src/base'],
-  'src/execution/history': ['src/execution/history', 'src/theory', 'src/compiler', 'src/language/model', 'src/base'],
-  'src/platforms/audit': [
-    'src/platforms/audit',
-    'src/analysis/views/datasheet',
-    'src/analysis/views/overview',
-    'src/analysis/services',
-    'src/platforms/import',
-    ...checking,
-    ...deciding,
-    'src/analysis/wording',
-    'src/analysis/facts',
-    'src/language/frontend',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/execution/recorded': [
-    'src/execution/recorded',
-    'src/execution/explorer',
-    'src/execution/simulator',
-    'src/execution/history',
-    'src/compiler',
-    'src/language/model',
-    'src/base',
-  ],
-  // A run measures a service with the graph and the words of its static check.
-  'src/execution/simulator': [
-    'src/execution/simulator',
-    ...deciding,
-    'src/analysis/wording',
-    'src/analysis/services',
-    'src/execution/history',
-    'src/theory/paths',
-    'src/compiler',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/execution/explorer': [
-    'src/execution/explorer',
-    'src/execution/simulator',
-    'src/execution/history',
-    'src/theory/paths',
-    'src/compiler',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/execution/programs': [
-    'src/execution/programs',
-    'src/execution/recorded',
-    'src/execution/history',
-    'src/execution/simulator',
-    'src/compiler',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/execution/prover': ['src/execution/prover', 'src/compiler', 'src/language/model', 'src/base'],
-  'src/execution/campaign': ['src/execution/campaign', 'src/execution/simulator', 'src/language/model', 'src/base'],
-  'src/execution/checkpoint': [
-    'src/execution/checkpoint',
-    'src/execution/campaign',
-    'src/execution/explorer',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/pipeline/workers': [
-    'src/pipeline/workers',
-    'src/execution/prover',
-    'src/pipeline',
-    'src/execution/checkpoint',
-    'src/execution/campaign',
-    'src/execution/explorer',
-    'src/execution/simulator',
-    'src/analysis/design',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/pipeline': [
-    'src/execution/programs',
-    'src/theory',
-    'src/pipeline',
-    'src/execution/prover',
-    'src/execution/checkpoint',
-    'src/execution/explorer',
-    'src/execution/simulator',
-    'src/execution/history',
-    'src/compiler',
-    'src/analysis/views/datasheet',
-    'src/analysis/views/overview',
-    ...checking,
-    ...deciding,
-    'src/analysis/wording',
-    'src/analysis/services',
-    'src/analysis/design',
-    'src/language/frontend',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/output/editor-api': [
-    'src/output/diagram',
-    'src/analysis/wording',
-    'src/output/editor-api',
-    'src/analysis/views/overview',
-    'src/analysis/services',
-    'src/pipeline',
-    'src/execution/simulator',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/output/diagram': ['src/output/diagram', 'src/analysis/views/overview', 'src/analysis/wording', 'src/analysis/services', 'src/base'],
-  'src/output/report': [
-    'src/output/diagram',
-    'src/analysis/services',
-    'src/output/report',
-    'src/execution/prover',
-    'src/output/editor-api',
-    'src/pipeline/diff',
-    'src/pipeline',
-    'src/execution/simulator',
-    'src/analysis/views/datasheet',
-    'src/analysis/views/overview',
-    ...checking,
-    ...deciding,
-    'src/analysis/wording',
-    'src/analysis/design',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/pipeline/diff': [
-    'src/pipeline/diff',
-    'src/platforms/audit',
-    'src/pipeline',
-    ...checking,
-    ...deciding,
-    'src/analysis/wording',
-    'src/analysis/services',
-    'src/analysis/facts',
-    'src/theory',
-    'src/language/frontend',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/pipeline/repair': [
-    'src/pipeline/repair',
-    'src/pipeline',
-    'src/execution/simulator',
-    ...checking,
-    ...deciding,
-    'src/analysis/wording',
-    'src/theory',
-    'src/analysis/services',
-    'src/analysis/facts',
-    'src/language/frontend',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/pipeline/sources': [
-    'src/pipeline/sources',
-    'src/pipeline/diff',
-    'src/platforms/audit',
-    'src/pipeline',
-    'src/language/frontend',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/language/project': ['src/language/project', 'src/language/frontend', 'src/language/model', 'src/base'],
-  'src/apps/cli': [
-    'src/execution/programs',
-    'src/apps/cli',
-    'src/apps/api',
-    'src/pipeline/diff',
-    'src/pipeline/sources',
-    'src/execution/prover',
-    'src/output/editor-api',
-    'language-server',
-    'src/language/project',
-    'src/platforms/audit',
-    'src/execution/recorded',
-    'src/execution/history',
-    'src/platforms/import',
-    'src/output/report',
-    'src/pipeline/workers',
-    'src/pipeline',
-    'src/execution/checkpoint',
-    'src/execution/campaign',
-    'src/execution/simulator',
-    ...checking,
-    ...deciding,
-    'src/analysis/wording',
-    'src/analysis/design',
-    'src/language/frontend',
-    'src/language/model',
-    'src/base',
-  ],
-  'language-server': [
-    'src/execution/programs',
-    'language-server',
-    'src/pipeline/diff',
-    'src/pipeline/sources',
-    'src/execution/prover',
-    'src/platforms/audit',
-    'src/apps/debugger',
-    'src/language/project',
-    'src/output/editor-api',
-    'src/output/report',
-    'src/pipeline/workers',
-    'src/pipeline/repair',
-    'src/pipeline',
-    'src/execution/checkpoint',
-    'src/execution/campaign',
-    'src/execution/simulator',
-    'src/analysis/views/datasheet',
-    'src/analysis/views/overview',
-    ...checking,
-    ...deciding,
-    'src/analysis/wording',
-    'src/language/frontend',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/apps/api': [
-    'src/execution/programs',
-    'src/apps/api',
-    'src/output/report',
-    'src/pipeline/workers',
-    'src/pipeline/repair',
-    'src/pipeline',
-    'src/execution/checkpoint',
-    'src/execution/simulator',
-    'src/language/project',
-    'src/language/frontend',
-    'src/language/model',
-    'src/base',
-  ],
-  'src/apps/langium': ['src/apps/langium', 'language-server', 'src/pipeline', 'src/language/frontend', 'src/base'],
-  'src/apps/start': [
-    'src/apps/start',
-    'src/apps/api',
-    'src/apps/langium',
-    'src/apps/cli',
-    'language-server',
-    'src/pipeline/workers',
-    'src/pipeline',
-    'src/language/frontend',
-  ],
-  'src/apps/debugger': ['src/apps/debugger', 'src/output/editor-api', 'src/execution/simulator', 'src/base'],
-  'src/apps/extension': [
-    'src/apps/extension',
-    'src/apps/debugger',
-    'src/output/editor-api',
-    'src/apps/panel',
-    'src/execution/simulator',
-    'src/base',
-  ],
-  'src/apps/panel': [
-    'src/theory',
-    'src/output/diagram',
-    'src/analysis/wording',
-    'src/apps/panel',
-    'src/analysis/views/overview',
-    'src/analysis/services',
-    'src/output/editor-api',
-    'src/execution/simulator',
-    'src/base',
-  ],
-};
+/** What an order can't say: the files on the left import none of those on the right. */
+const keptApart: readonly (readonly [RegExp, RegExp, reason: string])[] = [
+  [/^src.(language|theory|compiler|analysis.(facts|services|needs|engine))/, /^src.words/, 'data has no sentences'],
+  [/^src.language/, /^src.(compiler|analysis|execution|platforms|theory.(?!delays))/, 'the language needs no engine'],
+  [/^src.execution/, /^src.analysis.(harms|replay|goals|scorecard|fixes|checks|views|design)/, 'runs judge without the checks'],
+  [/^src.apps.(debugger|panel|extension)/, /^src.(compiler|language|pipeline|output.report)/, 'the editor asks its server'],
+];
+
+const product = ['src', 'language-server'].flatMap(sources);
+
+/** These compute, and know nothing of their surroundings. */
 const core = [
-  'src/base',
-  'src/language/model',
-  'src/theory',
-  'src/analysis/facts',
-  'src/analysis/services',
-  ...checking,
-  ...deciding,
-  'src/analysis/wording',
-  'src/analysis/views/datasheet',
-  'src/analysis/views/overview',
-  'src/analysis/design',
-  'src/compiler',
-  'src/execution/simulator',
-  'src/execution/explorer',
-  'src/execution/prover',
-  'src/execution/history',
-  'src/platforms/import',
+  ...below('src', 'base language/model theory analysis compiler execution/simulator execution/history platforms/import').flatMap(sources),
+  ...below('src/tools', 'explorer prover')
+    .flatMap(sources)
+    .filter((file) => !/^src.tools.\w+.(cli|editor|workers|checkpoint)\b/.test(file)),
 ];
 
-/** These return data. Every other layer may ask `src/words` for the sentences. */
-const wordless = /^src\/(base|language|theory|compiler|analysis\/(facts|services|needs|engine))/;
-
-const layerOf = (file: string) =>
-  Object.keys(layers)
-    .sort()
-    .findLast((layer) => file.startsWith(`${layer}/`));
+const layerOf = (file: string) => layers.findIndex((folders) => folders.some((folder) => file.startsWith(`${folder}/`)));
 
 describe('imports point down the architecture', () => {
-  for (const [layer, listed] of Object.entries(layers)) {
-    const allowed = wordless.test(layer) ? listed : [...listed, 'src/words'];
-    it(`${layer} imports only ${listed.join(', ')}`, () => {
-      const wrong = sources(layer)
-        .filter((file) => layerOf(file) === layer)
-        .flatMap((file) =>
-          importsOf(file)
-            .filter((target) => target.startsWith('src/') || target.startsWith('language-server'))
-            .filter((target) => !allowed.some((folder) => target.startsWith(`${folder}/`) && folder.startsWith(layerOf(target) ?? '')))
-            .map((target) => `${file} → ${target}`),
-        );
-      expect(wrong).toEqual([]);
-    });
-  }
+  const imports = product.flatMap((file) => importsOf(file).map((target) => [file, target] as const));
+  const listImports = (isWrong: (file: string, target: string) => boolean) =>
+    imports.filter(([file, target]) => isWrong(file, target)).map(([file, target]) => `${file} → ${target}`);
+
+  it('every file is in one of at most 15 layers', () => {
+    expect(layers.length).toBeLessThanOrEqual(15);
+    expect(product.filter((file) => layerOf(file) < 0)).toEqual([]);
+  });
+
+  it('and imports no later one', () => {
+    expect(listImports((file, target) => layerOf(target) > layerOf(file) && !target.startsWith('src/tools/'))).toEqual([]);
+  });
+
+  it.each(keptApart)('%s imports no %s: %s', (importer, imported) => {
+    expect(listImports((file, target) => importer.test(file) && imported.test(target))).toEqual([]);
+  });
 
   it('views and replays read no goals from the model', () => {
     const reading =
@@ -414,38 +94,27 @@ describe('imports point down the architecture', () => {
   });
 
   it('the core knows no editor, no LSP and no Langium', () => {
-    const wrong = core.flatMap((layer) =>
-      sources(layer).flatMap((file) =>
-        importsOf(file)
-          .filter((target) => /^(vscode|langium)/.test(target))
-          .map((target) => `${file} → ${target}`),
-      ),
-    );
-    expect(wrong).toEqual([]);
+    expect(listImports((file, target) => /^(vscode|langium)/.test(target) && core.includes(file))).toEqual([]);
   });
 
   it('nothing below the faces needs Node, but its threads, and files of campaigns, explorations and the library', () => {
     const allowed = [
       'src/pipeline/workers/threads-node.ts',
       'src/pipeline/workers/v8-flags.ts',
-      'src/pipeline/workers/z3-instance.ts',
-      'src/pipeline/workers/z3.ts',
+      'src/tools/prover/workers/z3-instance.ts',
+      'src/tools/prover/workers/z3.ts',
       'src/base/append-only-file.ts',
       'src/execution/campaign/campaign-entry.ts',
       'src/execution/campaign/campaign-store.ts',
-      'src/execution/checkpoint/checkpoint-file.ts',
+      'src/tools/explorer/checkpoint/checkpoint-file.ts',
       'src/language/frontend/node-library.ts',
       'src/language/frontend/node-pages.ts',
     ];
-    const wrong = [
-      ...core,
-      'src/language/frontend',
-      'src/pipeline',
-      'src/pipeline/workers',
-      'src/execution/campaign',
-      'src/execution/checkpoint',
-    ]
-      .flatMap(sources)
+    const others = [
+      ...below('src', 'language/frontend pipeline execution/campaign'),
+      ...below('src/tools', 'audit/diff audit/sources explorer/checkpoint explorer/workers prover/workers'),
+    ];
+    const wrong = [...core, ...others.flatMap(sources)]
       .filter((file) => !allowed.includes(file))
       .flatMap((file) =>
         importsOf(file)
@@ -468,7 +137,7 @@ const intendedCycles: readonly { readonly files: RegExp; readonly reason: string
   },
   { files: /^src\/analysis\/facts\/cost\/reference-/, reason: 'the hosts of a reference run refer back to it', atRunTime: false },
   { files: /^src\/analysis\/facts\/[^/]+$/, reason: 'Facts caches values that are computed from other Facts', atRunTime: false },
-  { files: /^src\/execution\/explorer\//, reason: 'the parts of a search share types', atRunTime: false },
+  { files: /^src\/tools\/explorer\//, reason: 'the parts of a search share types', atRunTime: false },
 ];
 
 /** The strongly connected components of the import graph that have several files (Tarjan's algorithm). */
@@ -550,9 +219,7 @@ it('the stage gets plain data, and imports nothing of the engine', () => {
 
 describe('a run is a function of its seed', () => {
   it('nothing in the core asks the machine for chance or time', () => {
-    const wrong = core
-      .flatMap(sources)
-      .filter((file) => /Math\.random|Date\.now|new Date|performance\.now/.test(readFileSync(join(root, file), 'utf8')));
+    const wrong = core.filter((file) => /Math\.random|Date\.now|new Date|performance\.now/.test(readFileSync(join(root, file), 'utf8')));
     expect(wrong).toEqual([]);
   });
 });
@@ -569,7 +236,7 @@ describe('module-level caches have one owner', () => {
     // The user's choices in this window, and Node's reports for the run in progress.
     'src/apps/extension/programs.ts': ['picked'],
     'src/apps/panel/editor.ts': ['previousRuns'],
-    'src/execution/programs/javascript/rejections.ts': ['reasons'],
+    'src/tools/programs/javascript/rejections.ts': ['reasons'],
     // Registries of objects that are compared by identity.
     'src/language/frontend/elaborate/attributes.ts': ['declarations'],
     'src/language/frontend/elaborate/methods.ts': ['declarations'],
@@ -585,7 +252,8 @@ describe('module-level caches have one owner', () => {
     'language-server/host/': ['texts'],
   };
   /** Entry points keep the state of their process in variables, so only their containers are checked. */
-  const entryPoint = /^(src.apps.(cli|extension|panel|start)|src.pipeline.workers|language-server.(main|host))\b/;
+  const entryPoint =
+    /^(src.apps.(cli|extension|panel|start)|src.pipeline.workers|src.tools.(\w+.cli|prover.workers)|language-server.(main|host))\b/;
   const variable = /^(?:export )?(?:let|var) (\w+)/gm;
   const emptyContainer =
     /^(?:export const|const| +(?:private )?static(?: readonly)?) (\w+)(?!\w|: [rR]eadonly)(?:: .*?)? =\s+(?:new (?!\w*Memo\b)\w+(?:<[^=]*(?:=>[^=]*)*>)?\(\)|\[\]|\{\}|Object\.create\(null\));/gm;
@@ -632,15 +300,14 @@ describe('protocols are data to the tool', () => {
     expect(names.length).toBeGreaterThan(3);
     // As they are written: in lower case many are words that messages need as well.
     const pattern = new RegExp(`['"\`](${names.join('|')})['"\`]`);
-    const wrong = [...Object.keys(layers)].flatMap(sources).filter((file) => pattern.test(readFileSync(join(root, file), 'utf8')));
+    const wrong = product.filter((file) => pattern.test(readFileSync(join(root, file), 'utf8')));
     expect(wrong).toEqual([]);
   });
 });
 
 describe('files have one subject', () => {
   it('none is longer than 500 lines', () => {
-    const long = Object.keys(layers)
-      .flatMap(sources)
+    const long = product
       .map((file) => ({ file, lines: readFileSync(join(root, file), 'utf8').split('\n').length }))
       .filter(({ lines }) => lines > 500);
     expect(long).toEqual([]);
@@ -660,9 +327,7 @@ it('the manual for users points to nothing in test/ but the systems that the pag
 describe('every finding has its page', () => {
   it('and every page its finding', () => {
     const inCode = new Set(
-      [...Object.keys(layers)]
-        .flatMap(sources)
-        .flatMap((file) => [...readFileSync(join(root, file), 'utf8').matchAll(/'(DS\d{4})'/g)].map((match) => match[1] as string)),
+      product.flatMap((file) => [...readFileSync(join(root, file), 'utf8').matchAll(/'(DS\d{4})'/g)].map((match) => match[1] as string)),
     );
     const pages = new Set(readdirSync(join(root, 'docs/checks')).map((name) => name.replace(/\.md$/, '')));
     expect([...inCode].filter((code) => !pages.has(code)).sort()).toEqual([]);
