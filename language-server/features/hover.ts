@@ -14,13 +14,13 @@ import { type DetailsParams, lensCommands, showDetailsCommand } from '../../src/
 import { describeQuorum } from '../../src/output/editor-api/quorum-words.ts';
 import { cardsMarkdown } from '../../src/output/report/analysis-markdown.ts';
 import { markdownFence, markdownText } from '../../src/output/report/markdown.ts';
-import { describeProof } from '../../src/tools/prover/editor/proofs.ts';
 import { wordAt } from '../completion/context.ts';
 import { toRange, touches } from '../host/convert.ts';
 import { limits } from '../host/limits.ts';
 import { explorationAt } from '../runs/explorations.ts';
 import type { Session } from '../runs/session.ts';
 import type { BackgroundAnalysis } from '../state/background-analysis.ts';
+import { tools } from '../tools.ts';
 import { changeHover } from './changes.ts';
 import { hoverHarms } from './harm-hover.ts';
 import { keywordAt } from './keyword-hover.ts';
@@ -121,7 +121,8 @@ export async function details(session: Session, analysis: BackgroundAnalysis, { 
   const checked = session.report(uri).systems.find(({ code }) => code.name === system);
   if (own.length === 0 || !checked) return "The details aren't ready. Try again, or run `dsys analyze --verbose`.";
   const protocol = checked.system?.protocols[checked.system.deployments[deployment]?.protocol ?? -1];
-  return [...cardsMarkdown(own), ...describeProof(session, checked, deployment), ...(protocol ? productFacts(protocol) : [])].join('\n\n');
+  const ofTools = tools.flatMap((tool) => tool.describeDeployment?.(session, checked, deployment) ?? []);
+  return [...cardsMarkdown(own), ...ofTools, ...(protocol ? productFacts(protocol) : [])].join('\n\n');
 }
 
 /** The declaration as one line. A generic built-in also gets its concrete type at this use. */

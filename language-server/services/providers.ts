@@ -11,7 +11,6 @@ import {
   type Position,
   type Range,
 } from 'vscode-languageserver';
-import { proofLenses } from '../../src/tools/prover/editor/proofs.ts';
 import { completion } from '../completion/completion.ts';
 import { incomingCalls, outgoingCalls, prepareCallHierarchy } from '../features/call-hierarchy.ts';
 import { codeActions, findFixesAt, fixesPatienceMs, lacksFix, mergeEqual, riskActions } from '../features/code-actions.ts';
@@ -29,6 +28,7 @@ import { signatureHelp } from '../features/signature-help.ts';
 import { documentSymbols, workspaceSymbols } from '../features/symbols.ts';
 import { itemsFor } from '../host/client.ts';
 import type { Session } from '../runs/session.ts';
+import { tools } from '../tools.ts';
 import { answer, offsetAt } from './answer.ts';
 import type { LanguageServices, SharedServices } from './server-services.ts';
 import { isOn } from './settings.ts';
@@ -120,7 +120,8 @@ export const providers: Module<LanguageServices, LangiumLSPServices['lsp']> = {
   CodeLensProvider: ({ shared }) => ({
     provideCodeLens: ofFile(shared, (session, uri) => {
       const lenses = codeLenses(session, shared.dsys.Analysis, uri);
-      return shared.dsys.Editor.client.isExtension ? [...lenses, ...proofLenses(session, uri)] : withoutIcons(lenses);
+      if (!shared.dsys.Editor.client.isExtension) return withoutIcons(lenses);
+      return [...lenses, ...tools.flatMap((tool) => tool.listLenses?.(session, uri) ?? [])];
     }),
   }),
 };

@@ -28,8 +28,6 @@ import {
   type SystemViewParams,
   type TopologyParams,
 } from '../../src/output/editor-api/messages.ts';
-import type { ProveParams } from '../../src/output/editor-api/proof-view.ts';
-import { prove } from '../../src/tools/prover/editor/proofs.ts';
 import { checkWorkspace } from '../features/check-workspace.ts';
 import { details } from '../features/hover.ts';
 import { selectionRange } from '../features/selection-ranges.ts';
@@ -44,6 +42,7 @@ import { FailureScenarios } from '../runs/failure-scenarios.ts';
 import { LightRuns } from '../runs/light-runs.ts';
 import { run, scenarios, shrink } from '../runs/run.ts';
 import { StepThroughService } from '../runs/steps.ts';
+import { tools } from '../tools.ts';
 import { answer, offsetAt } from './answer.ts';
 import type { SharedServices } from './server-services.ts';
 
@@ -112,7 +111,7 @@ export function handleRequests(shared: SharedServices): string[] {
   on(requests.replays, ({ uri }: ScenariosParams) => failureScenarios.offers(uri));
   on(requests.addLines, (params: AddLinesParams) => addLines(session, params));
   on(requests.steps, (params: StepsParams) => steps.after(params));
-  on(requests.prove, (params: ProveParams, token) => prove(session, params, token));
+  for (const tool of tools) tool.handleRequests?.(session, on);
   on(requests.details, (params: DetailsParams) => details(session, analysis, params));
   on(requests.repair, async (params: RepairParams, token) =>
     (await import('../features/repair.ts')).repair(session, connection, params, token),

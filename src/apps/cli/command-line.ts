@@ -4,7 +4,6 @@ import { type Criterion, criteria } from '../../language/model/builtins/criteria
 import { type ExportFormat, exportFormats, type GraphFormat } from '../../output/report/exports/formats.ts';
 import { thorough } from '../../pipeline/api.ts';
 import { auditCommand, withRepository } from '../../tools/audit/cli/repository/options.ts';
-import { defaultSteps } from '../../tools/prover/result.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { toolVersion } from '../api/installation.ts';
 import { maxSeed } from '../api/max-seed.ts';
@@ -29,7 +28,6 @@ import {
   type JudgeOptions,
   type MergeOptions,
   type PlanOptions,
-  type ProveOptions,
   type RunOptions,
   type TestOptions,
   type TraceOptions,
@@ -51,6 +49,8 @@ import {
 } from './shared-options.ts';
 import { templates } from './templates.ts';
 import type { Terminal } from './terminal.ts';
+import type { Commands } from './tool.ts';
+import { tools } from './tools.ts';
 
 const columnsHelp = 'the columns of a map with the ends of its links, by heading or by number from 1';
 
@@ -80,6 +80,7 @@ export function commandLine(terminal: Terminal, named: string | undefined): Comm
       outputError: (text, write) => write(text.replace(/^error: /, 'dsys: ')),
     })
     .exitOverride();
+  const commands: Commands = Object.assign({}, ownCommands, ...tools.map((tool) => tool.commands));
   const isNamed = named !== undefined && Object.hasOwn(commands, named);
   for (const [task, names] of Object.entries(commandsByTask)) {
     program.commandsGroup(task);
@@ -96,7 +97,7 @@ export function commandLine(terminal: Terminal, named: string | undefined): Comm
 }
 
 /** Each entry registers a command's arguments, options and action. They are listed in the order of the help. */
-const commands: Readonly<Record<string, (command: Command, terminal: Terminal) => void>> = {
+const ownCommands: Commands = {
   init(command, terminal) {
     command
       .description('write a specification to start from')
@@ -182,20 +183,6 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
       .addHelpText('after', '\nExample: dsys explore bank.dsys TwoProposals')
       .action(async (file: string, name: string | undefined, options: ExploreOptions) =>
         (await import('../../tools/explorer/cli/explore.ts')).explore(terminal, file, name, options),
-      );
-  },
-
-  prove(command, terminal) {
-    coloured(fromInput(command))
-      .description('prove invariants for any number of nodes, with Z3')
-      .argument('<file>', 'a .dsys file with `lemmas`, or - for standard input')
-      .argument('[name]', 'lemmas or protocol to prove (default: all)')
-      .option('--suggest', 'guess lemmas from reachable states, and print those that help', false)
-      .option('--steps <n>', 'resource limit for each query, in Z3 steps', integer(1, 4_000_000_000), defaultSteps)
-      .addOption(new Option('--format <format>', 'format of the output').choices(['text', 'json']).default('text'))
-      .addHelpText('after', '\nExample: dsys prove vote.dsys')
-      .action(async (file: string, name: string | undefined, options: ProveOptions) =>
-        (await import('../../tools/prover/cli/prove.ts')).prove(terminal, file, name, options),
       );
   },
 
