@@ -1,4 +1,5 @@
 import { prover } from '../../tools/prover/cli/index.ts';
+import { recorded } from '../../tools/recorded/cli/index.ts';
 import type { CliTool } from './tool.ts';
 
-export const tools: readonly CliTool[] = [prover];
+export const tools: readonly CliTool[] = [prover, recorded];
