@@ -2,11 +2,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { createConnection, ProposedFeatures } from 'vscode-languageserver/node.js';
+import { UnusableProgram } from '../../src/execution/simulator/user-program.ts';
 import { isSpecification } from '../../src/language/frontend/library.ts';
 import { nodeLibrary, packageFolder } from '../../src/language/frontend/node-library.ts';
 import { nodePages } from '../../src/language/frontend/node-pages.ts';
 import { filesBelow, repositoryOf } from '../../src/language/project/find-files.ts';
 import { canonicalUri, readSourceFile } from '../../src/language/project/read-file.ts';
+import { requireRunTool } from '../../src/pipeline/run-tools.ts';
 import type { Host } from './host.ts';
 
 /** Matches build output folders, which are skipped even if git tracks them. */
@@ -24,7 +26,7 @@ export const host: Host = {
   prover: new URL('../worker/prover.cjs', import.meta.url),
 
   readProgram: async (name, path) => {
-    const { readProgram, UnusableProgram } = await import('../../src/tools/programs/read-program.ts');
+    const readProgram = await requireRunTool().loadReader();
     try {
       return readProgram(name, path);
     } catch (error) {

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { programFor, type UserProgram } from '../../execution/simulator/user-program.ts';
+import { programFor, UnusableProgram, type UserProgram } from '../../execution/simulator/user-program.ts';
 import { externalRuns } from '../../language/model/external-runs.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { CheckedSystem, CheckReport } from '../../pipeline/api.ts';
@@ -10,7 +10,8 @@ import { reason } from './reason.ts';
 /** Reads the programs that `--program [NAME=]FILE` names. No file that dsys reads can name one, because it may run with the user's rights. */
 export async function readPrograms(given: readonly string[]): Promise<UserProgram[]> {
   if (given.length === 0) return [];
-  const { readProgram, UnusableProgram } = await import('../../tools/programs/read-program.ts');
+  const { requireRunTool } = await import('../../pipeline/run-tools.ts');
+  const readProgram = await requireRunTool().loadReader();
   return given.map((text) => {
     const [, name = null, path = text] = (existsSync(text) ? null : /^(\w+)=(.*)$/s.exec(text)) ?? [];
     try {

@@ -28,6 +28,9 @@ export interface WasiCode {
   readonly bytes: Uint8Array;
 }
 
+/** Why a file can't be simulated, as a clause that follows its name. */
+export class UnusableProgram extends Error {}
+
 /** The program for a deployment. One that names the deployment wins over one that names its protocol, and that over one without a name. */
 export function programFor(programs: readonly UserProgram[], deployment: string, protocol: string): UserProgram | undefined {
   return [deployment, protocol, null].map((wanted) => programs.find(({ name }) => name === wanted)).find((found) => found !== undefined);

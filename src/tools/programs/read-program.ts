@@ -3,12 +3,15 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { basename, dirname, extname, relative, sep } from 'node:path';
 import { decodeText } from '../../base/decode-text.ts';
-import type { JavaScriptCode, JavaScriptModule, UserProgram, WasiCode } from '../../execution/simulator/user-program.ts';
+import {
+  type JavaScriptCode,
+  type JavaScriptModule,
+  UnusableProgram,
+  type UserProgram,
+  type WasiCode,
+} from '../../execution/simulator/user-program.ts';
 import { scriptOf } from './javascript/module-script.ts';
 import { WebAssembly } from './wasi/web-assembly.ts';
-
-/** Why a file can't be simulated, as a clause that follows its name. */
-export class UnusableProgram extends Error {}
 
 const maxMib = 64;
 const maxModules = 2_000;

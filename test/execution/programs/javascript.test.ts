@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { basename } from 'node:path';
 import { buildSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
-import { UnusableProgram } from '../../../src/tools/programs/read-program.ts';
+import { UnusableProgram } from '../../../src/execution/simulator/user-program.ts';
 import { folderWith } from '../../apps/cli/dsys.ts';
 import { nodeWith, programOf, simulate, systemWith } from './support.ts';
 

@@ -1,0 +1,11 @@
+import { programs } from '../tools/programs/index.ts';
+import type { RunTool } from './tool.ts';
+
+/** Apart from the other lists of `pipeline`, so that a check doesn't load the simulator. */
+export const tools: readonly RunTool[] = [programs];
+
+export function requireRunTool(): RunTool {
+  const [tool] = tools;
+  if (!tool) throw new Error("this build can't run programs");
+  return tool;
+}
