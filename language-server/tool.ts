@@ -1,6 +1,8 @@
 import type { CancellationToken, CodeLens } from 'vscode-languageserver';
 import type { CheckedSystem } from '../src/pipeline/api.ts';
 import type { Session } from './runs/session.ts';
+import type { SharedServices } from './services/server-services.ts';
+import type { Manifests } from './state/manifests.ts';
 
 export type OnRequest = <Params>(method: string, handler: (params: Params, token: CancellationToken) => unknown) => void;
 
@@ -11,4 +13,5 @@ export interface EditorTool {
   /** Paragraphs of Markdown for the details of a `run` line. */
   describeDeployment?(session: Session, checked: CheckedSystem, deployment: number): string[];
   handleRequests?(session: Session, on: OnRequest): void;
+  createManifests?(shared: SharedServices): Manifests;
 }

@@ -11,10 +11,10 @@ import { errorsIn, expansionOf, soundSystems } from '../../src/pipeline/check.ts
 import type { MappedOverview } from '../../src/pipeline/mapped-overview.ts';
 import { mappedOverview, outlineOverview } from '../../src/pipeline/mapped-overview.ts';
 import { AnalysisClient } from '../../src/pipeline/workers/analysis-client.ts';
-import type { Manifests } from '../../src/tools/audit/editor/manifests.ts';
 import { refuse } from '../host/refuse.ts';
 import type { Session } from '../runs/session.ts';
 import type { BackgroundAnalysis } from '../state/background-analysis.ts';
+import type { Manifests } from '../state/manifests.ts';
 import { describeSource } from './source-view.ts';
 
 /** How long the topology view waits for the resilience card. */

@@ -6,7 +6,7 @@ import { UnusableProgram } from '../../src/execution/simulator/user-program.ts';
 import { isSpecification } from '../../src/language/frontend/library.ts';
 import { nodeLibrary, packageFolder } from '../../src/language/frontend/node-library.ts';
 import { nodePages } from '../../src/language/frontend/node-pages.ts';
-import { filesBelow, repositoryOf } from '../../src/language/project/find-files.ts';
+import { filesBelow } from '../../src/language/project/find-files.ts';
 import { canonicalUri, readSourceFile } from '../../src/language/project/read-file.ts';
 import { requireRunTool } from '../../src/pipeline/run-tools.ts';
 import type { Host } from './host.ts';
@@ -53,16 +53,6 @@ export const host: Host = {
       if (!built.test(relative(path, file))) found.push(pathToFileURL(file).href);
     }
     return found;
-  },
-
-  terraformFolders: async (folder) => {
-    const { bundledHclParser, diskAccess, foldersWithin } = await import('../../src/tools/audit/terraform/source/node-folders.ts');
-    const read = (path: string): string | undefined => {
-      const text = host.readText(pathToFileURL(path).href);
-      return typeof text === 'string' ? text.replace(/\r\n?/g, '\n') : undefined;
-    };
-    const path = fileURLToPath(folder);
-    return foldersWithin([repositoryOf(path) ?? path], diskAccess(read), await bundledHclParser());
   },
 
   filesIn: (folder) => {

@@ -2,7 +2,6 @@ import type { Connection, ConnectionOptions } from 'vscode-languageserver';
 import type { UserProgram } from '../../src/execution/simulator/user-program.ts';
 import type { Library } from '../../src/language/frontend/library.ts';
 import type { Pages } from '../../src/language/frontend/pages.ts';
-import type { TerraformFolders } from '../../src/tools/audit/terraform/source/folders.ts';
 
 /**
  * The platform services that the server needs. `host-node.ts` and `host-web.ts` implement them for Node and for
@@ -28,8 +27,6 @@ export interface Host {
   specificationsBelow(folder: string, atMost: number): readonly string[];
   /** The URIs of the files directly in a folder, whose URI ends with a slash. */
   filesIn(folder: string): readonly string[];
-  /** Reads Terraform's source within the repository of a folder. Absent in a browser. */
-  terraformFolders?(folder: string): Promise<TerraformFolders>;
   /** The canonical form of a file URI, which the server uses internally. */
   fileUri(spelled: string): string;
 }

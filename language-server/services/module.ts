@@ -12,14 +12,14 @@ import type { Connection } from 'vscode-languageserver';
 import { host } from '#host';
 import { allowances } from '../../src/language/frontend/try-fixes.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
-import { Manifests } from '../../src/tools/audit/editor/manifests.ts';
-import { ModelAudits } from '../../src/tools/audit/editor/model-audits.ts';
 import { clientOf } from '../host/client.ts';
 import { UriMapper } from '../host/uris.ts';
 import { withProgress } from '../runs/progress.ts';
 import { Session } from '../runs/session.ts';
 import { BackgroundAnalysis } from '../state/background-analysis.ts';
 import { Configuration } from '../state/configuration.ts';
+import { ignoreManifests } from '../state/manifests.ts';
+import { tools } from '../tools.ts';
 import { cancelled } from './answer.ts';
 import { DocumentBuilder } from './builder.ts';
 import { DocumentFactory, Documents, SingleLanguage } from './documents.ts';
@@ -28,7 +28,7 @@ import { LanguageServer } from './language-server.ts';
 import { providers, workspaceSymbolProvider } from './providers.ts';
 import { DefaultPublisher } from './publisher.ts';
 import { type AddedServices, knownFiles, type LanguageServices, type SharedServices } from './server-services.ts';
-import { isOn, Settings } from './settings.ts';
+import { Settings } from './settings.ts';
 import { UpdateHandler } from './update-handler.ts';
 import { DocumentValidator, Validations } from './validator.ts';
 import { WorkspaceManager } from './workspace-manager.ts';
@@ -74,10 +74,7 @@ const addedModule: Module<SharedServices, AddedServices['dsys']> = {
       progress: (title, work) => withProgress(dsys.Connection, dsys.Editor.client.showsProgress, title, work),
       log: (message) => dsys.Connection.console.error(message),
     }),
-  Manifests: (shared) => {
-    const { Connection: connection, Uris: uris, Workspace: workspace, Configuration: configuration } = shared.dsys;
-    return new Manifests(connection, uris, () => isOn(shared, 'audit', 'enabled'), new ModelAudits(workspace, configuration, uris));
-  },
+  Manifests: (shared) => tools.flatMap((tool) => tool.createManifests?.(shared) ?? [])[0] ?? ignoreManifests(shared.dsys.Connection),
   Publisher: (shared) => new DefaultPublisher(shared),
 };
 

@@ -1,12 +1,12 @@
 import type { LangiumServices, LangiumSharedServices } from 'langium/lsp';
 import type { Connection, Diagnostic, PublishDiagnosticsParams } from 'vscode-languageserver';
 import type { Workspace } from '../../src/language/frontend/workspace.ts';
-import type { Manifests } from '../../src/tools/audit/editor/manifests.ts';
 import type { Client } from '../host/client.ts';
 import type { UriMapper } from '../host/uris.ts';
 import type { Session } from '../runs/session.ts';
 import type { BackgroundAnalysis } from '../state/background-analysis.ts';
 import type { Configuration } from '../state/configuration.ts';
+import type { Manifests } from '../state/manifests.ts';
 
 /** What dsys adds to Langium's shared services. Its URIs are the server's own, and `Uris` converts those of documents. */
 export interface AddedServices {

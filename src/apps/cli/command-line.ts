@@ -1,14 +1,11 @@
 import { Argument, Command, Option } from 'commander';
 import { type ExportFormat, exportFormats, type GraphFormat } from '../../output/report/exports/formats.ts';
 import { thorough } from '../../pipeline/api.ts';
-import { auditCommand, withRepository } from '../../tools/audit/cli/repository/options.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { toolVersion } from '../api/installation.ts';
 import { maxSeed } from '../api/max-seed.ts';
-import type { ImportFormat } from './commands/import.ts';
 import { afterHelp, commandsByTask, helpStyle, introduction, maxHelpWidth, showHelpAfterError } from './help.ts';
 import { formatAndFile, fraction, integer, positive, rate, readShares, shard, time, twoNames } from './option-values.ts';
-import type { AuditOptions } from './options.ts';
 import {
   type AnalyzeOptions,
   type CommonOptions,
@@ -337,21 +334,13 @@ const ownCommands: Commands = {
   },
 
   import(command, terminal) {
-    withRepository(command)
+    for (const tool of tools) tool.addImportOptions?.(command);
+    const ofTools = tools.flatMap(({ importers = {} }) => Object.keys(importers));
+    command
       .description(
         'turn Kubernetes manifests, Compose files, Terraform, validators, a map, or a Stellar or XRP Ledger network, into a .dsys file',
       )
-      .addArgument(
-        new Argument('<format>', 'the kind of input').choices([
-          'kubernetes',
-          'compose',
-          'terraform',
-          'stellar',
-          'unl',
-          'validators',
-          'graph',
-        ]),
-      )
+      .addArgument(new Argument('<format>', 'the kind of input').choices([...ofTools, 'stellar', 'unl', 'validators', 'graph']))
       .argument(
         '<file...>',
         'a JSON file; for kubernetes, compose and terraform, files or folders; for validators, a genesis file, JSON pages or CSV; for graph, a map',
@@ -360,15 +349,9 @@ const ownCommands: Commands = {
       .option('--force', 'overwrite the file if it exists', false)
       .option('--trusted', 'leave out nodes that no other node trusts', false)
       .option('--columns <a,b>', columnsHelp)
-      .action(async (format: ImportFormat, files: string[], options: ImportOptions) =>
+      .action(async (format: string, files: string[], options: ImportOptions) =>
         (await import('./commands/import.ts')).importNetwork(terminal, format, files, options),
       );
-  },
-
-  audit(command, terminal) {
-    auditCommand(reported(command, [...documentFormats, 'html'])).action(async (paths: string[], options: AuditOptions) =>
-      (await import('../../tools/audit/cli/audit.ts')).audit(terminal, paths, options),
-    );
   },
 
   mcp(command) {

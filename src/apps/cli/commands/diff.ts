@@ -8,35 +8,25 @@ import { addFixes, projectChanges } from '../../../pipeline/diff/projects.ts';
 import { ExitCode, UsageError } from '../../api/exit-code.ts';
 import { displayPath, repositoryPath } from '../../api/files.ts';
 import { installed, toolVersion } from '../../api/installation.ts';
-import { mentionsSources, type Version, versionsOf } from '../diff/versions.ts';
+import { type Version, versionsOf } from '../diff/versions.ts';
 import type { DiffOptions } from '../options.ts';
 import { OutFile } from '../out-file.ts';
 import type { Terminal } from '../terminal.ts';
+import { tools } from '../tools.ts';
 
 /** `dsys diff OLD NEW` and `dsys diff REVISION [PATH…]` */
 export async function diff(terminal: Terminal, args: readonly string[], options: DiffOptions): Promise<void> {
   const library = nodeLibrary(installed('package.json'));
-  const versions = versionsOf(args);
+  const infrastructure = await tools.find(({ loadDiff }) => loadDiff)?.loadDiff?.();
+  const versions = versionsOf(args, infrastructure);
   const { old, now } = versions;
   const hasData = [old, now].some(({ data, skipped }) => data.length + skipped.length > 0);
   if (!hasData && old.files.length + now.files.length === 0) throw new UsageError('neither version has a .dsys file or a manifest');
-  const isTied = mentionsSources(versions);
-  // The readers of manifests take as long to load as a small comparison takes to run.
-  const data =
-    hasData || isTied
-      ? await (await import('../../../tools/audit/cli/diff/infrastructure.ts')).infrastructureChanges(
-          versions,
-          args,
-          options.render === true,
-          library,
-        )
-      : undefined;
-  const models = data && isTied ? (await import('../../../tools/audit/cli/diff/models.ts')).modelChanges(data, library) : undefined;
-  const hidden = models?.uncompared ?? [];
-  const isIncomplete = data?.isIncomplete || hidden.length > 0;
+  const data = await infrastructure?.compare(versions, args, options.render === true, library);
+  const isIncomplete = data?.isIncomplete ?? false;
   const ofProjects = addFixes(now, projectChanges(versions, thorough), thorough);
   // What a model's own values break is reported once.
-  const ofSources = (models?.changes ?? []).filter((change) => !ofProjects.some((other) => isSameChange(change, other)));
+  const ofSources = (data?.ofModels ?? []).filter((change) => !ofProjects.some((other) => isSameChange(change, other)));
   const changes = inOrder([...ofSources, ...ofProjects, ...(data?.changes ?? [])]);
   const places = new SourceLocator({
     textOf: (uri) => data?.textOf(uri) ?? now.workspace.text(uri),
@@ -46,11 +36,11 @@ export async function diff(terminal: Terminal, args: readonly string[], options:
   const report: DiffReport = {
     version: toolVersion(),
     names: inBoth(versions, ({ name }) => name),
-    changes: changes.map((change) => ({ ...change, location: change.span && places.of(data?.origins.locate(change.span) ?? change.span) })),
-    uncompared: [...hidden, ...(data?.uncompared ?? [])],
+    changes: changes.map((change) => ({ ...change, location: change.span && places.of(data?.locate(change.span) ?? change.span) })),
+    uncompared: [...(data?.uncompared ?? [])],
     hasEditedManifests: data?.hasEditedManifests ?? false,
     isIncomplete,
-    notCompared: [...(models?.notCompared ?? []), ...notCompared(now)],
+    notCompared: [...(data?.notCompared ?? []), ...notCompared(now)],
   };
   const render = (format: DiffOptions['format']): string => {
     if (format === 'text') return renderDiffText(report, { style: terminal.style(options.color), verbose: options.verbose });

@@ -11,10 +11,6 @@ import { type Config, ConfigError, Configs, configName } from '../../../language
 import { repositoryOf } from '../../../language/project/find-files.ts';
 import { canonicalUri } from '../../../language/project/read-file.ts';
 import type { Project } from '../../../pipeline/diff/projects.ts';
-import type { DataFile } from '../../../tools/audit/diff/audits.ts';
-import { listingReader } from '../../../tools/audit/listings/reader.ts';
-import { planStarts } from '../../../tools/audit/terraform/plan.ts';
-import { unreadNames } from '../../../tools/audit/unread.ts';
 import { usageErrorOf } from '../../api/configuration.ts';
 import { UsageError } from '../../api/exit-code.ts';
 import { installed, pages } from '../../api/installation.ts';
@@ -22,13 +18,30 @@ import { reason } from '../../api/reason.ts';
 import { Commit, commitOf, mergeBase, repositoryRoot } from './git.ts';
 import { disk, slashed, type Tree, treeOf, uriOf } from './trees.ts';
 
+/** One version of a file that isn't a specification. */
+export interface OtherFile {
+  readonly uri: string;
+  /** The same for the same file in both versions. */
+  readonly path: string;
+  readonly text: string;
+  /** Reads a file that this one refers to, such as `.env`. */
+  readonly readOther?: (uri: string) => string | undefined;
+}
+
+/** Which files belong to `Version.skipped`. */
+export interface SkipRules {
+  /** Whether to read a file of this name. */
+  maySkip(name: string): boolean;
+  isSkipped(path: string, file: OtherFile): boolean;
+}
+
 export interface Version extends Project {
   /** What the user called it. */
   readonly name: string;
   /** The files that may be input for `dsys audit`. */
-  readonly data: readonly DataFile[];
+  readonly data: readonly OtherFile[];
   /** The listings and plans in text files that weren't named. They may be outdated, so they aren't compared. Also the files in unread formats. */
-  readonly skipped: readonly DataFile[];
+  readonly skipped: readonly OtherFile[];
   /** The URIs of the files that the command line names. */
   readonly named: readonly string[];
   /** The compared folders, and those of the named files. */
@@ -50,9 +63,9 @@ const library = nodeLibrary(installed('package.json'));
 /** Both versions import the same library, so its files are checked once. */
 const libraryFiles = new Workspace({ readText: () => undefined, library });
 
-export function versionsOf([first = '', ...rest]: readonly string[]): Versions<Version> {
+export function versionsOf([first = '', ...rest]: readonly string[], rules: SkipRules | undefined): Versions<Version> {
   const [second] = rest;
-  if (second === undefined || rest.length > 1 || !existsSync(first)) return revisionVersions(first, rest);
+  if (second === undefined || rest.length > 1 || !existsSync(first)) return revisionVersions(first, rest, rules);
   if (repositoryOf(resolve('.')) !== null && commitOf(first) !== null)
     throw new UsageError(`\`${first}\` is both a path and a revision; write \`./${first}\` or \`${first}^0\``);
   if (!existsSync(second)) throw new UsageError(`can't read \`${second}\`: no such file or folder`);
@@ -65,12 +78,12 @@ export function versionsOf([first = '', ...rest]: readonly string[]): Versions<V
     const source = sourceOf(name, disk);
     // A `dsys.json` in the folder says which files count, as it does for a command that runs there.
     const roots = isFolder && source.configIn(path)?.folder === path ? defaultPaths(source, path) : [path];
-    return versionOf(source, roots, isFolder ? [] : roots, (file) => (isFolder ? slashed(relative(path, file)) : second));
+    return versionOf(source, roots, isFolder ? [] : roots, (file) => (isFolder ? slashed(relative(path, file)) : second), rules);
   });
 }
 
 /** `main`, `main..topic`, or `main...` for the commit at which the current branch left `main`. */
-function revisionVersions(range: string, paths: readonly string[]): Versions<Version> {
+function revisionVersions(range: string, paths: readonly string[], rules: SkipRules | undefined): Versions<Version> {
   const [, from = range, dots, to = ''] = /^(.+?)(\.{2,3})(?![./\\])(.*)$/s.exec(range) ?? [];
   const hint = existsSync(range) ? '; to compare files or folders, name exactly two' : '';
   if (hint !== '' && repositoryOf(resolve('.')) === null) throw new UsageError(`\`${range}\` is no git revision${hint}`);
@@ -90,13 +103,13 @@ function revisionVersions(range: string, paths: readonly string[]): Versions<Ver
   const outside = given.find((path) => relative(root, path).startsWith('..'));
   if (outside !== undefined) throw new UsageError(`\`${outside}\` is outside the repository`);
   const missing = given.find((path) =>
-    [sources.old, sources.now].every(({ tree }) => filesAt(tree, [path]).length + skippedAt(tree, [path], String).length === 0),
+    [sources.old, sources.now].every(({ tree }) => filesAt(tree, [path]).length + skippedAt(tree, [path], String, rules).length === 0),
   );
   if (missing !== undefined) throw new UsageError(`\`${relative('.', missing) || '.'}\` has nothing to compare in either version`);
   return inBoth(sources, (source) => {
     const roots = given.length > 0 ? given : defaultPaths(source, resolve('.'));
     const named = given.filter((path) => source.tree.kindOf(path) === 'file');
-    return versionOf(source, roots, named, (file) => slashed(relative('.', file)));
+    return versionOf(source, roots, named, (file) => slashed(relative('.', file)), rules);
   });
 }
 
@@ -129,14 +142,15 @@ function filesAt(tree: Tree, paths: readonly string[]): string[] {
   return [...new Set(paths.flatMap((path) => (tree.kindOf(path) === 'file' ? [path] : tree.find(path, isWanted))))];
 }
 
-function skippedAt(tree: Tree, roots: readonly string[], pathOf: (file: string) => string): DataFile[] {
+function skippedAt(tree: Tree, roots: readonly string[], pathOf: (file: string) => string, rules: SkipRules | undefined): OtherFile[] {
+  if (!rules) return [];
   const folders = roots.filter((root) => tree.kindOf(root) !== 'file');
-  const found = folders.flatMap((folder) => tree.find(folder, (name) => /\.(txt|out)$/i.test(name) || unreadNames.test(name)));
+  const found = folders.flatMap((folder) => tree.find(folder, rules.maySkip));
   const unnamed = found.filter((path) => !roots.includes(path));
   return unnamed.flatMap((path) => {
     try {
-      const file: DataFile = { uri: uriOf(path), path: pathOf(path), text: tree.readInput(path) };
-      return unreadNames.test(path) || listingReader.detects(file) || planStarts(file.text).length > 0 ? [file] : [];
+      const file: OtherFile = { uri: uriOf(path), path: pathOf(path), text: tree.readInput(path) };
+      return rules.isSkipped(path, file) ? [file] : [];
     } catch {
       // Nobody asked for this file, so it must not fail the comparison if it is too large or unreadable.
       return [];
@@ -149,6 +163,7 @@ function versionOf(
   roots: readonly string[],
   named: readonly string[],
   pathOf: (file: string) => string,
+  rules: SkipRules | undefined,
 ): Version {
   const readText = (uri: string): string | undefined | { readonly error: string } => {
     try {
@@ -179,14 +194,9 @@ function versionOf(
     data: files
       .filter((file) => !isSpecification(basename(file)))
       .map((file) => ({ uri: uriOf(file), path: pathOf(file), text: tree.readInput(file), readOther })),
-    skipped: skippedAt(tree, roots, pathOf),
+    skipped: skippedAt(tree, roots, pathOf, rules),
     named: named.map(uriOf),
     tree,
     pathOf,
   };
-}
-
-/** A quick test for models that are tied to their infrastructure. */
-export function mentionsSources({ old, now }: Versions<Version>): boolean {
-  return [old, now].some(({ files, workspace }) => files.some(({ uri }) => /\bsource\s*:/.test(workspace.text(uri) ?? '')));
 }

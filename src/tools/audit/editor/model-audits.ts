@@ -1,4 +1,5 @@
 import { host } from '#host';
+import { readTerraformFolders } from '#terraform-folders';
 import type { UriMapper } from '../../../../language-server/host/uris.ts';
 import type { Configuration } from '../../../../language-server/state/configuration.ts';
 import type { Finding } from '../../../base/finding.ts';
@@ -107,7 +108,7 @@ async function withTerraform(files: readonly InputFile[], roots: readonly string
   const { planStarts } = await import('../terraform/plan.ts');
   if (!sources.some(({ uri }) => roots.includes(uri)) && others.some(({ text }) => planStarts(text).length > 0)) return others;
   const around = roots.map(folderOf).reduce((a, b) => commonFolder(a, b));
-  const folders = around.startsWith('file:') ? await host.terraformFolders?.(around) : undefined;
+  const folders = around.startsWith('file:') ? await readTerraformFolders(around) : undefined;
   return folders ? [...others, ...sources.map((file) => ({ ...file, folders, isNamed: roots.includes(file.uri) }))] : null;
 }
 

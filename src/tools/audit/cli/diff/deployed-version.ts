@@ -61,7 +61,9 @@ function deployedInCopy(
     ...(file.origins && { origins: file.origins.map(originalUri) }),
   });
   const outermost = version.tree.copyInto ? copy : boundaryOf(version.folders[0] ?? resolve('.'));
-  const paths = version.data.flatMap(({ uri, folders }) => (folders ? [] : onDisk(uri)));
+  // `withTerraform` has added Terraform's source, with its folders.
+  const data: readonly DataFile[] = version.data;
+  const paths = data.flatMap(({ uri, folders }) => (folders ? [] : onDisk(uri)));
   const { loose, groups, followed, omitted } = findDeployed(paths, new Set(version.named.map(onDisk)), {
     mayRun,
     read,
@@ -69,7 +71,7 @@ function deployedInCopy(
     boundaryOf: () => outermost,
   });
   return {
-    loose: [...loose.files.map(restored), ...version.data.filter(({ folders }) => folders)],
+    loose: [...loose.files.map(restored), ...data.filter(({ folders }) => folders)],
     groups: groups.map(({ name, bundles }) => ({
       name,
       bundles: bundles.map((each) => ({ ...each, files: each.files.map(restored), inputs: each.inputs.flatMap(read).map(restored) })),

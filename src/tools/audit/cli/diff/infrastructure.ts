@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../../../../apps/api/exit-code.ts';
-import { mentionsSources, type Version } from '../../../../apps/cli/diff/versions.ts';
+import type { Version } from '../../../../apps/cli/diff/versions.ts';
 import { groupBy, uniqueBy } from '../../../../base/group-by.ts';
 import { shellWord } from '../../../../base/shell-word.ts';
 import { listed } from '../../../../base/units.ts';
@@ -16,6 +16,7 @@ import { Origins } from '../repository/origins.ts';
 import { irrelevantFolderIn, pathBelow, reasonForUnread } from '../repository/skipped-files.ts';
 import { type ComparedBundle, deployedIn } from './deployed-version.ts';
 import { environmentChanges } from './environments.ts';
+import { mentionsSources } from './mentions-sources.ts';
 import { reasonOf, skippedFileChanges, type UnrenderedChange, unknownFileChanges, unrenderedChanges } from './unread-files.ts';
 
 /** The comparison of everything but `.dsys` files. */

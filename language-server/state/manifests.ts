@@ -1,0 +1,31 @@
+import type { CodeAction, Connection, Range } from 'vscode-languageserver';
+import type { SystemView } from '../../src/output/editor-api/system-view.ts';
+
+/** The open YAML documents, which a tool takes care of. They never become part of the workspace. */
+export interface Manifests {
+  /** Takes the notifications about YAML documents. The result passes on those about all others. */
+  otherDocuments(): Connection;
+  /** Asks the extension for the YAML documents of these folders. */
+  register(folders: readonly string[]): void;
+  has(uri: string): boolean;
+  /** A YAML file has changed or, without a URI, the settings. */
+  changed(uri?: string): void;
+  modelChanged(uri: string): void;
+  codeActions(uri: string, range: Range, isAsked: boolean): Promise<CodeAction[]>;
+  view(uri: string): Promise<SystemView | null>;
+  dispose(): void;
+}
+
+/** For a server whose tools read no manifests. */
+export function ignoreManifests(connection: Connection): Manifests {
+  return {
+    otherDocuments: () => connection,
+    register: () => {},
+    has: () => false,
+    changed: () => {},
+    modelChanged: () => {},
+    codeActions: async () => [],
+    view: async () => null,
+    dispose: () => {},
+  };
+}
