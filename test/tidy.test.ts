@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { toolLists } from './support/tool-lists.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -69,7 +70,14 @@ const core = [
 const layerOf = (file: string) => layers.findIndex((folders) => folders.some((folder) => file.startsWith(`${folder}/`)));
 
 describe('imports point down the architecture', () => {
-  const imports = product.flatMap((file) => importsOf(file).map((target) => [file, target] as const));
+  /** An entry in `imports` of package.json stands for the files of both platforms. */
+  const aliases: Record<string, Record<string, string>> = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).imports;
+  const resolve = (target: string) => Object.values(aliases[target] ?? { target }).map((path) => path.replace(/^\.\//, ''));
+  const imports = product.flatMap((file) =>
+    importsOf(file)
+      .flatMap(resolve)
+      .map((target) => [file, target] as const),
+  );
   const listImports = (isWrong: (file: string, target: string) => boolean) =>
     imports.filter(([file, target]) => isWrong(file, target)).map(([file, target]) => `${file} → ${target}`);
 
@@ -79,7 +87,19 @@ describe('imports point down the architecture', () => {
   });
 
   it('and imports no later one', () => {
-    expect(listImports((file, target) => layerOf(target) > layerOf(file) && !target.startsWith('src/tools/'))).toEqual([]);
+    expect(listImports((file, target) => layerOf(target) > layerOf(file) && !toolLists.includes(file))).toEqual([]);
+  });
+
+  it('but for the lists of tools, which import their `index.ts`', () => {
+    const isEntry = (target: string) => /^src.tools.\w+.(\w+.)?index\.ts$/.test(target);
+    expect(listImports((file, target) => toolLists.includes(file) && layerOf(target) > layerOf(file) && !isEntry(target))).toEqual([]);
+  });
+
+  it('and tools use only the tools before them', () => {
+    const order = ['explorer', 'recorded', 'programs'];
+    const toolOf = (file: string) => /^src.tools.(\w+)/.exec(file)?.[1];
+    const mayUse = (user = '', used = user) => user === used || order.slice(0, Math.max(0, order.indexOf(user))).includes(used);
+    expect(listImports((file, target) => toolOf(file) !== undefined && !mayUse(toolOf(file), toolOf(target)))).toEqual([]);
   });
 
   it.each(keptApart)('%s imports no %s: %s', (importer, imported) => {

@@ -9,7 +9,7 @@ import type { Pages } from '../../src/language/frontend/pages.ts';
 import type { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { CheckReport } from '../../src/pipeline/api.ts';
 import { type CheckOptions, checkFile, rememberedCheck } from '../../src/pipeline/check.ts';
-import type { ExplorationOutcome } from '../../src/tools/explorer/workers/explored-card.ts';
+import type { ExplorationOutcome } from '../../src/pipeline/exploration-outcome.ts';
 import type { LinesOf } from '../host/convert.ts';
 import { toDiagnostic, touches } from '../host/convert.ts';
 

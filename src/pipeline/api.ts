@@ -15,8 +15,7 @@ import type { Schedule } from '../language/model/builtins/schedules.ts';
 import type { System } from '../language/model/system.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
 import type { Value } from '../language/model/values.ts';
-import type { SavedProgress } from '../tools/explorer/checkpoint/saved-exploration.ts';
-import type { ResumeRefusal } from '../tools/explorer/search/checkpoint.ts';
+import type { ResumeRefusal, SavedProgress } from './saved-progress.ts';
 
 /**
  * The interface between the core and its front ends, which only read text and show results:

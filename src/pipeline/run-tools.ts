@@ -1,7 +1,7 @@
 import { programs } from '../tools/programs/index.ts';
 import type { RunTool } from './tool.ts';
 
-/** Apart from the other lists of `pipeline`, so that a check doesn't load the simulator. */
+/** Apart from `check-tools.ts`, so that a check doesn't load what only runs need. */
 export const tools: readonly RunTool[] = [programs];
 
 export function requireRunTool(): RunTool {

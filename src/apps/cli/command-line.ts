@@ -3,7 +3,6 @@ import { type ExportFormat, exportFormats, type GraphFormat } from '../../output
 import { thorough } from '../../pipeline/api.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { toolVersion } from '../api/installation.ts';
-import { maxSeed } from '../api/max-seed.ts';
 import { afterHelp, commandsByTask, helpStyle, introduction, maxHelpWidth, showHelpAfterError } from './help.ts';
 import { formatAndFile, fraction, integer, positive, rate, readShares, shard, time, twoNames } from './option-values.ts';
 import {
@@ -14,7 +13,6 @@ import {
   type DiffOptions,
   diffDocumentFormats,
   documentFormats,
-  type ExploreOptions,
   type ExportOptions,
   type FixOptions,
   type FmtOptions,
@@ -27,19 +25,7 @@ import {
   type Watched,
   type WorkerOptions,
 } from './options.ts';
-import {
-  collect,
-  coloured,
-  fromInput,
-  memoryHelp,
-  reported,
-  seeded,
-  settable,
-  shrinking,
-  waitHelp,
-  watched,
-  withStrict,
-} from './shared-options.ts';
+import { collect, coloured, fromInput, memoryHelp, reported, seeded, settable, shrinking, watched, withStrict } from './shared-options.ts';
 import { templates } from './templates.ts';
 import type { Terminal } from './terminal.ts';
 import type { Commands } from './tool.ts';
@@ -153,29 +139,6 @@ const ownCommands: Commands = {
       .addHelpText('after', '\nExample: dsys plan bank.dsys Replace --simulate')
       .action(async (file: string, name: string | undefined, options: PlanOptions) =>
         (await import('./commands/plan.ts')).plan(terminal, file, name, options),
-      );
-  },
-
-  explore(command, terminal) {
-    reported(
-      settable(
-        command
-          .description('model check the explorations in a file: try every possible run, and show the shortest counterexample')
-          .argument('<file>', 'a .dsys file, or - for standard input')
-          .argument('[name]', 'exploration to run (default: all)')
-          .option('--system <name>', 'explore only this system, if the file has several')
-          .option('--hunt', 'try only some runs, but long ones: finds deep bugs, and proves nothing')
-          .option('--seed <n>', 'seed of a hunt (default: set by the exploration, or 1)', integer(0, maxSeed))
-          .option('--jobs <n>', 'number of workers (default: one per processor)', integer(1))
-          .option('--queue <url>', 'distribute long explorations over the machines where `dsys worker` runs')
-          .option('--memory <mb>', memoryHelp, integer(1))
-          .option('--resume <folder>', 'checkpoint long explorations to this folder, and resume from it')
-          .option('--wait <time>', waitHelp, time),
-      ),
-    )
-      .addHelpText('after', '\nExample: dsys explore bank.dsys TwoProposals')
-      .action(async (file: string, name: string | undefined, options: ExploreOptions) =>
-        (await import('../../tools/explorer/cli/explore.ts')).explore(terminal, file, name, options),
       );
   },
 

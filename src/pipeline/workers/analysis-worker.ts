@@ -4,8 +4,6 @@ import type { Fix, Severities } from '../../base/finding.ts';
 import type { UnusedValues } from '../../base/ignored-value.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { Value } from '../../language/model/values.ts';
-import { exploredCard } from '../../tools/explorer/workers/explored-card.ts';
-import { stepViewOf } from '../../tools/explorer/workers/step-through.ts';
 import type { CheckedSystem, CheckReport, DeploymentCard, GrowingCard } from '../api.ts';
 import { deploymentCards } from '../cards.ts';
 import { type CheckOptions, checkSystem, rememberOneAnalysis } from '../check.ts';
@@ -16,6 +14,7 @@ import { advisedOverview, type SystemOverview } from '../overview.ts';
 import { overviewsOf, type ServiceOverview } from '../services.ts';
 import type { StepThroughView } from '../step-view.ts';
 import { findUnusedValues } from '../unused/unused-values.ts';
+import { requireWorkerTool } from './tools.ts';
 
 /** A request to the analysis worker. */
 export interface AnalysisRequest {
@@ -141,10 +140,11 @@ function perform({ id, request }: WorkerQuestion, answer: (message: WorkerAnswer
     const onVerdict = growing ? (view: MappedOverview): void => answer({ id, kind: 'verdict', view }) : undefined;
     return { view: mappedOverviewOfCode(code, report ?? text, { ...options, severities }, onVerdict) };
   }
-  if (kind === 'stand') return { standing: stepViewOf(code, request.exploration ?? '', request.path ?? [], request.stopsBefore) };
+  if (kind === 'stand')
+    return { standing: requireWorkerTool().stepViewOf(code, request.exploration ?? '', request.path ?? [], request.stopsBefore) };
   if (kind === 'design' && request.wish) return { design: designFor(code, request.wish, { constants, effort }) };
   if (kind === 'better') return { fix: quorumFix(code) };
-  const card = kind === 'explored' && exploredCard(code, constants);
+  const card = kind === 'explored' && requireWorkerTool().exploredCard(code, constants);
   const onGrowth = request.growing ? (growing: GrowingCard) => answer({ id, kind: 'growing', card: growing }) : undefined;
   const cards = kind === 'cards' ? deploymentCards(code, { constants, effort, protocol, onGrowth }) : card ? [card] : [];
   for (const each of cards) answer({ id, kind: 'card', card: each });

@@ -1,4 +1,3 @@
-import { CheckpointFile } from '#checkpoint-file';
 import { openBlock } from '#open-block';
 import { serveThread } from '#threads';
 import { SeedBlockBuilder } from '../../execution/campaign/seed-block.ts';
@@ -12,8 +11,6 @@ import { addCoverage, type CoverageData } from '../../execution/simulator/verdic
 import { reachedLimit } from '../../execution/simulator/verdicts/judged-seed.ts';
 import { encodeOutcome } from '../../execution/simulator/verdicts/outcome-text.ts';
 import { RunningCode } from '../../language/model/running-code.ts';
-import { CannotResume } from '../../tools/explorer/search/checkpoint.ts';
-import { runExplorations } from '../../tools/explorer/workers/explore.ts';
 import type { RunRequest } from '../api.ts';
 import { withContradictedSpreads } from '../contradicted-spreads.ts';
 import { listPossibleParts, type Plan, type PlannedPart, planOf, setUp, UnpreparedSeed } from '../plan.ts';
@@ -22,17 +19,15 @@ import type { Plan as ChangePlan } from '../simulate-change.ts';
 import { streamTrace } from '../stream-trace.ts';
 import { addUnmeasured } from '../unmeasured.ts';
 import { addLeftOutValues } from '../unused/left-out-values.ts';
-import { Dismissed, dismiss, SharedMemoryCoordinator } from './exploration/group-memory.ts';
 import { toSend } from './sent-result.ts';
 import type { Port } from './threads.ts';
+import { requireWorkerTool } from './tools.ts';
 import { Halt, partsAhead, Shared, type WorkerMessage, type WorkerOrder, type WorkerStart, watchMs } from './worker-messages.ts';
 
 /** How often outcomes are sent to the pool. This bounds the work that must be repeated if the worker dies. */
 const handoverMs = 50;
 /** How long shrinking runs before its progress is shown. */
 const shrinkShownMs = 1_000;
-/** How often an exploration reports its progress. */
-const exploringMs = 250;
 /** Counting millions of calls takes a while, so their moments come less often. */
 const maxLookShare = 0.1;
 /** The number of parts that stay compiled, so that a worker can alternate between a few of them. */
@@ -200,31 +195,11 @@ class SimulationWorker {
 
   private explore({ campaign, seat }: Extract<WorkerOrder, { kind: 'explore' }>): void {
     const { request } = this.known(campaign);
-    const coordinator = seat && new SharedMemoryCoordinator(seat, seat.isRelayed ? () => this.tell({ kind: 'news' }) : undefined);
-    const isHelper = seat !== null && seat.worker > 0;
-    let told = performance.now();
-    const shouldStop = (states: number): boolean => {
-      if (!isHelper && performance.now() - told > exploringMs) {
-        told = performance.now();
-        this.tell({ kind: 'exploring', states });
-      }
-      return this.halt !== Halt.none || (isHelper && coordinator?.isOver === true);
-    };
-    try {
-      const checkpoints = request.saved
-        ? new CheckpointFile(request.saved, !isHelper, (reason) => this.tell({ kind: 'unsaved', reason }))
-        : null;
-      const asked = { ...request, trace: request.trace === true || request.trace === 'described', coordinator, checkpoints };
-      const report = runExplorations(asked, shouldStop, this.system(campaign, request.constants));
-      this.tell(isHelper ? { kind: 'helped' } : { kind: 'explored', report });
-    } catch (error) {
-      if (error instanceof CannotResume && !isHelper) {
-        this.tell({ kind: 'explored', report: { results: [], findings: [], stopped: 'cancelled', resumeRefusal: error.refusal } });
-      } else if (error instanceof Dismissed || error instanceof CannotResume) this.tell({ kind: 'helped' });
-      else throw error;
-    } finally {
-      if (seat && !isHelper) dismiss(seat.memory);
-    }
+    requireWorkerTool().explore(request, seat, {
+      prepareSystem: () => this.system(campaign, request.constants),
+      isHalted: () => this.halt !== Halt.none,
+      tell: (message) => this.tell(message),
+    });
   }
 
   /** Sends a chunk of a trace. The numeric columns are transferred, and the texts are copied. */

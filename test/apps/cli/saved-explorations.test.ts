@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, assert, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { Checker } from '../../../src/apps/api/checker.ts';
 import { Stopped, UsageError } from '../../../src/apps/api/exit-code.ts';
-import type { SavedProgress } from '../../../src/tools/explorer/checkpoint/saved-exploration.ts';
+import type { SavedProgress } from '../../../src/pipeline/saved-progress.ts';
 import { checkOrigin, originOf } from '../../../src/tools/explorer/cli/exploration-origin.ts';
 import { SavedExploration } from '../../../src/tools/explorer/cli/saved-exploration.ts';
 import { type StepChange, stepChanges, stepChangesSince, stepSemanticsVersion } from '../../../src/tools/explorer/search/step-semantics.ts';

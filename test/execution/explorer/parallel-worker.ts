@@ -1,6 +1,6 @@
 import { parentPort } from 'node:worker_threads';
+import type { SavedProgress } from '../../../src/pipeline/saved-progress.ts';
 import { Dismissed, type GroupMemory, SharedMemoryCoordinator } from '../../../src/pipeline/workers/exploration/group-memory.ts';
-import type { SavedProgress } from '../../../src/tools/explorer/checkpoint/saved-exploration.ts';
 import type { ExploreOptions } from '../../../src/tools/explorer/explore.ts';
 import { exploredText, OftenSaved, outcomeOf } from './kit.ts';
 

@@ -3,7 +3,7 @@ import { Random } from '../../../src/base/random.ts';
 import { EventKind } from '../../../src/execution/simulator/trace/trace.ts';
 import type { SystemCode } from '../../../src/language/model/system-code.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
-import type { StepThroughView } from '../../../src/tools/explorer/output/step-view.ts';
+import type { StepThroughView } from '../../../src/pipeline/step-view.ts';
 import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';
 import { stepViewOf } from '../../../src/tools/explorer/workers/step-through.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';

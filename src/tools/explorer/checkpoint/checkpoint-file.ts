@@ -21,11 +21,12 @@ import {
   verifiedFields,
   writtenLength,
 } from '../../../base/append-only-file.ts';
+import type { CheckpointOrigin, SavedProgress } from '../../../pipeline/saved-progress.ts';
 import { CannotResume, type Checkpoint, type CheckpointStore } from '../search/checkpoint.ts';
 import { hasFirstReductions } from '../search/step-semantics.ts';
 import { inOrder } from '../states/state-records.ts';
 import { encodeCheckpoint, readCheckpoint } from './checkpoint-encoding.ts';
-import { type CheckpointOrigin, explorationFormat, explorationVersion, type SavedProgress } from './saved-exploration.ts';
+import { explorationFormat, explorationVersion } from './saved-exploration.ts';
 
 /* Each search of an exploration has a file that is named by its number: a header, then appended checkpoints. See docs/reference/formats.md. */
 

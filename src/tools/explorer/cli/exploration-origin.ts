@@ -14,14 +14,9 @@ import { RunningCode } from '../../../language/model/running-code.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import type { Value } from '../../../language/model/values.ts';
+import type { CheckpointOrigin } from '../../../pipeline/saved-progress.ts';
 import type { StoredOrigin } from '../checkpoint/checkpoint-file.ts';
-import {
-  CannotResume,
-  type CheckpointOrigin,
-  misreadsConstants,
-  stepChangesSince,
-  stepSemanticsVersion,
-} from '../checkpoint/saved-exploration.ts';
+import { CannotResume, misreadsConstants, stepChangesSince, stepSemanticsVersion } from '../checkpoint/saved-exploration.ts';
 
 /* Decides whether saved states are still valid. Only the model and the step semantics count, never the build of dsys. */
 

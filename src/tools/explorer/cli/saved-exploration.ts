@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import { Stopped, UsageError } from '../../../apps/api/exit-code.ts';
 import { reason } from '../../../apps/api/reason.ts';
 import { FileLock } from '../../../apps/cli/file-lock.ts';
+import type { ResumeRefusal, SavedProgress } from '../../../pipeline/saved-progress.ts';
 import { findSaved, removeSaved } from '../checkpoint/checkpoint-file.ts';
-import { CannotResume, type ResumeRefusal, type SavedProgress } from '../checkpoint/saved-exploration.ts';
+import { CannotResume } from '../checkpoint/saved-exploration.ts';
 import { checkOrigin, originOf, type WantedExploration } from './exploration-origin.ts';
 
 /** One exploration's subfolder of the folder that `--resume` names. */

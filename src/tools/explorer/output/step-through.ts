@@ -9,6 +9,7 @@ import { nameFor } from '../../../execution/simulator/shrink/shrink.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import type { System } from '../../../language/model/system.ts';
 import { scenarioText } from '../../../language/model/text/scenario-text.ts';
+import type { DescribedStep, StepThroughView } from '../../../pipeline/step-view.ts';
 import { CannotExplore } from '../environment/cannot-explore.ts';
 import { NodeStatus } from '../environment/node-status.ts';
 import { withAllTimeouts } from '../explore.ts';
@@ -17,7 +18,6 @@ import { setUp } from '../search/setup.ts';
 import { dueIn, timeIn } from '../transitions/time-steps.ts';
 import { startStep, stepOf, type TransitionSystem } from '../transitions/transition-system.ts';
 import { scenarioOf } from './counterexample.ts';
-import type { DescribedStep, StepThroughView } from './step-view.ts';
 import { Stepper, type Successor } from './stepper.ts';
 import { stepTexts, timedTexts } from './steps-text.ts';
 

@@ -5,6 +5,8 @@
  * packed states and an intern log: the few states whose expansion interned something new. Replaying the log rebuilds the tables with the
  * same ids.
  */
+
+import type { ResumeRefusal } from '../../../pipeline/saved-progress.ts';
 import type { Shard } from '../parallel/shard.ts';
 import type { Counterexample } from './violations.ts';
 
@@ -52,13 +54,6 @@ export interface CheckpointStore {
   /** Whether the exploration was begun with the reductions of 5fc7739b. It must keep them, or its saved states would not fit. */
   readonly keepsFirstReductions?: boolean;
   write(part: Checkpoint): void;
-}
-
-export interface ResumeRefusal {
-  /** Completes the sentence "can't resume the exploration: …". */
-  readonly reason: string;
-  /** How the user can keep the saved work, as a sentence without its full stop; null if it is lost. */
-  readonly remedy: string | null;
 }
 
 /** The saved states are damaged, or are not valid for this exploration. */

@@ -3,44 +3,12 @@ import { formatCount } from '../../../base/units.ts';
 import type { ScenarioResult } from '../../../execution/simulator/result.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import type { DeploymentCard } from '../../../pipeline/api.ts';
+import { caveatsOf, outcomeOf } from '../../../pipeline/exploration-outcome.ts';
 import { PreparedSystem } from '../../../pipeline/prepared-system.ts';
 import { type ExploreRequest, runExplorations } from './explore.ts';
 
 /** The state limit for explorations that run automatically, which is about a second of work. */
 export const smallStates = 50_000;
-
-/** The result of an exploration, as text. */
-export type ExplorationOutcome = {
-  readonly name: string;
-  /** Null where a limit ended it before there was an answer. */
-  readonly passed: boolean | null;
-  readonly claims: readonly string[];
-  readonly brief: string;
-  readonly notChecked: readonly string[];
-  readonly assumed: readonly string[];
-  /** The indices of the deployments whose properties were checked. */
-  readonly deployments: readonly number[];
-};
-
-/** Undefined for the result of a simulation. */
-export function outcomeOf({ scenario, explored, passed, stopped, verdicts }: ScenarioResult): ExplorationOutcome | undefined {
-  if (!explored) return undefined;
-  return {
-    name: scenario,
-    passed: stopped === 'no' ? passed : null,
-    claims: explored.claims,
-    brief: explored.brief,
-    notChecked: explored.notChecked,
-    assumed: explored.assumed ?? [],
-    // The hover of a deployment lists these under "Every run tried".
-    deployments: explored.hunt || explored.start ? [] : [...new Set(verdicts.flatMap(({ deployment }) => deployment ?? []))],
-  };
-}
-
-/** The "Not checked" and "Assumed" sentences of a result, without their periods. */
-export function caveatsOf({ notChecked, assumed }: ExplorationOutcome): readonly string[] {
-  return [...notChecked.map((text) => `Not checked: ${text}`), ...assumed.map((text) => `Assumed: ${text}`)];
-}
 
 /** A card with the results of a system's small explorations, or null if it has none that can run. */
 export function exploredCard(code: SystemCode, constants: ExploreRequest['constants'] = {}): DeploymentCard | null {
@@ -71,9 +39,4 @@ function rowOf(result: ScenarioResult): CardRow[] {
     ? { ...outcome, claims: [`More than ${formatCount(smallStates)} states: run the exploration to get a result`], brief }
     : outcome;
   return [{ label: outcome.name, value: data.claims.join('; '), notes: caveatsOf(data).map((text) => `${text}.`), data }];
-}
-
-/** Extracts the outcomes from the cards that `exploredCard` produces. */
-export function outcomesIn(cards: readonly DeploymentCard[]): readonly ExplorationOutcome[] {
-  return cards.flatMap(({ sections }) => sections.flatMap(({ rows }) => rows.map(({ data }) => data as ExplorationOutcome)));
 }

@@ -2,10 +2,10 @@ import { Memo } from '../../../base/memo.ts';
 import { fingerprintOf } from '../../../language/model/fingerprint.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { PreparedSystem } from '../../../pipeline/prepared-system.ts';
+import type { StepThroughView } from '../../../pipeline/step-view.ts';
 import { CannotExplore } from '../environment/cannot-explore.ts';
 import { unsupportedFeatures } from '../environment/unsupported.ts';
 import { stepViewAfter } from '../output/step-through.ts';
-import type { StepThroughView } from '../output/step-view.ts';
 import { excessiveFanOut } from '../search/fan-out.ts';
 
 /** Only the latest system is kept: stepping through an exploration asks for it at every step. */
