@@ -195,6 +195,13 @@ async function buildHclParser() {
   packages.push(grammar);
 }
 
+function buildWasiThread() {
+  return bundle('src/tools/programs/wasi/thread.ts', 'worker/wasi.cjs', forNode);
+}
+
+/** What `src/tools` needs beside the shared bundle. */
+const tools = [buildHclParser, buildWasiThread];
+
 function write(file, content, mode) {
   mkdirSync(join(into, dirname(file)), { recursive: true });
   writeFileSync(join(into, file), content, { mode });
@@ -209,13 +216,12 @@ const shared = await buildShared();
 writeEntryPoints(shared);
 await Promise.all([
   bundle('src/apps/start/start.ts', 'shared/start.cjs', forNode),
-  bundle('src/tools/programs/wasi/thread.ts', 'worker/wasi.cjs', forNode),
   bundle('src/apps/api/index.ts', 'api/index.cjs', forNode),
   bundle('src/apps/extension/main.ts', 'extension/extension.cjs', { ...forNode, external: ['vscode'] }),
   bundle('src/apps/panel/main.ts', 'panel/panel.js', forBrowser),
   buildReport(),
   buildLand(),
-  buildHclParser(),
+  ...tools.map((buildTool) => buildTool()),
   isStandalone ? buildWebExtension(shared) : buildForLangium(shared),
 ]);
 copyElk();

@@ -1,4 +1,4 @@
-/** The workers of one parallel search. `src/pipeline/workers/exploration` implements this for threads and for processes. */
+/** The workers of one parallel search. `group-memory.ts` implements this for threads and for processes. */
 export interface WorkerGroup {
   /** The rank of this worker. */
   readonly index: number;
