@@ -30,10 +30,8 @@ system Small {
   timing partially_synchronous(delay: 10ms, gst: 0s)
   faults Usual { crash 1 of replica }
   run Paxos on replica
-  scenario Quiet {
-    duration: 1s
-    runs: 2
-    at 10ms: call Propose(value: "a") from client to replica[0]
+  scenario Quiet(duration: 1s, seeds: 2) {
+    at 10ms call Propose(value: "a") from client to replica[0]
   }
 }
 `;
