@@ -183,7 +183,7 @@ function writeOptionalScript(name, script, folders) {
 /** The HCL parser has files of its own, which only commands that meet Terraform's source load. */
 async function buildHclParser() {
   const grammar = 'node_modules/@tree-sitter-grammars/tree-sitter-hcl';
-  await bundle('src/platforms/audit/terraform/hcl/parser.ts', 'shared/hcl.cjs', {
+  await bundle('src/tools/audit/terraform/hcl/parser.ts', 'shared/hcl.cjs', {
     ...forNode,
     // tree-sitter declares its own `require`, from a dynamic import.
     supported: {},
@@ -194,6 +194,13 @@ async function buildHclParser() {
   write('shared/tree-sitter-hcl.wasm', readFileSync(join(root, grammar, 'tree-sitter-hcl.wasm')));
   packages.push(grammar);
 }
+
+function buildWasiThread() {
+  return bundle('src/tools/programs/wasi/thread.ts', 'worker/wasi.cjs', forNode);
+}
+
+/** What `src/tools` needs beside the shared bundle. */
+const tools = [buildHclParser, buildWasiThread];
 
 function write(file, content, mode) {
   mkdirSync(join(into, dirname(file)), { recursive: true });
@@ -209,13 +216,12 @@ const shared = await buildShared();
 writeEntryPoints(shared);
 await Promise.all([
   bundle('src/apps/start/start.ts', 'shared/start.cjs', forNode),
-  bundle('src/execution/programs/wasi/thread.ts', 'worker/wasi.cjs', forNode),
   bundle('src/apps/api/index.ts', 'api/index.cjs', forNode),
   bundle('src/apps/extension/main.ts', 'extension/extension.cjs', { ...forNode, external: ['vscode'] }),
   bundle('src/apps/panel/main.ts', 'panel/panel.js', forBrowser),
   buildReport(),
   buildLand(),
-  buildHclParser(),
+  ...tools.map((buildTool) => buildTool()),
   isStandalone ? buildWebExtension(shared) : buildForLangium(shared),
 ]);
 copyElk();

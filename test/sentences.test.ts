@@ -10,7 +10,7 @@ const phraseSearch = new RegExp(String.raw`${prose}\??\.(includes|startsWith|end
 
 /** These folders hardly see any text but our own, so any search is suspect there. */
 const judgingFolders =
-  /^src\/(analysis\/|pipeline\/|output\/report\/[^/]+$|platforms\/audit\/(audit|overview|words)|execution\/simulator\/verdicts\/)/;
+  /^src\/(analysis\/|pipeline\/|output\/report\/[^/]+$|tools\/(audit\/(audit|overview|words|diff\/|sources\/|cli\/audit-text)|prover\/(pipeline|report|workers)\/|explorer\/workers\/)|execution\/simulator\/verdicts\/)/;
 const anySearch = new RegExp(
   [
     String.raw`${prose}\??\.(includes|startsWith|endsWith|match|indexOf)\(`,
@@ -31,7 +31,7 @@ const dissection = new RegExp(
 );
 
 /** These folders have the names themselves, so they needn't get one back from its quoted form. */
-const namingFolders = /^(src\/execution|language-server)\//;
+const namingFolders = /^(src\/execution|src\/tools\/(?!audit\/(?!editor))\w+|language-server)\//;
 const unquoting = /\.replaceAll\('`', ''\)/;
 
 type Exceptions = Readonly<Record<string, readonly [lines: number, reason: string]>>;
@@ -41,13 +41,13 @@ const otherText: Exceptions = {
   'analysis/checks/lint/index-out-of-range.ts': [1, 'source text'],
   'pipeline/repair/write-edits.ts': [1, 'source text'],
   'apps/panel/editor.ts': [1, 'an error of the browser'],
-  'output/report/proof-text.ts': [1, 'source text'],
+  'tools/prover/report/proof-text.ts': [1, 'source text'],
   'output/report/finding-text.ts': [1, 'an edit'],
   'output/report/trace-text.ts': [1, 'a value'],
-  'pipeline/diff/audits.ts': [1, 'the text of a manifest'],
-  'pipeline/diff/edited-files.ts': [1, 'the text of a template'],
-  'pipeline/diff/resource-settings.ts': [1, 'a value'],
-  'pipeline/suggest-lemmas.ts': [1, 'source text'],
+  'tools/audit/diff/audits.ts': [1, 'the text of a manifest'],
+  'tools/audit/diff/edited-files.ts': [1, 'the text of a template'],
+  'tools/audit/diff/resource-settings.ts': [1, 'a value'],
+  'tools/prover/pipeline/suggest-lemmas.ts': [1, 'source text'],
 };
 
 function searchesIn(file: string, text = readFileSync(new URL(file, root), 'utf8')): number {

@@ -20,7 +20,6 @@ import { foldingRanges } from '../features/folding.ts';
 import { formatting } from '../features/formatting.ts';
 import { hover } from '../features/hover.ts';
 import { inlayHints } from '../features/inlay-hints.ts';
-import { proofLenses } from '../features/proofs.ts';
 import { QuorumFixes } from '../features/quorum-fixes.ts';
 import { references } from '../features/references.ts';
 import { prepareRename, rename } from '../features/rename.ts';
@@ -29,6 +28,7 @@ import { signatureHelp } from '../features/signature-help.ts';
 import { documentSymbols, workspaceSymbols } from '../features/symbols.ts';
 import { itemsFor } from '../host/client.ts';
 import type { Session } from '../runs/session.ts';
+import { tools } from '../tools.ts';
 import { answer, offsetAt } from './answer.ts';
 import type { LanguageServices, SharedServices } from './server-services.ts';
 import { isOn } from './settings.ts';
@@ -120,7 +120,8 @@ export const providers: Module<LanguageServices, LangiumLSPServices['lsp']> = {
   CodeLensProvider: ({ shared }) => ({
     provideCodeLens: ofFile(shared, (session, uri) => {
       const lenses = codeLenses(session, shared.dsys.Analysis, uri);
-      return shared.dsys.Editor.client.isExtension ? [...lenses, ...proofLenses(session, uri)] : withoutIcons(lenses);
+      if (!shared.dsys.Editor.client.isExtension) return withoutIcons(lenses);
+      return [...lenses, ...tools.flatMap((tool) => tool.listLenses?.(session, uri) ?? [])];
     }),
   }),
 };

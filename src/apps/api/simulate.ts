@@ -1,12 +1,12 @@
 import { shellWord } from '../../base/shell-word.ts';
 import { counted } from '../../base/units.ts';
-import type { SavedProgress } from '../../execution/checkpoint/saved-exploration.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import type { Schedule } from '../../language/model/builtins/schedules.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { scheduleText } from '../../language/model/text/schedule-text.ts';
 import type { Value } from '../../language/model/values.ts';
 import { defaultLimits, type RunReport, type RunRequest, shrinkRunsDefault } from '../../pipeline/api.ts';
+import type { SavedProgress } from '../../pipeline/saved-progress.ts';
 import { foundBreak, isMeasurement, isSearchable, listSearchSchedules, searchRunsDefault } from '../../pipeline/search.ts';
 import type { CampaignHooks } from '../../pipeline/workers/campaign-task.ts';
 import { defaultWorkers, SimulationPool } from '../../pipeline/workers/pool.ts';

@@ -1,16 +1,10 @@
 import { Argument, Command, Option } from 'commander';
-import { levelNames } from '../../execution/history/transactions/model.ts';
-import { defaultSteps } from '../../execution/prover/result.ts';
-import { type Criterion, criteria } from '../../language/model/builtins/criteria.ts';
 import { type ExportFormat, exportFormats, type GraphFormat } from '../../output/report/exports/formats.ts';
 import { thorough } from '../../pipeline/api.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { toolVersion } from '../api/installation.ts';
-import { maxSeed } from '../api/max-seed.ts';
-import type { ImportFormat } from './commands/import.ts';
 import { afterHelp, commandsByTask, helpStyle, introduction, maxHelpWidth, showHelpAfterError } from './help.ts';
 import { formatAndFile, fraction, integer, positive, rate, readShares, shard, time, twoNames } from './option-values.ts';
-import type { AuditOptions } from './options.ts';
 import {
   type AnalyzeOptions,
   type CommonOptions,
@@ -19,38 +13,23 @@ import {
   type DiffOptions,
   diffDocumentFormats,
   documentFormats,
-  type ExploreOptions,
   type ExportOptions,
   type FixOptions,
   type FmtOptions,
   type ImportOptions,
   type InitOptions,
-  type JudgeOptions,
   type MergeOptions,
   type PlanOptions,
-  type ProveOptions,
   type RunOptions,
   type TestOptions,
-  type TraceOptions,
   type Watched,
   type WorkerOptions,
 } from './options.ts';
-import { auditCommand, withRepository } from './repository/options.ts';
-import {
-  collect,
-  coloured,
-  fromInput,
-  memoryHelp,
-  reported,
-  seeded,
-  settable,
-  shrinking,
-  waitHelp,
-  watched,
-  withStrict,
-} from './shared-options.ts';
+import { collect, coloured, fromInput, memoryHelp, reported, seeded, settable, shrinking, watched, withStrict } from './shared-options.ts';
 import { templates } from './templates.ts';
 import type { Terminal } from './terminal.ts';
+import type { Commands } from './tool.ts';
+import { tools } from './tools.ts';
 
 const columnsHelp = 'the columns of a map with the ends of its links, by heading or by number from 1';
 
@@ -80,6 +59,7 @@ export function commandLine(terminal: Terminal, named: string | undefined): Comm
       outputError: (text, write) => write(text.replace(/^error: /, 'dsys: ')),
     })
     .exitOverride();
+  const commands: Commands = Object.assign({}, ownCommands, ...tools.map((tool) => tool.commands));
   const isNamed = named !== undefined && Object.hasOwn(commands, named);
   for (const [task, names] of Object.entries(commandsByTask)) {
     program.commandsGroup(task);
@@ -96,7 +76,7 @@ export function commandLine(terminal: Terminal, named: string | undefined): Comm
 }
 
 /** Each entry registers a command's arguments, options and action. They are listed in the order of the help. */
-const commands: Readonly<Record<string, (command: Command, terminal: Terminal) => void>> = {
+const ownCommands: Commands = {
   init(command, terminal) {
     command
       .description('write a specification to start from')
@@ -159,43 +139,6 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
       .addHelpText('after', '\nExample: dsys plan bank.dsys Replace --simulate')
       .action(async (file: string, name: string | undefined, options: PlanOptions) =>
         (await import('./commands/plan.ts')).plan(terminal, file, name, options),
-      );
-  },
-
-  explore(command, terminal) {
-    reported(
-      settable(
-        command
-          .description('model check the explorations in a file: try every possible run, and show the shortest counterexample')
-          .argument('<file>', 'a .dsys file, or - for standard input')
-          .argument('[name]', 'exploration to run (default: all)')
-          .option('--system <name>', 'explore only this system, if the file has several')
-          .option('--hunt', 'try only some runs, but long ones: finds deep bugs, and proves nothing')
-          .option('--seed <n>', 'seed of a hunt (default: set by the exploration, or 1)', integer(0, maxSeed))
-          .option('--jobs <n>', 'number of workers (default: one per processor)', integer(1))
-          .option('--queue <url>', 'distribute long explorations over the machines where `dsys worker` runs')
-          .option('--memory <mb>', memoryHelp, integer(1))
-          .option('--resume <folder>', 'checkpoint long explorations to this folder, and resume from it')
-          .option('--wait <time>', waitHelp, time),
-      ),
-    )
-      .addHelpText('after', '\nExample: dsys explore bank.dsys TwoProposals')
-      .action(async (file: string, name: string | undefined, options: ExploreOptions) =>
-        (await import('./commands/explore.ts')).explore(terminal, file, name, options),
-      );
-  },
-
-  prove(command, terminal) {
-    coloured(fromInput(command))
-      .description('prove invariants for any number of nodes, with Z3')
-      .argument('<file>', 'a .dsys file with `lemmas`, or - for standard input')
-      .argument('[name]', 'lemmas or protocol to prove (default: all)')
-      .option('--suggest', 'guess lemmas from reachable states, and print those that help', false)
-      .option('--steps <n>', 'resource limit for each query, in Z3 steps', integer(1, 4_000_000_000), defaultSteps)
-      .addOption(new Option('--format <format>', 'format of the output').choices(['text', 'json']).default('text'))
-      .addHelpText('after', '\nExample: dsys prove vote.dsys')
-      .action(async (file: string, name: string | undefined, options: ProveOptions) =>
-        (await import('./commands/prove.ts')).prove(terminal, file, name, options),
       );
   },
 
@@ -354,21 +297,13 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
   },
 
   import(command, terminal) {
-    withRepository(command)
+    for (const tool of tools) tool.addImportOptions?.(command);
+    const ofTools = tools.flatMap(({ importers = {} }) => Object.keys(importers));
+    command
       .description(
         'turn Kubernetes manifests, Compose files, Terraform, validators, a map, or a Stellar or XRP Ledger network, into a .dsys file',
       )
-      .addArgument(
-        new Argument('<format>', 'the kind of input').choices([
-          'kubernetes',
-          'compose',
-          'terraform',
-          'stellar',
-          'unl',
-          'validators',
-          'graph',
-        ]),
-      )
+      .addArgument(new Argument('<format>', 'the kind of input').choices([...ofTools, 'stellar', 'unl', 'validators', 'graph']))
       .argument(
         '<file...>',
         'a JSON file; for kubernetes, compose and terraform, files or folders; for validators, a genesis file, JSON pages or CSV; for graph, a map',
@@ -377,63 +312,9 @@ const commands: Readonly<Record<string, (command: Command, terminal: Terminal) =
       .option('--force', 'overwrite the file if it exists', false)
       .option('--trusted', 'leave out nodes that no other node trusts', false)
       .option('--columns <a,b>', columnsHelp)
-      .action(async (format: ImportFormat, files: string[], options: ImportOptions) =>
+      .action(async (format: string, files: string[], options: ImportOptions) =>
         (await import('./commands/import.ts')).importNetwork(terminal, format, files, options),
       );
-  },
-
-  audit(command, terminal) {
-    auditCommand(reported(command, [...documentFormats, 'html'])).action(async (paths: string[], options: AuditOptions) =>
-      (await import('./commands/audit.ts')).audit(terminal, paths, options),
-    );
-  },
-
-  judge(command, terminal) {
-    coloured(
-      withStrict(
-        command
-          .description('check a recorded history of a real system against a specification')
-          .argument('<spec>', 'a Jepsen model, such as cas-register or list-append, or a .dsys file with a specification')
-          .argument('<history...>', 'recorded calls: JSON Lines, or a Jepsen history or log')
-          .addOption(
-            new Option('--criterion <name>', 'consistency model that the history must satisfy')
-              .choices([...new Set([...Object.keys(criteria), ...levelNames])])
-              .default(
-                'linearizable' satisfies Criterion,
-                'linearizable; strictly_serializable for list-append and rw-register; snapshot_isolation for long-fork',
-              ),
-          )
-          .option('--specification <name>', 'the specification, if the file has several')
-          .addOption(
-            new Option('--failed-cas <meaning>', 'what a :fail without an :error says about a compare-and-set')
-              .choices(['no-effect', 'mismatch'])
-              .default('no-effect'),
-          )
-          .option('--initial <value>', "initial value of the model's registers, instead of nil")
-          .option('--total <n>', 'the sum of all balances in the bank model', integer(0))
-          .option('--negative-balances', 'allow negative balances in the bank model')
-          .option('--effort <n>', 'search n times as long before giving up', integer(1), 1)
-          .addOption(new Option('--format <format>', 'output format').choices(['text', 'json', 'html', 'markdown']).default('text')),
-      ),
-    ).action(async (spec: string, histories: string[], options: JudgeOptions) => {
-      const criterion = command.getOptionValueSource('criterion') === 'default' ? undefined : options.criterion;
-      await (await import('./commands/judge.ts')).judge(terminal, spec, histories, { ...options, criterion });
-    });
-  },
-
-  trace(command, terminal) {
-    coloured(
-      command
-        .description("find out whether an implementation's log matches its protocol")
-        .argument('<spec>', 'a .dsys file with a system that runs the protocol')
-        .argument('<log...>', 'JSON Lines, one for each step of a node')
-        .option('--deployment <protocol>', 'the protocol, if the file runs several')
-        .option('--hidden <n>', 'how many steps may be missing from the log before each line', integer(0), 0)
-        .option('--strict', 'fail on anything not checked')
-        .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text')),
-    ).action(async (spec: string, logs: string[], options: TraceOptions) =>
-      (await import('./commands/trace.ts')).trace(terminal, spec, logs, options),
-    );
   },
 
   mcp(command) {

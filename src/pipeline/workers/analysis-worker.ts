@@ -9,13 +9,12 @@ import { deploymentCards } from '../cards.ts';
 import { type CheckOptions, checkSystem, rememberOneAnalysis } from '../check.ts';
 import { type DesignAnswer, designFor, quorumFix } from '../design.ts';
 import { openLazily, type WorkspaceSnapshot } from '../edited-copies.ts';
-import { exploredCard } from '../explored-card.ts';
 import { type MappedOverview, mappedOverviewOfCode } from '../mapped-overview.ts';
 import { advisedOverview, type SystemOverview } from '../overview.ts';
 import { overviewsOf, type ServiceOverview } from '../services.ts';
-import { stepViewOf } from '../step-through.ts';
 import type { StepThroughView } from '../step-view.ts';
 import { findUnusedValues } from '../unused/unused-values.ts';
+import { requireWorkerTool } from './tools.ts';
 
 /** A request to the analysis worker. */
 export interface AnalysisRequest {
@@ -141,10 +140,11 @@ function perform({ id, request }: WorkerQuestion, answer: (message: WorkerAnswer
     const onVerdict = growing ? (view: MappedOverview): void => answer({ id, kind: 'verdict', view }) : undefined;
     return { view: mappedOverviewOfCode(code, report ?? text, { ...options, severities }, onVerdict) };
   }
-  if (kind === 'stand') return { standing: stepViewOf(code, request.exploration ?? '', request.path ?? [], request.stopsBefore) };
+  if (kind === 'stand')
+    return { standing: requireWorkerTool().stepViewOf(code, request.exploration ?? '', request.path ?? [], request.stopsBefore) };
   if (kind === 'design' && request.wish) return { design: designFor(code, request.wish, { constants, effort }) };
   if (kind === 'better') return { fix: quorumFix(code) };
-  const card = kind === 'explored' && exploredCard(code, constants);
+  const card = kind === 'explored' && requireWorkerTool().exploredCard(code, constants);
   const onGrowth = request.growing ? (growing: GrowingCard) => answer({ id, kind: 'growing', card: growing }) : undefined;
   const cards = kind === 'cards' ? deploymentCards(code, { constants, effort, protocol, onGrowth }) : card ? [card] : [];
   for (const each of cards) answer({ id, kind: 'card', card: each });
