@@ -51,7 +51,7 @@ export class RunPanel implements vscode.Disposable {
   /** The current content. It is sent again whenever the page reloads, because VS Code discards a hidden page. */
   private shown: { readonly subject: PanelSubject; readonly origin: Origin } | undefined;
   private offered: ToPanel | undefined;
-  /** The requests for details of the shown run that are under way. */
+  /** The requests for details of the shown run that are in flight. */
   private loads = new Map<DetailLevel, Promise<RunView>>();
   private isEdited = false;
   /** Why the system view can't follow the text. */

@@ -40,9 +40,9 @@ const untidyLabels = `[...document.querySelectorAll('.stage svg, .compare-chart 
 /** Runs in the page, and lists what the words name or number, but the picture lacks. */
 const unlabelled = `(known) => {
   const read = (selector) => [...document.querySelectorAll(selector)].map((element) => element.textContent);
-  const labels = read('.stage-view text, .stage-status, .stake p').join(' ');
+  const labels = read('.stage-view text').join(' ');
   const names = read('h1 > span > code').flatMap((name) => name.split(/ -- |–/));
-  const marks = read('.fact-mark, .stage-status .frame-number');
+  const marks = read('.fact-mark');
   return [
     ...names.filter((name) => known.includes(name) && !labels.includes(name)),
     ...read('.frame-facts .frame-number').filter((number) => !marks.includes(number)),

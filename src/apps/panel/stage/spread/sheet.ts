@@ -10,7 +10,7 @@ export interface Wording {
   readonly look?: string | undefined;
   /** A longer text loses its middle. */
   readonly room?: number;
-  /** The facts whose numbers stand before it. */
+  /** The facts whose numbers appear before it. */
   readonly facts?: readonly number[];
   /** What a click on it chooses. */
   readonly node?: number;
