@@ -78,3 +78,13 @@ test('a downtime goal does not apply to a fault model that no `survives` line na
 test('a goal for load is missed although nothing stops', () => {
   expect(compareViews(read('missed-goal-no-harm'))).toEqual(['Checkout']);
 });
+
+test('a doubt about cut links hides no stop that needs no cut', () => {
+  const text = `system S {
+    node db[2] (capacity: 100/s)
+    node aux
+    faults Both { pause 1 of db with (for: 61s)  cut 1 of nodes }
+    service Shop { needs serving(160/s, db) }
+  }`;
+  expect(compareViews(text)).toEqual(['Shop']);
+});
