@@ -8,6 +8,7 @@ import { samples } from '../language/frontend/samples.ts';
 import { readMap } from '../support/map-files.ts';
 import { fuzz, mutatedBytes, place } from '../support/mutations.ts';
 import { tries } from '../support/tries.ts';
+import { callerSamples } from './caller-samples.ts';
 import { mutatedTokens, tokensOf } from './mutated-tokens.ts';
 import { networkSamples } from './network-samples.ts';
 import { serviceSamples } from './service-samples.ts';
@@ -50,7 +51,7 @@ describe.each(Object.entries(serviceSamples))('a mutated system with %s', (_, sa
   it('names, numbers and lines', () => fuzz(mutatedTokens([sample]), 300, checkAndFormat));
 });
 
-describe.each(Object.entries(networkSamples))('a mutated small file with %s', (_, sample) => {
+describe.each(Object.entries({ ...networkSamples, ...callerSamples }))('a mutated small file with %s', (_, sample) => {
   it('starts from a text without syntax or type errors', () => {
     workspace.setText(uri, sample);
     expect(checkFile(workspace, uri).findings.filter(({ code }) => /^DS([01]|20)/.test(code))).toEqual([]);

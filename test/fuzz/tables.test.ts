@@ -1,9 +1,12 @@
-/* CSV files of validators and latencies, as spreadsheets write them. */
+/* CSV files of validators, latencies, links and traffic, as spreadsheets write them. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { TableError } from '../../src/base/csv.ts';
 import { decodeText } from '../../src/base/decode-text.ts';
+import { readDemands } from '../../src/language/frontend/demands/read-demands.ts';
 import { readLatencyTable } from '../../src/language/frontend/latency-table.ts';
+import { MapError } from '../../src/language/frontend/maps/map-error.ts';
+import { readMap } from '../../src/language/frontend/maps/read-map.ts';
 import { ImportError } from '../../src/platforms/import/network.ts';
 import { readValidators, wholeSet } from '../../src/platforms/import/validators.ts';
 import { writeValidators } from '../../src/platforms/import/write-validators.ts';
@@ -65,5 +68,36 @@ it('mutated latencies are positive times, or are refused', () => {
   fuzz(tables(latencies), 2000, (text) => {
     const table = resultOrError(TableError, () => readLatencyTable(text, new Set(['eu', 'us', 'asia'])));
     expect(table?.pairs.filter(({ time }) => !(time > 0 && Number.isFinite(time))) ?? []).toEqual([]);
+  });
+});
+
+const links = [
+  rowsOf('Backbone, May', 'source|target|bandwidth|duct|status', 'a|b|10GE|river|up', 'b|c|2x10G|river;rail|down', 'Total||30G||'),
+  rowsOf('from|to|capacity|unit|dist|metric', 'a|b|1.234|Gbps|1,5|10', 'from|to|capacity|unit|dist|metric', 'b|c|2,5|Mbit/s|1.200,5|20'),
+  rowsOf('|src|dst|latency (us)|circuit', '0|a|b|1,234|x1', '1|a|b|500|x2', '2|c|a||x3'),
+];
+const isPositive = (figure: number): boolean => figure > 0 && Number.isFinite(figure);
+
+it('mutated sheets of links have positive figures, or are refused with their line', () => {
+  fuzz(tables(links), 2000, (text) => {
+    const map = readMap('csv', text);
+    if (map instanceof MapError) return expect(map.message).toMatch(/^line [1-9]\d* \P{Cc}+$|^it has no nodes or links$/u);
+    const { names, from, to, bandwidths = [], metrics = [] } = map;
+    expect(from.filter((node, at) => node === to[at] || Math.max(node, to[at]!) >= names.length)).toEqual([]);
+    expect([...bandwidths, ...metrics].filter((figure) => !isPositive(figure) && !Number.isNaN(figure))).toEqual([]);
+  });
+});
+
+const traffic = [
+  rowsOf('Peak hours', 'time|from|to|rate|unit', '9:00|a|b|1.5|Gbps', '10:00|a|b|2|Gbps', '9:00|b|c|1,234.5|Mbps', '|Total||4|'),
+  rowsOf('Mbps|a|b|c|Summe', 'a||1,5|2|3,5', 'b|1.200|-|4|1.204', 'Summe|1.200|1,5|6|1.207,5'),
+];
+
+it('mutated sheets of traffic are positive, or are refused with their line', () => {
+  fuzz(tables(traffic), 2000, (text) => {
+    const reading = readDemands(text, false);
+    if (reading instanceof MapError) return expect(reading.message).toMatch(/^line [1-9]\d* \P{Cc}+$|^it has no traffic$/u);
+    const { from, to, amounts } = reading.table;
+    expect(amounts.filter((amount, at) => !isPositive(amount) || from[at] === to[at])).toEqual([]);
   });
 });
