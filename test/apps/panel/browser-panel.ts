@@ -40,7 +40,7 @@ const untidyLabels = `[...document.querySelectorAll('.stage svg, .compare-chart 
 /** Runs in the page, and lists what the words name or number, but the picture lacks. */
 const unlabelled = `(known) => {
   const read = (selector) => [...document.querySelectorAll(selector)].map((element) => element.textContent);
-  const labels = read('.stage-view text').join(' ');
+  const labels = read('svg text, .stage-legend, .served-keys').join(' ');
   const names = read('h1 > span > code').flatMap((name) => name.split(/ -- |–/));
   const marks = read('.fact-mark');
   return [

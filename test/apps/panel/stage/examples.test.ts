@@ -44,7 +44,7 @@ describe.runIf(hasBrowser)('is drawn tidily:', () => {
   test.each(isSample ? someOf(examples, 12) : examples)('the system view of %s', async (name) => {
     const view = await panel.showSystem(`${name}-system`, read(name));
     const { topology, overview } = view;
-    expect(await panel.page.locator('.stage-frame [role=group] :is(.stage-node, .card, .tile)').count()).toBeGreaterThan(0);
+    expect(await panel.page.locator('.stage-frame [role=group] :is(.stage-node, .card, .tile, .dots)').count()).toBeGreaterThan(0);
     await panel.expectTidy();
     await panel.expectLabelled(
       topology!,

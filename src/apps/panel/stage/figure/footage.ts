@@ -38,6 +38,11 @@ export function findQuorum({ quorums, account, run }: Footage): Footage['quorums
   );
 }
 
+/** The deployment or service that the headline is about. */
+export function findSubjectBox({ account, run }: Footage): Box | undefined {
+  return run.playback?.diagram.boxes.find(({ name }) => name === account.explanation?.subject.name);
+}
+
 /** The votes that the words count, or else those of that deployment. */
 export function findVotes(film: Footage): Votes | undefined {
   const lack = findFact(film.account.explanation?.facts ?? [], 'too-few');

@@ -3,21 +3,22 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { counted } from '../../../../base/units.ts';
-import { nameNodes } from '../../../../output/editor-api/band-words.ts';
 import { bandWords } from '../../shared/fault-words.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import type { Condition, Faults } from '../faults.ts';
 import { Figure, findRoom, fonts, Line, shorten } from '../figure/figure.tsx';
+import { nameNode } from '../figure/members.tsx';
 import type { Film } from '../film.ts';
 import type { Size } from '../geometry.ts';
 import { measure } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
+import { drawSubjectKey } from '../subject-keys.tsx';
 import { drawBars, drawQuorums } from './bars.tsx';
 import { listCallers } from './callers.ts';
 import { callerHeight, chainHeight, drawCallers, drawChains, drawCut } from './footer.tsx';
 import { type Column, layOutColumns, type Stack, sideGap } from './layout.ts';
 import { findRoster, type Roster } from './roster.ts';
-import { findSpan, formatWeight, placeMarks, type Scene } from './scene.ts';
+import { findSpan, formatWeight, nameStack, placeMarks, type Scene } from './scene.ts';
 import { agreesWithFacts, listMembers, listSides, ranks, type Side } from './sides.ts';
 import { drawTiles } from './tiles.tsx';
 
@@ -39,7 +40,7 @@ export function Members(props: PictureProps): VNode {
   const room = findRoom({ size, view, least });
   const height = Math.min(room.height - headHeight - below, view.k * Math.max(230, 36 * roster.nodes.length));
   const columns = useMemo(() => {
-    const measureTitle = (stack: Stack): number => Math.min(150, measure(nameStack(film, roster, stack), fonts.strong) + 4);
+    const measureTitle = (stack: Stack): number => measureStack(film, roster, stack);
     const members = listMembers(roster, sides, faults);
     const uncounted = members.flatMap(({ rank, group }) => (rank === ranks.uncounted && group) || []);
     const named = new Set([...roster.named, ...(new Set(uncounted).size <= maxUncounted ? uncounted : [])]);
@@ -50,8 +51,20 @@ export function Members(props: PictureProps): VNode {
     const parts = { film, moment, timeMs, selected, choose, roster, sides, columns, callers, needed };
     const scene = { ...parts, marks: placeMarks(parts) };
     const draw = (): VNode => drawScene(scene, { width: room.width, height }, hasChains);
-    return <Figure {...{ size, view, least, draw }} label={`The members of ${film.topology.system}`} />;
+    return (
+      <>
+        <Figure {...{ size, view, least, draw }} label={`The members of ${film.topology.system}`} />
+        <div class="stage-legend">{drawSubjectKey(film)}</div>
+      </>
+    );
   }, [moment, columns, size, view, selected, choose]);
+}
+
+/** The width for its title, and for the names of its tiles if the words name them all. */
+function measureStack(film: Film, roster: Roster, stack: Stack): number {
+  const isNamed = stack.members.every(({ node }) => film.account.named.has(node));
+  const names = isNamed ? stack.members.map(({ node }) => nameNode(film, node)) : [];
+  return Math.min(150, Math.max(...[nameStack(film, roster, stack), ...names].map((name) => measure(name, fonts.strong))) + 6);
 }
 
 function isCountDecisive(
@@ -85,23 +98,12 @@ function drawScene(scene: Scene, { width, height }: Size, hasChains: boolean): V
   );
 }
 
-/** In a crowd, a few nodes that the words name have no room for their names in their tiles. A single letter would be no name. */
-function nameStack({ topology, account }: Film, { groups, nodes }: Roster, { group, members }: Stack): string {
-  const own = members.map(({ node }) => node);
-  const isNamed = nodes.length > 30 && own.every((node) => account.named.has(node));
-  if (isNamed) return nameNodes(own, topology).replaceAll('`', '');
-  if (group === null) return 'others';
-  return groups.get(own[0] as number)?.target?.kind === 'zone' && group.length <= 2 ? `zone ${group}` : group;
-}
-
 function drawHead({ film, moment, roster, columns, marks, choose }: Scene, column: Column): VNode {
   const { x, width, group, members, weight, rank, side } = column;
   const condition = findCondition(moment.faults, column);
-  const isFirst = column === columns.findLast((other) => other.group === group);
-  const numbers = isFirst ? (marks.get(`group ${group}`) ?? []) : [];
+  const numbers = marks.get(`column ${columns.indexOf(column)}`) ?? [];
   const whole = nameStack(film, roster, column);
-  const hasMarks = width > numbers.length * markSize + measure(whole, fonts.strong) + 8;
-  const indent = 2 + (hasMarks && numbers.length > 0 ? numbers.length * markSize + 4 : 0);
+  const indent = 2 + (numbers.length > 0 ? numbers.length * markSize + 4 : 0);
   const name = shorten(whole, width - indent, fonts.strong);
   const isPart = columns.some((other) => other !== column && other.side === side && other.rank !== ranks.uncounted);
   const share = roster.noun && rank !== ranks.uncounted && isPart ? formatWeight(roster, weight) : '';
@@ -119,7 +121,7 @@ function drawHead({ film, moment, roster, columns, marks, choose }: Scene, colum
   const y = headHeight - 14;
   return (
     <g class="column-head" {...ofFacts(numbers)}>
-      {hasMarks && <FactMarks numbers={numbers} x={x + 11} y={y} />}
+      <FactMarks numbers={numbers} x={x + 11} y={y} />
       <g {...button}>
         <Line text={name} x={x + indent} y={y} font="strong" anchor="start" ink={isHitWhole(roster, column) && condition} />
       </g>

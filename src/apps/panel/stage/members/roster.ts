@@ -5,7 +5,7 @@ import { WeakMemo } from '../../../../base/memo.ts';
 import type { Box, Votes } from '../../../../output/diagram/diagram.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import type { Target } from '../fault-lines.ts';
-import { type Footage, findQuorum, findVotes } from '../figure/footage.ts';
+import { type Footage, findQuorum, findSubjectBox, findVotes } from '../figure/footage.ts';
 
 export interface Group {
   readonly name: string;
@@ -83,7 +83,7 @@ function findDeployment(film: Footage, votes: Votes | undefined): Box | undefine
   const boxes = film.run.playback?.diagram.boxes.filter(({ nodes }) => nodes.length > 0) ?? [];
   const voter = votes?.voters[0];
   if (voter !== undefined) return [findQuorum(film), ...boxes].find((box) => box?.nodes.includes(voter));
-  return boxes.length === 1 ? boxes[0] : boxes.find(({ name }) => name === film.account.explanation?.subject.name);
+  return boxes.length === 1 ? boxes[0] : boxes.find((box) => box === findSubjectBox(film));
 }
 
 function listQuorums({ system, account, topology }: Footage): Set<number>[] {

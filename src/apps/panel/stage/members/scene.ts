@@ -1,15 +1,20 @@
 // What the parts of the picture of members share at one moment.
 
-import { groupBy } from '../../../../base/group-by.ts';
+import { getOrInsert } from '../../../../base/get-or-insert.ts';
 import { formatCount, formatShare } from '../../../../base/units.ts';
+import { nameNodes } from '../../../../output/editor-api/band-words.ts';
 import type { NumberedFact } from '../account.ts';
+import { markSize } from '../fact-mark.tsx';
+import { fonts } from '../figure/figure.tsx';
+import type { Film } from '../film.ts';
+import { measure } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
 import type { Caller } from './callers.ts';
-import type { Column } from './layout.ts';
+import type { Column, Stack, Tile } from './layout.ts';
 import type { Roster } from './roster.ts';
 import type { Side } from './sides.ts';
 
-/** `node 3`, `group hetzner`, `caller app`, `side 0` or `chains`. */
+/** `node 3`, `column 1`, `caller app`, `side 0` or `chains`. */
 type Place = string;
 
 export interface Scene extends Pick<PictureProps, 'film' | 'moment' | 'timeMs' | 'selected' | 'choose'> {
@@ -31,23 +36,53 @@ export function findSpan(columns: readonly Column[]): { readonly x: number; read
   return { x, width: Math.max(...columns.map((column) => column.x + column.width)) - x };
 }
 
-export function placeMarks(scene: Omit<Scene, 'marks'>): Scene['marks'] {
-  const byPlace = groupBy(scene.film.account.facts, (fact) => findPlace(scene, fact));
-  return new Map(Array.from(byPlace, ([place, facts]) => [place, facts.map(({ number }) => number)]));
+/** In a crowd, a few nodes that the words name have no room for their names in their tiles. A single letter would be no name. */
+export function nameStack({ topology, account }: Film, { groups, nodes }: Roster, { group, members }: Stack): string {
+  const own = members.map(({ node }) => node);
+  const isNamed = nodes.length > 30 && own.every((node) => account.named.has(node));
+  if (isNamed) return nameNodes(own, topology).replaceAll('`', '');
+  if (group === null) return 'others';
+  return groups.get(own[0] as number)?.target?.kind === 'zone' && group.length <= 2 ? `zone ${group}` : group;
 }
 
-function findPlace({ roster, sides, columns, callers, moment }: Omit<Scene, 'marks'>, { fact, names, nodes }: NumberedFact): Place {
-  if (fact.kind === 'difference' && moment.fork && sides.length > 1) return 'chains';
+export function placeMarks(scene: Omit<Scene, 'marks'>): Scene['marks'] {
+  const marks = new Map<Place, number[]>();
+  for (const fact of scene.film.account.facts) {
+    const { place = 'side 0' } = listSpots(scene, fact).find((spot) => (marks.get(spot.place)?.length ?? 0) + 1 <= spot.room) ?? {};
+    getOrInsert(marks, place, () => []).push(fact.number);
+  }
+  return marks;
+}
+
+interface Spot {
+  readonly place: Place;
+  /** For how many numbers. */
+  readonly room: number;
+}
+
+/** The best first. */
+function listSpots(scene: Omit<Scene, 'marks'>, { fact, names, nodes }: NumberedFact): Spot[] {
+  const { film, roster, sides, columns, callers, moment } = scene;
+  const only = (place: Place): Spot[] => [{ place, room: Infinity }];
+  if (fact.kind === 'difference' && moment.fork && sides.length > 1) return only('chains');
   if (fact.kind === 'too-few') {
     const side = sides.findLastIndex(({ weight }) => Math.abs(weight / roster.total - fact.left / fact.total) < 1e-6);
-    return `side ${Math.max(0, side)}`;
+    return only(`side ${Math.max(0, side)}`);
   }
   const caller = callers.find(
     (each) => nodes.some((node) => each.nodes.includes(node) && !roster.counted.has(node)) || each.name === names[0],
   );
-  if (caller) return `caller ${caller.name}`;
-  const whole = columns.find(({ members }) => members.length === nodes.length && members.every(({ node }) => nodes.includes(node)));
-  const column = whole ?? columns.find(({ group }) => names.includes(group ?? ''));
-  if (column?.group) return `group ${column.group}`;
-  return nodes.length === 1 && roster.nodes.length <= 12 ? `node ${nodes[0]}` : 'side 0';
+  if (caller) return only(`caller ${caller.name}`);
+  const isTold = ({ members }: Pick<Stack, 'members'>): boolean =>
+    members.length === nodes.length && members.every(({ node }) => nodes.includes(node));
+  const column = columns.find(isTold) ?? columns.findLast(({ group }) => names.includes(group ?? ''));
+  const spare = column?.group ? column.width - measure(nameStack(film, roster, column), fonts.strong) - 8 : 0;
+  const head = { place: `column ${column && columns.indexOf(column)}`, room: spare / markSize };
+  const tile = nodes.length === 1 ? columns.flatMap(({ tiles }) => tiles).find(isTold) : undefined;
+  return tile && tile.height > 84 ? [head, { place: `node ${nodes[0]}`, room: measureCorner(tile) / markSize }] : [head];
+}
+
+/** The width that stays clear of a tile's texts. A tall one has its whole top. */
+function measureCorner({ width, height }: Tile): number {
+  return width - (height > 150 ? 10 : 60);
 }

@@ -70,7 +70,6 @@ function drawTile(scene: Scene, tile: Tile, isNamed: boolean, isTabStop: boolean
   const share = roster.noun && weight !== undefined ? formatWeight(roster, weight) : '';
   const label = [describeNode(film.topology.nodes[node]?.name ?? '', state), share].filter(Boolean).join(', ');
   const numbers = scene.marks.get(`node ${node}`) ?? [];
-  const hasMarks = tile.width > 20 * numbers.length + 60 && tile.height > 84;
   const look = classes(state.condition, state.leads && 'leader', state.camp >= 0 && lookOfCamp(state.camp).hue);
   const isTarget = scene.callers.some(({ targets }) => targets.includes(node));
   return (
@@ -95,7 +94,7 @@ function drawTile(scene: Scene, tile: Tile, isNamed: boolean, isTabStop: boolean
           {stackRows(listRows(scene, tile, state, isNamed, share), tile.height - 4)}
         </g>
       )}
-      {hasMarks && <FactMarks numbers={numbers} x={tile.x + 16} y={tile.y + 16} />}
+      <FactMarks numbers={numbers} x={tile.x + 16} y={tile.y + 16} />
     </g>
   );
 }

@@ -108,6 +108,11 @@ export class NetworkLabels {
     return [...this.nodesOfFacts].flatMap(([number, own]) => (nodes.every((node) => own.has(node)) ? number : []));
   }
 
+  listUnplacedFacts(): number[] {
+    const placed = [...this.marks.flatMap(({ numbers }) => numbers), ...this.plates.flatMap(({ facts }) => facts)];
+    return this.film.account.facts.map(({ number }) => number).filter((number) => !placed.includes(number));
+  }
+
   private placeNode(node: number, faults: Faults): void {
     const { layout, room } = this;
     const title = this.titleOf(node);

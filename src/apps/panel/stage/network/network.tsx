@@ -11,6 +11,7 @@ import { Legend } from '../legend.tsx';
 import { classes, prefersStillness } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
 import { listToldStandings } from '../standings.ts';
+import { drawSubjectKey, listFaultKeys } from '../subject-keys.tsx';
 import { drawArrows, listArrowKeys } from './arrows.tsx';
 import { drawBacking } from './backing.tsx';
 import { listEvidence } from './evidence.tsx';
@@ -71,7 +72,11 @@ export function Network(props: PictureProps): VNode {
     ],
     [labels, moment, selected, choose, film.sampleAt(timeMs)],
   );
+  // Nodes and zones have captions.
+  const ofDomains = faults.bands.filter(({ domain }) => topology.domains?.some(({ name }) => name === domain));
   const keys = [
+    drawSubjectKey(film, labels.listUnplacedFacts()),
+    ...listFaultKeys(film, ofDomains),
     ...evidence.map(({ key }) => key),
     ...listArrowKeys(props),
     layout.indexedGroup !== undefined && <span>{`[i] is ${layout.indexedGroup}[i]`}</span>,

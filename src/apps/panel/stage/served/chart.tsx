@@ -22,6 +22,8 @@ export interface ServedScene extends Course, RowExtras {
   readonly now?: number | undefined;
   /** The operation or service whose rows come first. */
   readonly subject?: string | undefined;
+  /** The deployment that answers the calls, if no row has its name. */
+  readonly callee?: string | undefined;
 }
 
 export interface ChartProps {
@@ -192,19 +194,23 @@ function drawGoal(rows: readonly ServedRow[], { left, plot, gauge, gaugeLength, 
   );
 }
 
-function listKeys({ runs, findBefore }: ServedScene, rows: readonly ServedRow[]): { readonly text: string; readonly look: string }[] {
+function listKeys(
+  { runs, findBefore, callee }: ServedScene,
+  rows: readonly ServedRow[],
+): { readonly text: string; readonly look: string }[] {
   const counts = countSteps(rows.flatMap(({ steps }) => steps));
   const limit = rows.every(({ goal }) => goal) ? findLimit(rows) : undefined;
   const lateOnes = rows.filter(({ steps }) => countSteps(steps).late > 0);
   const causes = new Set(lateOnes.map(({ goal }) => (goal ? 'over the goal' : 'after a timeout')));
   const olds = rows.map((row) => countSteps(findBefore?.(row)?.steps ?? []));
   const from = runs[0]?.served.from ?? 0;
+  const since = from > 0 ? `, from ${formatTime(from)}` : '';
   const keys = [
     counts.good > 0 && { look: 'good', text: limit === undefined ? 'answered' : `within ${formatTime(limit)}` },
     counts.late > 0 && { look: 'warn', text: limit === undefined ? [...causes].join(' or ') : 'later' },
     counts.failed > 0 && { look: 'bad', text: 'failed' },
     olds.some(({ late, failed }) => late + failed > 0) && { look: 'is-before', text: 'previous run' },
-    rows.length > 0 && { look: 'is-note', text: `counted at their start${from > 0 ? `, from ${formatTime(from)}` : ''}` },
+    rows.length > 0 && { look: 'is-note', text: `${callee ? `calls to ${callee}, ` : ''}counted at their start${since}` },
   ];
   return keys.filter((key) => key !== false);
 }

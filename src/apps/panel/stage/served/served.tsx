@@ -9,6 +9,7 @@ import type { FaultPeriod, ServedRow, Served as Summary } from '../../../../outp
 import type { BandView } from '../../../../output/editor-api/view-model.ts';
 import type { NumberedFact } from '../account.ts';
 import type { Target } from '../fault-lines.ts';
+import { findSubjectBox } from '../figure/footage.ts';
 import type { Film } from '../film.ts';
 import { asButton, type PictureProps } from '../picture.ts';
 import { listLeaders } from '../timeline/lanes.ts';
@@ -37,6 +38,7 @@ function buildScene(film: Film, choose: Choose): ServedScene {
   return {
     runs,
     subject,
+    callee: findCallee(film, served),
     ...tellCourse(film, subject, choose),
     listFacts: (row) => facts.get(row)?.map(({ number }) => number) ?? [],
     findBefore: (row) => findBefore(film, row, served),
@@ -60,6 +62,13 @@ function findSubject({ account, run }: Film, { rows }: Summary): string | undefi
   if (outcome?.kind !== 'stalls' || !outcome.isOfWrites) return rows.find(({ name }) => name === subject?.name)?.name;
   const strips = run.summary?.picture?.kind === 'timeline' ? run.summary.picture.strips : [];
   return strips.find(({ outages }) => outages.some(({ from, to }) => to - from === outcome.time))?.name;
+}
+
+/** With further deployments or services, some rows may be theirs. */
+function findCallee(film: Film, { rows }: Summary): string | undefined {
+  const box = findSubjectBox(film);
+  const isOnly = film.run.playback?.diagram.boxes.every((other) => other === box || other.component < 0);
+  return isOnly && rows.every(({ name }) => name !== box?.name) ? box?.name : undefined;
 }
 
 /** The worst row that a fact names, or else the worst one of all, whose harm it explains. */

@@ -13,6 +13,7 @@ import { Sheet } from '../components/sheet.tsx';
 import { Icon } from '../icons.tsx';
 import { classes } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
+import { listFaultKeys } from '../subject-keys.tsx';
 import { foldDiagram } from './folding.ts';
 import { type ServicesLayout, useServicesLayout } from './layout.ts';
 
@@ -24,7 +25,7 @@ const minWideWidth = 900;
 const tabsHeight = 46;
 const scrollbarSize = 12;
 
-export function Services({ film, timeMs, size, view, choose, seek }: PictureProps): VNode {
+export function Services({ film, timeMs, moment, size, view, choose, seek }: PictureProps): VNode {
   const playback = film.playback as Playback;
   const whole = playback.diagram;
   // These are names, so that they survive edits.
@@ -91,6 +92,7 @@ export function Services({ film, timeMs, size, view, choose, seek }: PictureProp
           </button>
         )}
         {isLarge && drawChooser(whole, root?.name ?? '', setFocused)}
+        {listFaultKeys(film, moment.faults.bands)}
         {listArrowKeys(diagram)}
         {listToneKeys(diagram, situation)}
       </div>

@@ -78,9 +78,11 @@ export function listTicks(
   const scale = width / (toMs - fromMs);
   const step = tickSteps.find((each) => each * scale > room) ?? toMs;
   const first = Math.ceil(fromMs / step);
-  return Array.from({ length: Math.floor((toMs - zeroMs) / step + 1e-9) + 1 - first }, (_, at) => {
+  const ticks = Array.from({ length: Math.floor((toMs - zeroMs) / step + 1e-9) + 1 - first }, (_, at) => {
     const text = writeTime((first + at) * step, Math.min(step, 1000), toMs - fromMs);
     const half = measure(text) / 2;
     return { text, half, x: Math.max(half, Math.min(width - half, (zeroMs + (first + at) * step - fromMs) * scale)) };
   });
+  // The last one moves inward to stay whole.
+  return ticks.filter(({ x, half }, at) => ticks.slice(at + 1, at + 2).every((next) => x + half < next.x - next.half));
 }

@@ -1,0 +1,45 @@
+// The keys that tie a picture to its words: whose nodes it shows, and what has failed if no timeline says so.
+
+import type { VNode } from 'preact';
+import { counted, enumerated } from '../../../base/units.ts';
+import { describeBands, groupBands } from '../../../output/editor-api/band-words.ts';
+import type { BandView } from '../../../output/editor-api/view-model.ts';
+import { FactMarks, markSize, ofFacts } from './fact-mark.tsx';
+import { type Footage, findSubjectBox } from './figure/footage.ts';
+import type { Film } from './film.ts';
+import { icons, Key } from './icons.tsx';
+
+const maxGroups = 3;
+const maxFaults = 2;
+
+/** @param numbers of the facts that have no place of their own in the picture. */
+export function drawSubjectKey(film: Footage, numbers: readonly number[] = []): VNode | false {
+  const text = describeDeployment(film) ?? (numbers.length > 0 && `all of ${film.topology.system}`);
+  if (text === false) return false;
+  return (
+    <span class="key" {...ofFacts(numbers)}>
+      {numbers.length > 0 && (
+        <svg width={numbers.length * markSize} height={markSize} aria-hidden="true">
+          <FactMarks numbers={numbers} x={markSize / 2} y={markSize / 2} />
+        </svg>
+      )}
+      {text}
+    </span>
+  );
+}
+
+function describeDeployment(film: Footage): string | undefined {
+  const { playback } = film.run;
+  // A risk or a gap has no explanation.
+  const box = film.account.explanation
+    ? findSubjectBox(film)
+    : playback?.diagram.boxes.find(({ component }) => component === playback.subject);
+  if (!box || box.isService || box.nodes.length === 0) return undefined;
+  const groups = [...new Set(box.nodes.map((node) => film.topology.nodes[node]?.group ?? ''))];
+  return `${box.name} runs on ${groups.length <= maxGroups ? enumerated(groups) : counted(box.nodes.length, 'node')}`;
+}
+
+export function listFaultKeys({ hasTime, topology }: Film, bands: readonly BandView[]): VNode[] {
+  const faults = hasTime ? [] : groupBands(bands).slice(0, maxFaults);
+  return faults.map((same) => <Key path={icons.bolt} look="fill bad" text={describeBands(same, topology).replaceAll('`', '')} />);
+}
