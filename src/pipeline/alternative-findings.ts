@@ -9,7 +9,9 @@ import { keyOf } from './summary.ts';
 const aboutUselessLines: readonly FindingCode[] = ['DS2090', 'DS2091', 'DS2094'];
 
 function identify(finding: Finding): string {
-  return aboutUselessLines.includes(finding.code) ? `${finding.code} ${spanKey(finding.span)}` : `${finding.severity} ${keyOf(finding)}`;
+  if (aboutUselessLines.includes(finding.code)) return `${finding.code} ${spanKey(finding.span)}`;
+  // The message has its numbers rounded.
+  return `${finding.severity} ${keyOf(finding)} ${JSON.stringify(finding.numbers)}`;
 }
 
 /** The findings of each system. One that all alternatives have becomes the same object in each, and any other names its alternative. */
