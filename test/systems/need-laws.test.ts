@@ -151,3 +151,16 @@ test('validators with unequal stakes and their own signers stop exactly if a bru
     casesOf(400),
   );
 });
+
+test('a service hides no stop of a deployment that only a `dependencies` line can do without', () => {
+  const text = `protocol P { quorum Any = atleast(1, members)  requires liveness available(Any) }
+    system S {
+      node keys[2]  node disk  node db[2]  external Vault
+      run P as Keys on keys  run P as Db on db
+      faults One { crash 1 of nodes }
+      dependencies of keys { needs disk }
+      dependencies of db { needs Keys or Vault }
+      service Shop { needs Db }
+    }`;
+  expect(check(text).errors).toMatchObject([{ code: 'DS3901', deployment: 'Keys' }]);
+});

@@ -1,11 +1,12 @@
 import type { System } from '../../language/model/system.ts';
-import type { ServiceGraph } from '../services/graph.ts';
+import { componentAt, componentsIn, type ServiceGraph } from '../services/graph.ts';
+import { linesOf, standbysOf } from '../services/stores.ts';
 import { Outage } from '../services/what-if.ts';
 import { reachedByServices } from './needed-nodes.ts';
 import { componentOf } from './service-graph.ts';
 
 /**
- * Who notices that a deployment's dependencies stop it. `essential`: a service stops too. `spare`: only services use it, and they can do
+ * Who notices that a deployment's dependencies stop it. `essential`: a service stops too. `spare`: the services that name it can do
  * without it. `own`: it has users whom no service stands for.
  */
 export function findUse(system: System, graph: ServiceGraph, component: number): 'essential' | 'spare' | 'own' {
@@ -15,5 +16,12 @@ export function findUse(system: System, graph: ServiceGraph, component: number):
   const isCalled = system.workloads.some(({ calls }) =>
     calls.some(({ deployment }) => componentOf(system, { index: deployment }) === component),
   );
-  return isCalled ? 'own' : 'spare';
+  return !isCalled && listChoices(graph).has(component) ? 'spare' : 'own';
+}
+
+/** What the lines of services name, with its standbys and what its protocols use. A `dependencies` line speaks for no service. */
+function listChoices(graph: ServiceGraph): Set<number> {
+  const found = new Set(graph.components.flatMap(({ kind }, at) => (kind === 'service' ? componentsIn(graph, linesOf(graph, at)) : [])));
+  for (const each of found) for (const next of [...componentAt(graph, each).uses, ...standbysOf(graph, each)]) found.add(next);
+  return found;
 }
