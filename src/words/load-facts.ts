@@ -94,8 +94,9 @@ function agreeWith({ names, isOfBusiest }: Servers, one: string, many: string): 
   return isOfBusiest ? one : agree(names, one, many);
 }
 
-function describeLoadGoal({ figure, value, limit, isEstimate }: FactOf<'load-goal'>): string {
-  const about = isEstimate && value < Infinity ? 'about ' : '';
+function describeLoadGoal({ figure, value, limit, isEstimate, isBound }: FactOf<'load-goal'>): string {
+  const bound = figure === 'failures' ? 'at most ' : 'at least ';
+  const about = value === Infinity ? '' : (isBound && bound) || (isEstimate && 'about ') || '';
   if (figure === 'failures') {
     const [share, least] = formatApart(1 - value, 1 - limit, formatNines);
     return `${about}${share} of its requests succeed, but the goal is ${least}`;

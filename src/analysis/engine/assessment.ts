@@ -354,6 +354,8 @@ export interface LoadMiss extends LoadFigure {
   readonly sample: LoadSample;
   /** Set if the figure is what an overloaded link drops. */
   readonly fullLink?: FullLink;
+  /** Whether some load is unknown, so that the figure may be worse. */
+  readonly isBound?: boolean;
 }
 
 export type LoadGap =

@@ -138,17 +138,19 @@ export class LoadQueries implements ServiceLoad {
   verdictOn({ measure, limit }: LoadGoal): Verdict<LoadMiss, LoadGap> {
     const worst = this.worst(measure);
     if (worst === null) return leaveOpen({ kind: 'unserved' });
-    const margin = this.findMargin(worst, measure, limit);
-    const least = worst.value > limit && !margin ? this.findWorst([...this.arriving(), ...this.listDetours(measure)], measure) : null;
-    if (least && least.value > limit && !this.findMargin(least, measure, limit))
-      return breaksWith(least.value < worst.value * (1 - roundingError) ? least : worst);
-    const dropped = measure === 'failures' ? this.findDropped() : null;
-    if (dropped && dropped.value > limit) return breaksWith(dropped);
-    const limited = this.recovery()?.limit;
-    const doubted = [...visitsOf(this.graph, worst.sample.hops).values()].flatMap(({ station: { pool } }) => {
+    const pools = [...visitsOf(this.graph, worst.sample.hops).values()].map(({ station }) => station.pool);
+    const isBound = pools.some(({ doubt }) => doubt);
+    const doubted = pools.flatMap((pool) => {
       const doubt = pool.doubt ?? findWorkerDoubts(this.graph).get(pool.nodes[0] ?? -1);
       return doubt ? { doubt, nodes: pool.nodes } : [];
     });
+    const margin = this.findMargin(worst, measure, limit);
+    const least = worst.value > limit && !margin ? this.findWorst([...this.arriving(), ...this.listDetours(measure)], measure) : null;
+    if (least && least.value > limit && !this.findMargin(least, measure, limit))
+      return breaksWith({ ...(least.value < worst.value * (1 - roundingError) ? least : worst), isBound });
+    const dropped = measure === 'failures' ? this.findDropped() : null;
+    if (dropped && dropped.value > limit) return breaksWith(dropped);
+    const limited = this.recovery()?.limit;
     return verdictOn<LoadMiss, LoadGap>(
       worst,
       [],

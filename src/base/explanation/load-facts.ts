@@ -35,6 +35,8 @@ export type LoadFact =
       readonly value: number;
       readonly limit: number;
       readonly isEstimate: boolean;
+      /** Set if it may be worse. */
+      readonly isBound?: true;
     }
   /** The calls of an operation bring a node so many messages each, which take `cpu` each. */
   | {

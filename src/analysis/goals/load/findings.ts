@@ -45,13 +45,13 @@ export class LoadFindings {
   missed(goal: LoadGoal, miss: LoadMiss): Finding {
     const { graph } = this.engine;
     const { measure, limit, span } = goal;
-    const { sample, value, fullLink } = miss;
+    const { sample, value, fullLink, isBound } = miss;
     const busiest = bottleneckOf(graph, sample.hops);
     const cause: Fact[] =
       busiest && (measure !== 'failures' || busiest.utilization > busy)
         ? [{ kind: 'busy', ...nameServers(graph, busiest.station), utilization: busiest.utilization }]
         : [];
-    const compared: Fact = { kind: 'load-goal', figure: measure, value, limit, isEstimate: miss.isEstimate };
+    const compared: Fact = { kind: 'load-goal', figure: measure, value, limit, isEstimate: miss.isEstimate, ...(isBound && { isBound }) };
     const figure =
       measure === 'failures'
         ? ({ metric: 'success', predicted: 1 - value, goal: 1 - limit } as const)
@@ -74,7 +74,11 @@ export class LoadFindings {
         ? 'Give that link more `bandwidth`, or send less `traffic` across it.'
         : adviseOnMiss(measure, sample, busiest?.utilization ?? 0),
       numbers: { [measure]: value, goal: limit },
-      replay: this.replayOf(this.faultsOf(sample), { ...figure, ...(sample.phase && { phase: sample.phase }) }),
+      replay: this.replayOf(this.faultsOf(sample), {
+        ...figure,
+        ...(isBound && { predicted: null }),
+        ...(sample.phase && { phase: sample.phase }),
+      }),
     };
   }
 

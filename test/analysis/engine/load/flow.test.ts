@@ -270,3 +270,13 @@ test('requests go around a cycle from wherever they enter, in any order of its s
     expect(answers.shares('B')).toEqual({ a: 11, b: 30 });
   }
 });
+
+test('a goal that is missed without the load of a cycle may be missed by more', () => {
+  const { messages } = loadOf(
+    systemOf(`node db (capacity: 100/s)
+      workload users { call Search with (rate: 40/s) }
+      service Search { needs serving(db, calls: 2)  prefers serving(Ranking, calls: 0.1)  requires mean(latency) <= 40ms }
+      service Ranking { needs serving(Search) }`),
+  );
+  expect(messages.join()).toContain('mean latency is at least');
+});
