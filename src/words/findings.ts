@@ -73,11 +73,12 @@ export function writeWhy(finding: Finding): string | undefined {
   return why || (decisive && describeFact(decisive));
 }
 
-/** It repeats neither the subject nor the trigger of the first harm. */
+/** It repeats neither the subject, nor the trigger, nor a fact of the first harm. */
 function describeOther({ explanation: { outcome, trigger, facts }, help }: FurtherHarm, first: Explanation): string {
   const isSame = trigger.faults.length === 0 || JSON.stringify(trigger.faults) === JSON.stringify(first.trigger.faults);
   const lead = `Besides, it ${phrasePredicate(outcome)}${isSame ? '' : ` if ${phraseFaults(trigger)}`}.`;
-  return [lead, ...facts.map(describeFact), help].join(' ');
+  const told = first.facts.map(describeFact);
+  return [lead, ...facts.map(describeFact).filter((sentence) => !told.includes(sentence)), help].join(' ');
 }
 
 /** The preferred fix comes first. */

@@ -27,7 +27,7 @@ const root = new URL('../../', import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, root), 'utf8');
 
 const keywords = listFiles('src/language/frontend/grammar', '.langium').flatMap((path) => read(path).match(/'\w+'/g) ?? []);
-const builtIns = read('docs/reference/built-ins.md').match(/^(\| |#+ )`[^`]+`/gm) ?? [];
+const builtIns = ['built-ins', 'calculations'].flatMap((page) => read(`docs/reference/${page}.md`).match(/^(\| |#+ )`[^`]+`/gm) ?? []);
 const language = new Set([...keywords, ...builtIns, ...outcomeNames, 'dsys check fix analyze verbose NAME PLACE'].flatMap(listWords));
 
 function listPublicNames({ protocols, deployments, nodes }: System): string[] {
