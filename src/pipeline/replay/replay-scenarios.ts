@@ -141,11 +141,14 @@ class ReplayWriter {
     const graces = this.scopeOf(component).graces.reduce((sum, { grace = 0 }) => sum + grace, 0);
     // An overload can begin with the repair, when the requests that have waited arrive.
     const repairs = needsLoad ? this.replay.faults.map(({ lasts }) => (typeof lasts === 'number' ? lasts : 0)) : [];
-    const wait = graces + extension + Math.max(limit + Math.max(0, ...repairs), typeof predicted === 'number' ? predicted : 0);
+    const graph = serviceGraphOf(this.system);
+    const outage = typeof predicted === 'number' ? predicted : 0;
+    // A backlog on nodes without headroom can take years. The run then only shows that the limit is missed.
+    const isEndless = needsLoad && requestRateOf(graph) * (outage / second) > mostRequests;
+    const wait = graces + extension + Math.max(limit + Math.max(0, ...repairs), isEndless ? 0 : outage);
     const source = `dsys's choice. To set your own, add \`requires downtime <= …\` to ${subject.kind === 'deployment' ? 'a service' : `\`${subject.name}\``}`;
     // How long a failover takes depends on who leads, whereas a stop shows in every seed.
     const isChancy = (typeof predicted === 'number' || this.replay.leader) && wait <= longRun && this.system.deployments.length > 0;
-    const graph = serviceGraphOf(this.system);
     const timed = this.lasting(wait);
     const isLoaded = needsRequests(graph, { kind: 'downtime', service: component });
     const requests = isLoaded || needsLoad ? requestRateOf(graph) * (timed.duration / second) : 0;
