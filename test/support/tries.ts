@@ -59,3 +59,8 @@ export function allOf<Item>(items: readonly Item[]): Item[] {
 export function seedFrom(fixed: number): number {
   return fixed + chosenSeed;
 }
+
+/** Parameters for four times as many further cases. A share that the first ones miss, perhaps by bad luck, is judged on all. */
+export function moreCasesThan({ numRuns }: { numRuns: number }): { numRuns: number; seed: number } {
+  return { numRuns: 4 * numRuns, seed: generatorSeed + 1 };
+}

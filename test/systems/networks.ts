@@ -86,6 +86,9 @@ function drawNetwork(dice: Dice): Networked {
   const withLines = (added: readonly string[]) =>
     (wiring.carried?.source ?? '') + textOf(wiring.design).replace(/\}$/, `${added.map((line) => `  ${line}\n`).join('')}}`);
   const text = withLines([...lines, ...goals.map((goal) => goal.text)]);
+  // Of equally fast routes, a message takes the one through the node that is declared first.
+  const findDeclaration = (node: string) => text.search(new RegExp(`node ${/^\w+/.exec(node)}\\b`));
+  nodes.sort((a, b) => findDeclaration(a) - findDeclaration(b));
   return { ...wiring, goals, hubs: hubs.slice(0, 2), text, withoutGoals: withLines(lines) };
 }
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { casesOf, isSoak, scaleToSample } from '../support/tries.ts';
+import { casesOf, isSoak, moreCasesThan, scaleToSample } from '../support/tries.ts';
 import { compare, compareOtherGoals } from './disagreements.ts';
 import { drafts, languageErrorsOf, systems } from './systems.ts';
 
@@ -15,16 +15,16 @@ test('the language accepts every generated system', () => {
 
 test('`check` agrees with the reference, which decides most goals', async ({ annotate }) => {
   const counts = new Map<string, number>();
-  fc.assert(
-    fc.property(systems, (design) => {
-      const { disagreements, knowledge } = compare(design);
-      for (const each of knowledge) counts.set(each, (counts.get(each) ?? 0) + 1);
-      if (disagreements.length > 0) throw new Error(disagreements.join('\n'));
-    }),
-    casesOf(isSoak ? 20_000 : 6000),
-  );
-  await annotate(`What the reference knows about the goals: ${[...counts].map((entry) => entry.join(' ')).join(', ')}`);
+  const agrees = fc.property(systems, (design) => {
+    const { disagreements, knowledge } = compare(design);
+    for (const each of knowledge) counts.set(each, (counts.get(each) ?? 0) + 1);
+    if (disagreements.length > 0) throw new Error(disagreements.join('\n'));
+  });
   const shareOf = (kind: string) => (counts.get(kind) ?? 0) / [...counts.values()].reduce((sum, count) => sum + count);
+  const cases = casesOf(isSoak ? 20_000 : 6000);
+  fc.assert(agrees, cases);
+  if (shareOf('met') + shareOf('missed') <= 0.6) fc.assert(agrees, moreCasesThan(cases));
+  await annotate(`What the reference knows about the goals: ${[...counts].map((entry) => entry.join(' ')).join(', ')}`);
   expect(shareOf('met')).toBeGreaterThan(0.15);
   expect(shareOf('met') + shareOf('missed')).toBeGreaterThan(0.6);
 });

@@ -57,6 +57,7 @@ interface Report {
     readonly path: string;
     readonly system: string;
     readonly scenario: string;
+    readonly variant: unknown;
     readonly passed: boolean;
     readonly runs: readonly { readonly seed: number; readonly digest: string }[];
   }[];
@@ -116,7 +117,8 @@ describe.skipIf(process.env.UPDATE)('the same digests come', () => {
     expect(scenarios.filter(({ passed }) => !passed).map(({ path, scenario }) => `${path} ${scenario}`)).toEqual([]);
     expect(reports.map(({ summary }) => summary.error)).toEqual(reports.map(() => 0));
     let compared = 0;
-    for (const { path, system, scenario, runs } of scenarios) {
+    // The variants of a `vary` line are other systems.
+    for (const { path, system, scenario, runs } of scenarios.filter(({ variant }) => !variant)) {
       const expected = golden[path]?.[`${system}.${scenario}`];
       for (const { seed, digest } of runs.filter((each) => seeds.includes(each.seed))) {
         expect(`${path} ${scenario} ${seed}: ${digest}`).toBe(`${path} ${scenario} ${seed}: ${expected?.[seed - 1]}`);
