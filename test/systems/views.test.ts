@@ -101,3 +101,14 @@ test('a click is no greener than the reference', () => {
     cases,
   );
 });
+
+test('an accepted miss of a `survives` line comes before the tick of another service', () => {
+  const text = `system S {
+    node web[2]  node db
+    faults One { crash 1 of nodes }
+    service Shop { needs any(web) }
+    service Ledger { needs db  survives One }
+    accept stops of Ledger because "It is rare."
+  }`;
+  expect(analyze(text).overview.headline.verdict).toBe('accepted');
+});

@@ -62,7 +62,11 @@ export function headlinesOf(input: HeadlineInput): Headline[] {
     });
   // If the first service survives something, a file that passes leads with that, and not with a decision that it has made.
   const hasClaim = rows[0]?.kind === 'service' && claims[0]?.row === rows[0].id;
-  const isMinor = ({ row }: Headline): boolean => hasClaim || rows.some(({ id, isOptional }) => id === row && isOptional);
+  const isMinor = ({ row }: Headline): boolean => {
+    const own = rows.find(({ id }) => id === row);
+    // A service with a `survives` line has missed that goal.
+    return !own?.recovery && (hasClaim || own?.isOptional === true);
+  };
   const known = [...accepted, ...acceptedRisks];
   return [...singlePointOfFailure(input), ...known.filter((each) => !isMinor(each)), ...claims, ...known.filter(isMinor)];
 }
