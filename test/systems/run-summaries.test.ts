@@ -76,13 +76,16 @@ test('in generated systems of services', { timeout: 600_000 }, () => {
   const quick = drafts.filter(({ deployments }) => !deployments.some(isProduct));
   const property = fc.property(quick, plans, (design, plan) => {
     const goals = ['', 'expect messages >= 0', ...design.services.map(({ name }) => `expect downtime(${name}) <= 8s`)];
+    // An earlier fault can move a store to its copy, out of the way of the later ones.
+    const starts = design.standbys.length + design.backups.length + design.rebuilds.length > 0 ? plan.faults.map(({ at }) => at) : [];
+    const extra = { ...plan.extra, at: Math.max(plan.extra.at, ...starts) };
     grades.add(
       compare(
         runnableTextOf(design),
         ', workloads: none',
         design.groups.map(({ name }) => name),
         goals,
-        plan,
+        { ...plan, extra },
       ),
     );
   });

@@ -36,8 +36,8 @@ function needsBadLuck(design: Design, { measure, faults }: Replay): boolean {
   const behind = reachable([measure.subject?.name ?? ''], listBehind);
   const products = design.deployments.filter((each) => isProduct(each) && behind.has(each.name));
   if (products.length === 0) return false;
-  // Clock drift uses up the margin of a lease.
-  if (measure.kind === 'invariants') return faults.length === 0;
+  // Clock drift uses up the margin of a lease, or pauses that are timed to the millisecond, as `ManyPauses` of the library's tests shows.
+  if (measure.kind === 'invariants') return faults.every(({ kind }) => kind === 'pause');
   // All members fail, and only lose writes if they don't return together.
   const failed = new Set(faults.flatMap((fault) => (fault.kind === 'outage' ? nodesIn(design, fault.zone) : [])));
   const isOut = ({ group }: Deployment) => nodesOf(named(design.groups, group)!).every((node) => failed.has(node));

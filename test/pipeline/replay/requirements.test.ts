@@ -22,7 +22,7 @@ function isTrueReason({ protocol, requirement, replay }: BrokenRequirement, { ou
     protocol.operations.some((each) => each.name === name && each.fields.every(({ type }) => /^(Int|String|Data)$/.test(type.kind)));
   const isFollowed = protocol.stores.some(({ operation }) => isPlain(operation));
   const reasons: [RegExp, boolean][] = [
-    [/no `stores` line/, !isFollowed],
+    [/can't tell which writes/, !isFollowed],
     [/was never acknowledged|the versions in its `stores` line/, isFollowed],
     [/names no failing member/, isFollowed],
     [/has no invariant/, protocol.invariants.length === 0],
