@@ -55,7 +55,9 @@ export function spreadWave({ peers, origin, first, bytes, asks }: Launch, medium
   };
   const travel = (from: number, to: number): number => {
     const { latency, bandwidth, rounds } = medium.link(from, to);
-    return latency * (1 + 2 * rounds) + transferTime(bytes, Math.min(uplink[from]!, downlink[to]!, bandwidth));
+    const sending = 2 * rounds * latency + transferTime(bytes, Math.min(uplink[from]!, bandwidth));
+    // The downlink is busy from the first byte on, also while the sender waits for acknowledgments.
+    return latency + Math.max(sending, transferTime(bytes, downlink[to]!));
   };
   const accept = (node: number, now: number, sender: number, targets: readonly number[]): void => {
     times[node] = now;
