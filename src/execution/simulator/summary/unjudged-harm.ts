@@ -84,11 +84,15 @@ function findUncheckedOutage(run: PassedRun): Account | null {
 function isMeasured({ services, requests, operations, watched }: PassedRun, outage: InferredOutage): boolean {
   const { name } = outage;
   const deployments = outage.hasOtherCause ? [] : outage.deployments;
+  // Calls that outlast the run still measure an outage that doesn't.
+  const isCalledDuring = ({ deployment, record, ended, overdue }: ObservedOperation): boolean =>
+    deployments.includes(deployment) &&
+    (outage.isUnfinished ? [ended] : [ended, overdue]).some((rows) => rows.some(beginsIn(record, outage)));
   const isSuccessWatched = watched.some(({ metric }) => metric.kind === 'success' && 'service' in metric && metric.name === name);
   return (
     services.some((service) => service.name === name) ||
     (isSuccessWatched && requests.some(({ service }) => service === name)) ||
-    operations.some(({ deployment, record, ended }) => deployments.includes(deployment) && ended.some(beginsIn(record, outage)))
+    operations.some(isCalledDuring)
   );
 }
 
