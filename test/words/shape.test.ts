@@ -97,7 +97,9 @@ function judgeFixes(path: string, report: CheckReport): string[] {
     const fixed = checkedFile(path, withEdits(report.text, fix.edits));
     const broken = new Set(listErrors(report, at).map(({ service, deployment }) => service ?? deployment));
     const added = listErrors(fixed, at).filter(({ service, deployment }) => !broken.has(service ?? deployment));
-    const left = fixed.systems[at]!.findings.filter((each) => tell(each) === tell(finding));
+    // A fix that says that it isn't enough may leave the same harm, but not with the same cause.
+    const hasSameCause = ({ explanation }: Finding) => JSON.stringify(explanation?.facts) === JSON.stringify(finding.explanation?.facts);
+    const left = fixed.systems[at]!.findings.filter((each) => tell(each) === tell(finding) && (!fix.isInsufficient || hasSameCause(each)));
     return [...added, ...left].map((each) => `after "${fix.title}": ${headlineOf(each)}`);
   });
 }

@@ -90,7 +90,9 @@ export function breachReport(
   const under = hasFaults(faults) || how === 'partition' || breach.cut ? model : null;
   const stopped = chain.length === 0 ? [] : deploymentsNeededBy(graph, service.index);
   const spans = stopped
-    .filter((component) => nodes.length > 0 && `${rootOf(traceBreach(engine, component, breach))}` === `${nodes}`)
+    // A deployment's own finding is about its members, not about what they depend on.
+    .filter((component) => componentAt(graph, component).members.some((member) => nodes.includes(member)))
+    .filter((component) => `${rootOf(traceBreach(engine, component, breach))}` === `${nodes}`)
     .flatMap((component) => system.deployments[componentAt(graph, component).index]?.nameSpan ?? []);
   const related = all.filter(
     (other) => isOnlyStop(other, under) && other.witness?.kind === 'fault-set' && spans.some((span) => sameSpan(span, other.span)),
