@@ -33,6 +33,7 @@ export function trafficOf(system: System): Traffic | null {
     }),
     caches: [...new Set(listPools(system).flatMap(({ routing, nodes }) => (routing === 'cache' ? nodes : [])))],
     ...linksOf(system),
+    ...(system.inWhole?.isLayered && { isWholeLayered: true }),
   };
 }
 

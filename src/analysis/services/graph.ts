@@ -178,6 +178,8 @@ export interface Traffic {
   readonly kinds: readonly number[];
   /** Without faults. */
   readonly links: Trips;
+  /** Set on a unit or slice of a graph that `isLayered`, so that its load is computed in the same way. */
+  readonly isWholeLayered?: true;
 }
 
 /** The declared latencies of the links on a route. Null if there is no route. */

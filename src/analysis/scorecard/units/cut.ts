@@ -5,6 +5,7 @@ import type { Constant, Deployment, Network, NodeGroup, System } from '../../../
 import { mentioned } from '../../facts/mentions.ts';
 import { judgedByGoals } from '../../needs/judged-by-goals.ts';
 import { serviceGraphOf } from '../../needs/service-graph.ts';
+import { isLayered } from '../../services/traffic/pools.ts';
 import { nodesOfGroup } from '../../wording/words.ts';
 import {
   copyBackup,
@@ -73,6 +74,7 @@ export function cutOut(whole: System, part: ClosedPart): System {
     inWhole: {
       judgedByGoals: [...names].filter((each) => judgedByGoals(whole).has(each)),
       hasTraffic: serviceGraphOf(whole).traffic !== undefined,
+      isLayered: isLayered(serviceGraphOf(whole)),
     },
   };
 }

@@ -14,6 +14,7 @@ import {
   type Traffic,
 } from '../graph.ts';
 import { copiesOf } from '../stores.ts';
+import { isLayered } from '../traffic/pools.ts';
 import type { Incident, PauseTimes } from './incident.ts';
 import { graphIndexOf, listDomains, listSources, type Scope, scopeOf } from './scope.ts';
 
@@ -173,6 +174,7 @@ export class Slice {
       caches: nodes.cutList(traffic.caches),
       kinds: ofNodes.map((kind) => kinds.indexOf(kind)),
       links: kinds.map((from) => kinds.map((to) => (traffic.links[from]?.[to] === undefined ? [] : traffic.links[from][to]))),
+      ...(isLayered(this.whole.graph) && { isWholeLayered: true }),
     };
   }
 

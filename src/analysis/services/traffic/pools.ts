@@ -164,6 +164,7 @@ const layered = new WeakMemo<ServiceGraph, boolean>();
 /** Whether rates and capacities alone don't tell the load, because workers wait, or calls have limits or costs of their own. */
 export function isLayered(graph: ServiceGraph): boolean {
   if (!graph.traffic) return false;
+  if (graph.traffic.isWholeLayered) return true;
   const isSpecial = (need: Condition): boolean =>
     need.kind === 'atleast' && (need.calls?.limits ?? need.pool?.work ?? need.pool?.choices) !== undefined;
   return layered.get(
