@@ -11,7 +11,7 @@ import { runScenarios } from '../support/run-scenarios.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
 import { isProduct } from './protocols.ts';
 import { runnableTextOf } from './runnable.ts';
-import { drafts } from './systems.ts';
+import { draftsWithout } from './systems.ts';
 
 const fault = fc.record({
   action: fc.constantFrom('crash', 'crash', 'pause', 'isolate'),
@@ -73,19 +73,17 @@ function compare(system: string, options: string, targets: readonly string[], go
 
 test('in generated systems of services', { timeout: 600_000 }, () => {
   const grades = new Set<number>();
-  const quick = drafts.filter(({ deployments }) => !deployments.some(isProduct));
+  // A further or longer fault can bring a takeover, which may be faster than a failover and moves a store out of harm's way.
+  const quick = draftsWithout('standbys', 'backups', 'rebuilds').filter(({ deployments }) => !deployments.some(isProduct));
   const property = fc.property(quick, plans, (design, plan) => {
     const goals = ['', 'expect messages >= 0', ...design.services.map(({ name }) => `expect downtime(${name}) <= 8s`)];
-    // An earlier fault can move a store to its copy, out of the way of the later ones.
-    const starts = design.standbys.length + design.backups.length + design.rebuilds.length > 0 ? plan.faults.map(({ at }) => at) : [];
-    const extra = { ...plan.extra, at: Math.max(plan.extra.at, ...starts) };
     grades.add(
       compare(
         runnableTextOf(design),
         ', workloads: none',
         design.groups.map(({ name }) => name),
         goals,
-        { ...plan, extra },
+        plan,
       ),
     );
   });

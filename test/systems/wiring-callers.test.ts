@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { replaysOf } from '../support/replays.ts';
-import { casesOf } from '../support/tries.ts';
+import { casesOf, moreCasesThan } from '../support/tries.ts';
 import { drawnBy } from './dice.ts';
 import { addWire, drawTiers, judgeTiers, printTiers, type Tiers } from './wiring-callers.ts';
 
@@ -33,8 +33,10 @@ test('the longest outage of a caller is that of a brute force', () => {
     seen.add(`${expected}`);
     expect(judgeByCheck(tiers), printTiers(tiers)).toBe(expected === 30 ? 0 : expected);
   });
+  const kinds = ['0', '90', '200', 'Infinity'];
   fc.assert(property, casesOf(400));
-  expect([...seen]).toEqual(expect.arrayContaining(['0', '90', '200', 'Infinity']));
+  if (!kinds.every((kind) => seen.has(kind))) fc.assert(property, moreCasesThan(casesOf(400)));
+  expect([...seen]).toEqual(expect.arrayContaining(kinds));
 });
 
 test('a further target or link puts no caller out, and a larger budget serves none', () => {
