@@ -73,17 +73,17 @@ export function writeWhy(finding: Finding): string | undefined {
   return why || (decisive && describeFact(decisive));
 }
 
-/** A longer remark keeps only its decisive fact. */
-const maxRemarkLength = 250;
+/** A further harm with more facts keeps only the decisive one. */
+const maxFurtherFacts = 3;
 
 /** It repeats neither the subject, nor the trigger, nor a fact of the first harm. */
 function describeOther({ explanation: { outcome, trigger, facts }, help }: FurtherHarm, first: Explanation): string {
   const isSame = trigger.faults.length === 0 || JSON.stringify(trigger.faults) === JSON.stringify(first.trigger.faults);
   const lead = `Besides, it ${phrasePredicate(outcome)}${isSame ? '' : ` if ${phraseFaults(trigger)}`}.`;
   const told = first.facts.map(describeFact);
-  const tell = (some: readonly Fact[]): string => [lead, ...some.map(describeFact).filter((each) => !told.includes(each)), help].join(' ');
-  const decisive = findDecisiveFact({ facts });
-  return decisive && tell(facts).length > maxRemarkLength ? tell([decisive]) : tell(facts);
+  const untold = facts.filter((fact) => !told.includes(describeFact(fact)));
+  const kept = untold.length > maxFurtherFacts ? [findDecisiveFact({ facts: untold }) as Fact] : untold;
+  return [lead, ...kept.map(describeFact), help].join(' ');
 }
 
 /** The preferred fix comes first. */

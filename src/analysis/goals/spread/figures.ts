@@ -126,8 +126,9 @@ function uploadMargin(samples: Samples, question: Question & { readonly kind: 'u
   };
 }
 
-function lowest(samples: Samples, question: Question, { fast }: SampledStart): number {
-  return lowFactor * Math.min(...fast.map((wave) => measureWave(samples, question, wave)));
+function lowest(samples: Samples, question: Question, { fast, eager }: SampledStart): number {
+  const measure = (wave: Wave): number => measureWave(samples, question, wave);
+  return Math.min(lowFactor * Math.min(...fast.map(measure)), ...eager.map(measure));
 }
 
 function highest(samples: Samples, question: Question, { slow }: SampledStart): number {

@@ -30,6 +30,8 @@ export interface SampledStart extends Start {
   readonly fast: readonly Wave[];
   /** With long delays, and also from the worst origins. */
   readonly slow: readonly Wave[];
+  /** In a mesh: as fast, if every member then also serves its other neighbors, as it does those that ask. */
+  readonly eager: readonly Wave[];
 }
 
 /** Small networks vary most between runs, and get the most tries. */
@@ -82,12 +84,16 @@ function sampleStart(setting: Setting, start: Start, meshes: readonly Peers[], i
   const worst = origins.length > 1 ? [worstBy((node) => -medium.uplink[node]!), worstBy((node) => usual[0]!.times[node]!)] : [];
   const isFixed = hasFixedDelays(system) && !(isWarm && system.network.classes.some(({ slowStart }) => slowStart));
   const slowMedium = isFixed ? medium : mediumOf(system, overlay, spread, 'slow', bytes);
+  const fastMedium = isFixed ? medium : mediumOf(system, overlay, spread, 'fast', isWarm ? 0 : bytes);
+  const addNeighbors = (own: Iterable<number>, node: number): number[] => [...new Set([...own, ...overlay.neighbors[node]!])];
+  const widen = (each: Launch): Launch => ({ ...each, peers: each.peers.map(addNeighbors), first: addNeighbors(each.first, each.origin) });
   return {
     ...start,
     launches,
     medium,
     usual,
-    fast: isFixed ? usual : play(launches, mediumOf(system, overlay, spread, 'fast', isWarm ? 0 : bytes)),
+    fast: isFixed ? usual : play(launches, fastMedium),
+    eager: setting.isMesh ? play(launches.slice(0, 1).map(widen), fastMedium) : [],
     slow: [...(isFixed ? usual : play(launches, slowMedium)), ...play(worst.map(launch), slowMedium)],
   };
 }
