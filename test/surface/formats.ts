@@ -66,6 +66,12 @@ const laterCommands: Readonly<Record<string, Commands>> = {
     ['run', 'run 0.7/choice.dsys --search 0 --no-shrink --format json'],
     ['replays', 'run 0.7/backbone.dsys --format json'],
   ],
+  '0.8': [
+    ['check', 'check 0.8 --format json'],
+    ['analyze', 'analyze 0.8 --effort 1 --format json'],
+    ['run', 'run 0.8/callers.dsys --search 0 --no-shrink --format json'],
+    ['plan', 'plan 0.8/stake.dsys --format json'],
+  ],
 };
 
 /** The files in a text of test/released, in which each follows a line `-- PATH --`. */
