@@ -1,14 +1,15 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { ifDecided, type Work } from '../../../base/work.ts';
 import { domainChoices } from '../../../language/model/domains.ts';
-import type { FaultModel } from '../../../language/model/system.ts';
+import type { FaultModel, System } from '../../../language/model/system.ts';
 import { longestPartition } from '../../facts/longest-partition.ts';
 import type { Scope } from '../../services/timeline/scope.ts';
 import type { Cluster } from './clusters.ts';
-import { type Disaster, type Spending, spendingsOf, splitsOf, takesAway } from './disasters.ts';
+import { type Disaster, type Spending, type Split, spendingsOf, splitsOf, takesAway } from './disasters.ts';
 import { LostRelays } from './lost-relays.ts';
 import type { Figures } from './pause-times.ts';
 import type { Choice, Planner } from './planner.ts';
+import { findSides } from './relays.ts';
 import { addSlowness } from './slowness.ts';
 
 /** One disaster in one cluster. A goal that `least` misses is missed. One that `most` meets is met, if no pause is unknown. */
@@ -91,8 +92,14 @@ function* disastersIn({ system, model }: Planner, { scope, zones }: Cluster, cla
       spending.findIndex(({ budget, targets }) => budget.kind !== 'outage' && targets.includes(node));
     const alike = [...groupBy(nodes, (node) => `${classOf(node)} ${budgetOf(node)}`).values()];
     for (const split of splitsOf(alike, heals, nodes.length < system.nodes.length || system.inWhole !== undefined))
-      yield { spending, split };
+      yield fallsApart(system, split) ? { spending, split, ignoresRelays: true } : { spending, split };
   }
+}
+
+/** Whether the nodes of one side only reach each other through the other. A timeline would let that side work. */
+function fallsApart(system: System, { sides }: Split): boolean {
+  if (sides === null || system.network.complete) return false;
+  return sides.some((side, at) => findSides(system, side, sides[1 - at] ?? [], []).length > 1);
 }
 
 /** A side loses all nodes beyond it at once, so their subsets are no disasters. */
