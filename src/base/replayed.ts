@@ -28,5 +28,12 @@ export interface Replayed<Shown extends Judged = Judged> {
   /** Set if the runs, or the check of their history, haven't come to an end. */
   readonly isAborted?: boolean | undefined;
   /** Why it is not checked, if the verdict doesn't say. */
-  readonly obstacle?: 'no-faults' | 'no-invariant' | 'no-stores' | 'no-failing-server' | 'uncounted-copies' | 'brief-phase';
+  readonly obstacle?:
+    | 'no-faults'
+    | 'no-invariant'
+    | 'no-correct-member'
+    | 'no-stores'
+    | 'no-failing-server'
+    | 'uncounted-copies'
+    | 'brief-phase';
 }

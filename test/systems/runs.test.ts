@@ -158,3 +158,9 @@ test('no allowed disaster breaks a goal that `check` calls met', { timeout: 3_60
   expect(claims).toBeGreaterThan(scaleToSample(100));
   expect(requests).toBeGreaterThan(0);
 });
+
+test("a lie of the only member is no harm that a run's invariants could show", () => {
+  const { findings, run } = replaysOf(`import Etcd from "dsys/products"
+    system S { node n  run Etcd on n  faults Lie { byzantine 1 of n } }`);
+  expect(findings.map(({ replay }) => run(replay).outcome)).not.toContain('no-harm');
+});

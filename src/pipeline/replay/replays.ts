@@ -6,7 +6,7 @@ import { uniqueBy } from '../../base/group-by.ts';
 import { attackOf, injectedFaults, predictsHarm, type Replay } from '../../base/replay.ts';
 import type { Judged, Replayed } from '../../base/replayed.ts';
 import { ifDecided } from '../../base/work.ts';
-import type { System } from '../../language/model/system.ts';
+import type { Deployment, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { type CheckedSystem, defaultLimits } from '../api.ts';
 import { type ChosenScenario, chooseScenario, findScenario, type SystemSource } from './choose-scenario.ts';
@@ -132,6 +132,8 @@ export function judgeReplay<Shown extends Judged>(
   const isStopAsConfigured = measure.kind === 'downtime' && measure.isHarm && isFaultless;
   if (error && isStopAsConfigured && isOwn(error)) return { outcome: 'harm', verdict: error };
   if (error) return { outcome: 'not-checked', verdict: error, isAborted: true };
+  if (checksInvariants && subject && isAllByzantine(system, subject, replay))
+    return { outcome: 'not-checked', verdict: null, obstacle: 'no-correct-member' };
   const [first] = telling;
   if (checksInvariants && measure.kind === 'lost_writes')
     return { outcome: 'not-checked', verdict: null, obstacle: subject && findWrite(system, subject) ? 'no-failing-server' : 'no-stores' };
@@ -145,4 +147,9 @@ export function judgeReplay<Shown extends Judged>(
   const { length } = injectedFaults(replay);
   if (length === 0) return { outcome: 'not-checked', verdict: null, obstacle: 'no-faults' };
   return idle.length < length ? { outcome: 'no-harm', verdict: first } : { outcome: 'not-checked', verdict: idle[0] as Shown };
+}
+
+function isAllByzantine({ nodes }: System, { members }: Deployment, { faults }: Replay): boolean {
+  const lying = new Set(faults.flatMap((fault) => (fault.kind === 'byzantine' ? fault.nodes : [])));
+  return members.every((member) => lying.has(nodes[member]?.name ?? ''));
 }
