@@ -11,7 +11,7 @@ import { tryWithheldFixes } from '../../../src/pipeline/withheld-fixes.ts';
 import { tokensOf } from '../../fuzz/mutated-tokens.ts';
 import { readMap } from '../../support/map-files.ts';
 import { place } from '../../support/mutations.ts';
-import { casesOf } from '../../support/tries.ts';
+import { casesOf, moreCasesThan } from '../../support/tries.ts';
 import { textOf } from '../../systems/print.ts';
 import { systems } from '../../systems/systems.ts';
 
@@ -70,20 +70,19 @@ describe('an offered fix, with its successors, leaves no error in its text', () 
   test('in systems with one slip', () => {
     let [offered, dropped] = [0, 0];
     const slip = fc.tuple(place, place, place);
-    fc.assert(
-      fc.property(samples, fc.array(slip, { minLength: 5, maxLength: 5 }), (sample, choices) => {
-        const tokens = tokensOf(sample);
-        for (const [at, other, how] of choices) {
-          const { start, end, word } = tokens[at % tokens.length]!;
-          const text = sample.slice(0, start) + slips[how % slips.length]!(word, tokens[other % tokens.length]!.word) + sample.slice(end);
-          const findings = structuredClone(check(text));
-          offered += titlesOf(findings).length;
-          dropped += titlesOf(workspace.check(uri).proposed).length - titlesOf(findings).length;
-          for (const { fixes = [], message } of findings) for (const fix of fixes) expect(findLeftover(text, fix, message)).toBeUndefined();
-        }
-      }),
-      casesOf(150, 15),
-    );
+    const property = fc.property(samples, fc.array(slip, { minLength: 5, maxLength: 5 }), (sample, choices) => {
+      const tokens = tokensOf(sample);
+      for (const [at, other, how] of choices) {
+        const { start, end, word } = tokens[at % tokens.length]!;
+        const text = sample.slice(0, start) + slips[how % slips.length]!(word, tokens[other % tokens.length]!.word) + sample.slice(end);
+        const findings = structuredClone(check(text));
+        offered += titlesOf(findings).length;
+        dropped += titlesOf(workspace.check(uri).proposed).length - titlesOf(findings).length;
+        for (const { fixes = [], message } of findings) for (const fix of fixes) expect(findLeftover(text, fix, message)).toBeUndefined();
+      }
+    });
+    fc.assert(property, casesOf(150, 15));
+    if (offered <= 10 || dropped <= 2) fc.assert(property, moreCasesThan(casesOf(150, 15)));
     expect(offered).toBeGreaterThan(10);
     expect(dropped).toBeGreaterThan(2);
   });
