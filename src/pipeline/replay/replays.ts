@@ -132,11 +132,9 @@ export function judgeReplay<Shown extends Judged>(
   const isStopAsConfigured = measure.kind === 'downtime' && measure.isHarm && isFaultless;
   if (error && isStopAsConfigured && isOwn(error)) return { outcome: 'harm', verdict: error };
   if (error) return { outcome: 'not-checked', verdict: error, isAborted: true };
-  if (checksInvariants && subject && isAllByzantine(system, subject, replay))
-    return { outcome: 'not-checked', verdict: null, obstacle: 'no-correct-member' };
   const [first] = telling;
-  if (checksInvariants && measure.kind === 'lost_writes')
-    return { outcome: 'not-checked', verdict: null, obstacle: subject && findWrite(system, subject) ? 'no-failing-server' : 'no-stores' };
+  const obstacle = findObstacle(system, subject, replay, checksInvariants === true);
+  if (obstacle) return { outcome: 'not-checked', verdict: null, obstacle };
   if (first === undefined) return { outcome: 'not-checked', verdict: null, obstacle: 'no-invariant' };
   if (isUnjudged(first)) return { outcome: 'not-checked', verdict: first, isAborted: !first.passed };
   if (predictsHarm(measure) && hasUncountedCopies) return { outcome: 'not-checked', verdict: first, obstacle: 'uncounted-copies' };
@@ -147,6 +145,14 @@ export function judgeReplay<Shown extends Judged>(
   const { length } = injectedFaults(replay);
   if (length === 0) return { outcome: 'not-checked', verdict: null, obstacle: 'no-faults' };
   return idle.length < length ? { outcome: 'no-harm', verdict: first } : { outcome: 'not-checked', verdict: idle[0] as Shown };
+}
+
+/** Why runs in which nothing broke can't refute a harm to safety. */
+function findObstacle(system: System, subject: Deployment | undefined, replay: Replay, checksInvariants: boolean): Replayed['obstacle'] {
+  const { kind } = replay.measure;
+  if (checksInvariants && kind === 'lost_writes') return subject && findWrite(system, subject) ? 'no-failing-server' : 'no-stores';
+  const isOfSafety = kind === 'invariants' || kind === 'lost_writes';
+  return isOfSafety && subject && isAllByzantine(system, subject, replay) ? 'no-correct-member' : undefined;
 }
 
 function isAllByzantine({ nodes }: System, { members }: Deployment, { faults }: Replay): boolean {
