@@ -31,7 +31,7 @@ export interface Replayed<Shown extends Judged = Judged> {
   readonly obstacle?:
     | 'no-faults'
     | 'no-invariant'
-    | 'no-correct-member'
+    | 'few-correct-members'
     | 'no-stores'
     | 'no-failing-server'
     | 'uncounted-copies'

@@ -94,7 +94,7 @@ function formatFigure(value: number, unit: Unit, digits?: number): string {
 const obstacles: Readonly<Record<NonNullable<Replayed['obstacle']>, string>> = {
   'no-faults': 'the fault model allows no fault that a run can inject',
   'no-invariant': 'the protocol has no invariant that could show it',
-  'no-correct-member': 'all members are Byzantine, and runs only judge correct ones',
+  'few-correct-members': 'runs only compare correct members, and the Byzantine ones have fewer than two such peers',
   'no-stores': "runs can't tell which writes this protocol has kept",
   'no-failing-server': 'no write can be followed, because the check names no failing member that takes writes',
   'brief-phase': 'the figure holds only during a part of the recovery, and a run measures it from its start',

@@ -202,7 +202,14 @@ export type Cause =
       readonly after: number;
     }
   /** This member can lead while its `leader needs` aren't met. */
-  | { readonly kind: 'leader'; readonly faults: FaultSet; readonly leader: number; readonly needs: readonly Condition[] }
+  | {
+      readonly kind: 'leader';
+      readonly faults: FaultSet;
+      readonly leader: number;
+      readonly needs: readonly Condition[];
+      /** The working nodes that the leader can't reach. */
+      readonly beyond: readonly number[];
+    }
   /** A `corrupt` fault, which is the outage of this domain, damages its data. */
   | { readonly kind: 'corruption'; readonly domain: number }
   /** Only its timeline shows the stop: an outage outlasts a `grace(…)`, or a promotion for another service takes a need away. */

@@ -24,7 +24,9 @@ export function unreadyLeaders(survivals: Survivals, origin: number, model: CutO
       const spared = model && { ...model, budgets: model.budgets.flatMap((budget) => sparing(system, budget, leader)) };
       const breach = orOutOfWork(() => survivals.breachOfNeeds(needs, spared));
       if (breach !== null && !(breach instanceof OutOfWork) && survivals.outageOf(failuresIn(system, breach.faults)).isNodeUp(leader)) {
-        return { harms: [{ outcomes: ['stops'], origin, cause: { kind: 'leader', leader, needs, faults: breach.faults } }], gaps: [] };
+        const beyond = breach.sides.filter((side) => !side.includes(leader)).flat();
+        const cause = { kind: 'leader', leader, needs, faults: breach.faults, beyond } as const;
+        return { harms: [{ outcomes: ['stops'], origin, cause }], gaps: [] };
       }
       isOpen ||= breach !== null || componentsIn(graph, needs).some((need) => survivals.of(need, spared).kind !== 'holds');
     }

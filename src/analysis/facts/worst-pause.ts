@@ -47,10 +47,16 @@ export function pauseBound(system: System, deployment: Deployment): number {
 }
 
 /** The same without the deployments that it uses. */
-export function ownPauseBound(system: System, deployment: Deployment): number {
+function ownPauseBound(system: System, deployment: Deployment): number {
   const longest = (pause: Pause): number =>
     Math.max(pauseLength(pause, 'killed', Infinity).p99, pauseLength(pause, 'silent', Infinity).p99);
   return pausesOf(system, deployment).pauses.reduce((sum, pause) => sum + longest(pause), 0);
+}
+
+/** No protocol states how long it takes to elect its first leaders, so its longest failover stands in. Background pauses alone are none. */
+export function boundElection(system: System, deployment: Deployment): number {
+  const failsOver = pausesOf(system, deployment).pauses.some(({ isBackground }) => !isBackground);
+  return failsOver ? ownPauseBound(system, deployment) : 0;
 }
 
 /** The part of a fault model that consists of crashes and zone outages. */

@@ -96,8 +96,9 @@ function explainRisk({ risk, facts }: CauseOf<'risk'>): Fact {
   return { kind: 'authored', sentence: interpolated(risk.sentence, facts) ?? risk.text.sentence.replace(/[{}]/g, '`') };
 }
 
-function explainLeader({ system, graph, outageOf }: Engine, name: string, { faults, needs, leader }: CauseOf<'leader'>): Fact {
-  const { isNodeUp, isUp } = outageOf(failuresIn(system, faults));
+function explainLeader({ system, graph, outageOf }: Engine, name: string, { faults, needs, leader, beyond }: CauseOf<'leader'>): Fact {
+  const { nodes = [], domains } = failuresIn(system, faults);
+  const { isNodeUp, isUp } = outageOf({ nodes: [...nodes, ...beyond], domains });
   const awaited = needs.filter((need) => !isMet(need, isNodeUp, isUp)).flatMap((need) => nameCondition(graph, need));
   return { kind: 'stuck-leader', name, leader: system.nodes[leader]?.name ?? null, awaited };
 }

@@ -1,7 +1,7 @@
 import { WeakMemo } from '../../base/memo.ts';
 import type { GoalOwner } from '../../language/model/service.ts';
 import type { System } from '../../language/model/system.ts';
-import { neededBy, type ServiceGraph } from '../services/graph.ts';
+import { neededBy, type ServiceGraph, withLeaderNeeds } from '../services/graph.ts';
 import { reachedByServices } from './needed-nodes.ts';
 import { componentOf } from './service-graph.ts';
 
@@ -26,6 +26,15 @@ export function ownerAt(system: System, component: number): GoalOwner {
 
 export function listDeploymentsWithGoals(system: System): number[] {
   return system.deployments.flatMap((deployment) => (deployment.goals ? componentOf(system, deployment) : []));
+}
+
+/** The deployments about which only timelines can answer: those with a goal, and those that wait for `leader needs`. */
+export function listTimedDeployments(system: System, graph: ServiceGraph): number[] {
+  const hasLeaderNeeds = graph.components.some(({ leaders }) => leaders);
+  return system.deployments.flatMap((deployment) => {
+    const component = componentOf(system, deployment);
+    return deployment.goals || (hasLeaderNeeds && withLeaderNeeds(graph, component).length > 0) ? component : [];
+  });
 }
 
 /** Whether a service or a goal relies on a component. Only then does an overload count as its stop. */

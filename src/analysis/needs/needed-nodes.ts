@@ -9,7 +9,16 @@ import { areLinked } from '../facts/links.ts';
 import { NodeSubset } from '../facts/node-subset.ts';
 import { unplacedNodes } from '../rules/gaps/unplaced-nodes.ts';
 import { factsOfNetwork } from '../rules/whole-network.ts';
-import { type Component, type Condition, componentAt, componentsIn, leavesOf, neededBy, type ServiceGraph } from '../services/graph.ts';
+import {
+  type Component,
+  type Condition,
+  componentAt,
+  componentsIn,
+  leaderNeedsOf,
+  leavesOf,
+  neededBy,
+  type ServiceGraph,
+} from '../services/graph.ts';
 import { reliedOnBy } from '../services/stores.ts';
 import { hubsByNode, listDependentNodes } from '../services/stranded.ts';
 import { serviceGraphOf } from './service-graph.ts';
@@ -24,13 +33,13 @@ export function nodesBehind(graph: ServiceGraph, component: number): number[] {
   return [...nodes];
 }
 
-/** The nodes on which a component depends, and those that it or they wait for after a stop. */
-export function listNodesToRestart(graph: ServiceGraph, component: number): number[] {
+/** The nodes on which a component depends, and those that it or they wait for in order to restart or to lead. */
+export function listAwaitedNodes(graph: ServiceGraph, component: number): number[] {
   const nodes = new Set<number>();
   const reached = new Set([component]);
   for (const each of reached) {
-    const { needs, startsAfter } = componentAt(graph, each);
-    const all = [...needs, ...startsAfter];
+    const part = componentAt(graph, each);
+    const all = [...part.needs, ...part.startsAfter, ...leaderNeedsOf(part)];
     for (const node of leavesOf(all).nodes) nodes.add(node);
     for (const next of componentsIn(graph, all)) reached.add(next);
   }
@@ -43,7 +52,7 @@ export function needsUnplaced(system: System, graph: ServiceGraph, component: nu
   if (!unplaced?.size) return false;
   const counts = (node: number): boolean =>
     callingNodes(graph).has(node) || !system.workloads.some(({ clients }) => clients.includes(node));
-  return listNodesToRestart(graph, component).some((node) => unplaced.has(node) && counts(node));
+  return listAwaitedNodes(graph, component).some((node) => unplaced.has(node) && counts(node));
 }
 
 /** Whether some of these nodes reach each other only through others. */

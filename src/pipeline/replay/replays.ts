@@ -152,10 +152,14 @@ function findObstacle(system: System, subject: Deployment | undefined, replay: R
   const { kind } = replay.measure;
   if (checksInvariants && kind === 'lost_writes') return subject && findWrite(system, subject) ? 'no-failing-server' : 'no-stores';
   const isOfSafety = kind === 'invariants' || kind === 'lost_writes';
-  return isOfSafety && subject && isAllByzantine(system, subject, replay) ? 'no-correct-member' : undefined;
+  return isOfSafety && subject && lacksWitnesses(system, subject, replay) ? 'few-correct-members' : undefined;
 }
 
-function isAllByzantine({ nodes }: System, { members }: Deployment, { faults }: Replay): boolean {
+/** It takes two correct members in the role of a Byzantine one to disagree about what it has said. */
+function lacksWitnesses({ nodes }: System, { members, roles }: Deployment, { faults }: Replay): boolean {
   const lying = new Set(faults.flatMap((fault) => (fault.kind === 'byzantine' ? fault.nodes : [])));
-  return members.every((member) => lying.has(nodes[member]?.name ?? ''));
+  const isCorrect = (member: number): boolean => !lying.has(nodes[member]?.name ?? '');
+  const peers = roles.length > 0 ? roles.map((role) => role.nodes) : [members];
+  const attacked = peers.filter((each) => !each.every(isCorrect));
+  return attacked.length > 0 && attacked.every((each) => each.filter(isCorrect).length < 2);
 }

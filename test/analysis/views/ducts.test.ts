@@ -42,3 +42,15 @@ test.each(['b', 'Store'])('a goal is not met if a duct separates a leader from %
   const { checked } = check(withDuct(`${digger}  run Gossip on a  dependencies of a { leader needs ${need} }  ${services}`));
   expect(checked.services.find(({ name }) => name === 'Shop')!.holds).not.toBe(true);
 });
+
+test('the table shows the stop of a leader that a duct cuts off, although no goal is about that fault model', () => {
+  const lines = `node c[2]  link c -- b  link c -- c  link c[0] -- a  domain duct drain = links(c[1], nodes)  run Gossip on a
+    faults Flood { outage 1 of [drain] }  faults Calm { crash 1 of b }
+    dependencies of a { leader needs c }  service Shop { needs Gossip  survives Calm }  service Till { needs Gossip }`;
+  const { overview, cell, checked } = analyze(withDuct(lines));
+  const { id } = overview.columns.find(({ faultModels }) => faultModels.includes('Flood'))!;
+  expect(cell('Shop', id)?.status).toMatch(/stops|not-checked/);
+  expect(checked.findings.find(({ service }) => service === 'Till')!.explanation!.facts).toContainEqual(
+    expect.objectContaining({ kind: 'stuck-leader', awaited: ['c'] }),
+  );
+});

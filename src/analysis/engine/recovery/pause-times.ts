@@ -2,7 +2,7 @@ import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { longestPause, unknownPauses } from '../../facts/pause-times.ts';
-import { ownPauseBound } from '../../facts/worst-pause.ts';
+import { boundElection } from '../../facts/worst-pause.ts';
 import { componentOf, deploymentAt } from '../../needs/service-graph.ts';
 import type { PauseTimes } from '../../services/timeline/incident.ts';
 
@@ -46,11 +46,10 @@ export class StatedPauses {
           open,
         );
       },
-      // No protocol states how long it takes to elect its first leaders, so its longest failover stands in.
       election: (component) => {
         const deployment = deploymentAt(system, component) as Deployment;
         return total(
-          getOrInsert(this.known, `${component}`, () => ownPauseBound(system, deployment)),
+          getOrInsert(this.known, `${component}`, () => boundElection(system, deployment)),
           unknownOf(deployment).filter((each) => each === deployment),
         );
       },

@@ -39,7 +39,9 @@ export const loadGoal: GoalKind<Service, LoadScore> = {
 
   score(card, service) {
     return listLoadGoals(service).map((goal) => {
-      const cases = mapNonEmpty(listLoadCases(card, service, goal), (each) => ({ faults: each.faults, verdict: loadVerdict(each, goal) }));
+      const judge = (assessment: Assessment): Verdict<LoadMiss, LoadGap> =>
+        isAlwaysCutOff(card.engine, service) ? leaveOpen({ kind: 'unserved' }) : loadVerdict(assessment, goal);
+      const cases = mapNonEmpty(listLoadCases(card, service, goal), (each) => ({ faults: each.faults, verdict: judge(each) }));
       return { faults: null, part: goal.measure, goal, cases, verdict: allOf(mapNonEmpty(cases, ({ verdict }) => verdict)) };
     });
   },
@@ -79,6 +81,12 @@ function listMisses(card: Scorecard, service: Service, model: FaultModel): { goa
     const misses = cases.flatMap(({ faults, verdict }) => (faults === model ? harmsOf(verdict) : []));
     return misses.map((miss) => ({ goal, miss }));
   });
+}
+
+/** Its queues would give figures for requests that never get through. */
+function isAlwaysCutOff(engine: Engine, { index }: Service): boolean {
+  const cause = engine.assess(index, null).stop?.cause;
+  return cause?.kind === 'needs' && cause.breach.sides.length > 0;
 }
 
 function loadVerdict({ load }: Assessment, goal: LoadGoal): Verdict<LoadMiss, LoadGap> {

@@ -95,7 +95,8 @@ export class Journeys {
       let reached = -1;
       if (hop.kind === 'station') {
         if (hop.pool.choices !== undefined) yield attempt.now;
-        reached = yield* this.visit(hop, this.choice.at(hop, this.choose(attempt)), attempt, from, taken);
+        const station = this.routes?.narrow(hop, from, attempt.now) ?? hop;
+        reached = yield* this.visit(station, this.choice.at(station, this.choose(attempt)), attempt, from, taken);
       } else if (hop.kind === 'service') yield* this.call(hop, attempt, from);
       else if (hop.kind === 'external') {
         const { name, latency } = componentAt(this.graph, hop.component);

@@ -1,6 +1,8 @@
 import { listLatencies } from '../../../analysis/needs/traffic-graph.ts';
 import type { Trip } from '../../../analysis/services/graph.ts';
+import type { Station } from '../../../analysis/services/traffic/hops.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { WeakMemo } from '../../../base/memo.ts';
 import { Random } from '../../../base/random.ts';
 import type { Hop } from '../../../theory/paths/paths.ts';
 import type { Kernel } from '../kernel.ts';
@@ -10,6 +12,7 @@ import type { Situation } from '../services/situations.ts';
 /** The routes that the requests of a run take over listed links. */
 export class RequestRoutes {
   private readonly states = new Map<number, RouteState>();
+  private readonly narrowed = new WeakMemo<RouteState, WeakMemo<Station, Map<number, Station>>>();
   private readonly random: Random;
   private current = 0;
 
@@ -27,6 +30,25 @@ export class RequestRoutes {
 
   connects(from: number, to: number, time: number): boolean {
     return !this.covers(from, to) || this.stateAt(time).delivers(from, to);
+  }
+
+  /** The nodes of a station among which a caller chooses. Unless keys tie it to one, it leaves out those to which it has no route. */
+  narrow(station: Station, caller: number, time: number): Station {
+    const { pool, nodes, places, behind } = station;
+    if (nodes.length < 2 || pool.routing !== 'any') return station;
+    const state = this.stateAt(time);
+    const byStation = this.narrowed.get(state, () => new WeakMemo<Station, Map<number, Station>>());
+    return getOrInsert(
+      byStation.get(station, () => new Map()),
+      caller,
+      () => {
+        const hasRoute = (place: number): boolean => state.paths.reaches(caller, place) && state.paths.reaches(place, caller);
+        const isKept = places.map((place) => !this.covers(caller, place) || hasRoute(place));
+        if (!isKept.includes(true) || !isKept.includes(false)) return station;
+        const keep = <Item>(items: readonly Item[]): Item[] => items.filter((_, at) => isKept[at]);
+        return { ...station, nodes: keep(nodes), places: keep(places), behind: keep(behind) };
+      },
+    );
   }
 
   /** The declared latencies on the way of a message that is sent at this time. Null if it is lost. */

@@ -212,3 +212,53 @@ test('a run shows that a corrupted standby has lost its copy', () => {
   );
   expect(findings.map(({ replay }) => run(replay).outcome)).toEqual(['harm']);
 });
+
+test('a partition ages the standby of a protocol without durable state', () => {
+  const text = `${protocols.Steady.source}
+    system S {
+      zone eu, us  node db in eu  node replica in us
+      run Steady as store on db  run Steady as copy on replica
+      standby copy of store (lag: 1s, failover: 1s)
+      faults Bad { partition with (for: 4s)  outage 1 of [eu] }
+      service Shop { needs store  survives Bad with (rto: 9s, rpo: 1s) }
+    }`;
+  expect(answer(text)).toMatchObject({ Bad: [expect.anything(), 5], errors: ['DS3906 Bad'] });
+});
+
+test('a deployment whose pauses are all in the background serves as soon as it is repaired', () => {
+  const text = `import Etcd, Postgres from "dsys/products"
+    system S {
+      zone us (mtbf: 300d, mttr: 1s)  zone eu  node db in us  node keys[3] in eu
+      run Etcd on keys  run Postgres(synchronous_mode: true) on postgres: db, etcd: keys
+      faults Bad { outage 1 of [us] with (recovers: true) }
+      service Shop { needs Postgres  survives Bad with (rto: 2s) }
+    }`;
+  expect(answer(text)).toMatchObject({ Bad: [1, expect.anything()], errors: [] });
+});
+
+test('leaders that wait for each other are found without a service', () => {
+  const errors = errorsOf(`node web  node db  node spare
+    run Pair(takes: 1s) as front on web
+    run Vote(takes: 1s) as log on spare
+    faults Crash { crash 1 of db }
+    dependencies of front { needs log }
+    dependencies of spare { leader needs failover(db, front, after: 1s) }`);
+  expect(errors.map(({ deployment }) => deployment)).toEqual(['front', 'log']);
+});
+
+test('a service that no request gets through has no figure for its latency', () => {
+  const errors = errorsOf(`node web  node db (capacity: 100/s)  node cache  link web -- db
+    workload Users { call Shop with (rate: 80/s) }
+    service Shop { needs serving(db), cache  requires mean(latency) <= 10ms }`);
+  expect(errors.map(({ code }) => code)).toEqual(['DS3901']);
+});
+
+test('a caller avoids the nodes to which it has no route, as `check` takes for granted', () => {
+  const text = systemOf(`node web (capacity: 100/s)  node api[3] (capacity: 100/s, forwards: false)
+    link web -- api[0] + api[1]  link api[2] -- api[0]
+    workload Users { call Shop with (rate: 20/s) }
+    service Shop { needs serving(web), serving(api) }
+    scenario Calm (duration: 5s, seeds: 1) { expect success(Shop) >= 100% }`);
+  expect(check(text).errors).toEqual([]);
+  expect(resultsOf(fileWith(text).systems[0]!)[0]!.verdicts).toMatchObject([{ passed: true }]);
+});
