@@ -369,6 +369,8 @@ export type LoadGap =
   | { readonly kind: 'untimed'; readonly part: Untimed }
   /** An estimate is too close to the limit, or is above it only if calls arrive at random, or with calls that may not arrive. */
   | ({ readonly kind: 'close' | 'arrivals' | 'absent-calls' } & LoadMiss)
+  /** So many requests may fail that a latency is missed. */
+  | { readonly kind: 'failures'; readonly share: number }
   /** None of its nodes says what it can serve. */
   | { readonly kind: 'no-capacity' }
   /** No request gets through at any moment. */

@@ -7,7 +7,7 @@ import type { LoadGoal } from '../../language/model/service-goal.ts';
 import { isLatency, type LoadMetric } from '../../language/model/service-goal.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import { noFaults } from '../../theory/quorums/fault-sets.ts';
-import { figureOf, isFragile, isWithinError, unluckyFactorOf } from '../needs/load-figures.ts';
+import { figureOf, findLateFailures, isFragile, isWithinError, unluckyFactorOf } from '../needs/load-figures.ts';
 import type { ServiceGraph, Source } from '../services/graph.ts';
 import { switchesOf } from '../services/graph.ts';
 import { fixedPauses, type Incident, lastingIncident, waiting } from '../services/timeline/incident.ts';
@@ -53,6 +53,7 @@ export class LoadQueries implements ServiceLoad {
     readonly mayBeBusy: boolean,
     private readonly detours: DetourLoad | null,
     private readonly fullLinks: () => FullLinks,
+    private readonly paysForFailures: boolean,
   ) {
     this.graph = calm.graph;
   }
@@ -139,7 +140,8 @@ export class LoadQueries implements ServiceLoad {
     const worst = this.worst(measure);
     if (worst === null) return leaveOpen({ kind: 'unserved' });
     const pools = [...visitsOf(this.graph, worst.sample.hops).values()].map(({ station }) => station.pool);
-    const isBound = pools.some(({ doubt }) => doubt);
+    const failures = this.findUnpaidFailures(measure, limit);
+    const isBound = failures > 0 || pools.some(({ doubt }) => doubt);
     const doubted = pools.flatMap((pool) => {
       const doubt = pool.doubt ?? findWorkerDoubts(this.graph).get(pool.nodes[0] ?? -1);
       return doubt ? { doubt, nodes: pool.nodes } : [];
@@ -157,6 +159,7 @@ export class LoadQueries implements ServiceLoad {
       [
         ...worst.untimed.map((part) => ({ kind: 'untimed', part }) as const),
         ...(margin || least ? [{ kind: margin ?? 'absent-calls', ...worst } as const] : []),
+        ...(failures > 0 ? [{ kind: 'failures', share: failures } as const] : []),
         ...(measure === 'utilization' && worst.value === 0 ? [{ kind: 'no-capacity' } as const] : []),
         ...(this.isDegraded() ? [{ kind: 'degraded' } as const] : []),
         ...(measure !== 'utilization' && this.fullLinks().mayCross ? [{ kind: 'full-link' } as const] : []),
@@ -166,6 +169,13 @@ export class LoadQueries implements ServiceLoad {
         ...(limited ? [{ kind: 'other', gap: limited } as const] : []),
       ],
     );
+  }
+
+  /** As in a run, a latency only leaves out the failed requests that a goal for `success` pays for. An outage is judged as such. */
+  private findUnpaidFailures(measure: LoadMetric, limit: number): number {
+    if (!isLatency(measure) || this.paysForFailures) return 0;
+    const serving = [...this.judged(), ...this.rerouted()].filter(({ serves }) => serves);
+    return serving.reduce((most, { hops }) => Math.max(most, findLateFailures(this.graph, this.service, hops, measure, limit)), 0);
   }
 
   private findDropped(): LoadMiss | null {

@@ -1,8 +1,8 @@
 import { hottestShare, unluckyShare } from '../../base/traffic.ts';
-import { statistics } from '../../language/model/builtins/metrics.ts';
+import { type Statistic, statistics } from '../../language/model/builtins/metrics.ts';
 import { isLatency, type LoadMetric } from '../../language/model/service-goal.ts';
 import { chanceBeyond, percentileOf } from '../../theory/probability/delays.ts';
-import type { ServiceGraph } from '../services/graph.ts';
+import type { ServiceGraph, Source } from '../services/graph.ts';
 import type { Hop } from '../services/traffic/hops.ts';
 import { latencyOf, type Untimed } from '../services/traffic/latency.ts';
 import { findSuccess } from '../services/traffic/timeouts.ts';
@@ -93,4 +93,16 @@ export function isFragile(graph: ServiceGraph, service: number, hops: readonly H
   if (share === null || share === 1) return false;
   const { delay, variation } = latencyOf(graph, hops, listClients(graph, service));
   return tailMargins[variation > heavyVariation ? 'heavy' : 'usual'] * chanceBeyond(delay, limit) > 1 - share;
+}
+
+/** The share of requests that fail, if they may be enough to miss a limit on latency, since they count as infinitely late. Otherwise 0. */
+export function findLateFailures(graph: ServiceGraph, service: number, hops: readonly Hop[], measure: Statistic, limit: number): number {
+  const { share } = statistics[measure];
+  const { delay, reply, error } = latencyOf(graph, hops, listClients(graph, service));
+  // A percentile already counts the requests that take longer than the limit.
+  const giveUpEarly = ({ component, timeout }: Source): boolean => component === service && (share === null || (timeout ?? limit) < limit);
+  const successes = (graph.traffic?.sources ?? []).filter(giveUpEarly).map((source) => findSuccess(graph, hops, source));
+  const failures = 1 - Math.min(reply.success, ...successes);
+  const late = share === null ? 0 : chanceBeyond(delay, limit);
+  return failures * failureError * error ** 2 + late > 1 - (share ?? statistics.p99.share) ? failures : 0;
 }

@@ -2,6 +2,7 @@ import type { Finding, Fix } from '../../../base/finding.ts';
 import { gapId } from '../../../base/gap-names.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
 import { isClose } from '../../../base/traffic.ts';
+import { formatShare } from '../../../base/units.ts';
 import { allOf, gapsOf, harmsOf, leaveOpen, mapNonEmpty, type Verdict } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { LoadGoal } from '../../../language/model/service-goal.ts';
@@ -198,6 +199,10 @@ function loadGapText({ graph }: Engine, { measure, limit }: LoadGoal, model: Fau
   if (gap.kind === 'untimed') return untimedText(graph, gap.part);
   if (gap.kind === 'no-capacity') return 'no requests reach a node of it that has a `capacity` or a `cpu`';
   if (gap.kind === 'unserved') return `no request gets through${model ? ` under \`${model.name}\`` : ''}`;
+  if (gap.kind === 'failures') {
+    const failing = `about ${formatShare(gap.share)} of its requests fail${model ? ` under \`${model.name}\`` : ''}`;
+    return `${failing} and count as infinitely late; if some may fail, add \`requires success >= …\``;
+  }
   if (gap.kind === 'degraded') return `\`${model?.name}\` slows its nodes down or loses their messages`;
   if (gap.kind === 'full-link')
     return `its requests may cross a link that \`traffic\` overloads${model ? ` under \`${model.name}\`` : ''}; a run can decide`;
