@@ -1,13 +1,12 @@
 import { type CodeAction, CodeActionKind, type Range, type WorkspaceEdit } from 'vscode-languageserver';
 import { acceptLines } from '../../src/analysis/harms/accept-lines.ts';
 import type { Finding, Fix } from '../../src/base/finding.ts';
-import { groupBy } from '../../src/base/group-by.ts';
+import { groupBy, uniqueBy } from '../../src/base/group-by.ts';
 import { predicateOf } from '../../src/base/outcomes.ts';
 import { contains, type LineIndex, spanNear } from '../../src/base/source.ts';
 import { isLibraryUri } from '../../src/language/frontend/library.ts';
-import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { type PreviewParams, previewCommand, repairCommand, simulateCommand } from '../../src/output/editor-api/messages.ts';
-import { forEditor } from '../../src/output/report/brief-findings.ts';
+import { forEditor, listMergedWith } from '../../src/output/report/brief-findings.ts';
 import { replayable } from '../../src/pipeline/replay/replays.ts';
 import { tryWithheldFixes } from '../../src/pipeline/withheld-fixes.ts';
 import { rankFixes } from '../../src/words/findings.ts';
@@ -35,7 +34,7 @@ export function codeActions(session: Session, uri: string, range: Range): CodeAc
     const repairs =
       isHarm && finding.severity === 'error' && (errors.length > 1 || edits.length === 0) ? [offerRepair(session, finding)] : [];
     const replays = isHarm ? offerReplay(session, finding, harms) : [];
-    const accepts = acceptance(finding, session.workspace.check(uri).systems, lines).flatMap((fix) => fixAction(session, fix) ?? []);
+    const accepts = acceptance(session, finding, lines).flatMap((fix) => fixAction(session, fix) ?? []);
     const room = maxActions - repairs.length - replays.length - accepts.length;
     const diagnostics = [session.diagnosticOf(finding) ?? []].flat();
     return [repairs, edits.slice(0, room), replays, accepts].map((actions) => actions.map((action) => ({ ...action, diagnostics })));
@@ -132,12 +131,11 @@ export function offsetsOf(session: Session, uri: string, { start, end }: Range):
  * A fix that accepts a finding: `accept` lines if it has an outcome, and otherwise an `expect finding` comment. Errors
  * that prevent building the system can't be accepted.
  */
-function acceptance(finding: Finding, systems: readonly SystemCode[], lines: LineIndex): Fix[] {
+function acceptance(session: Session, finding: Finding, lines: LineIndex): Fix[] {
   const { code, span, expected } = finding;
   if (!/^DS(21|3|4)/.test(code) || code === 'DS3090' || expected) return [];
-  const { line } = lines.position(span.start);
-  const indentation = /^\s*/.exec(lines.line(line))?.[0] ?? '';
-  for (const system of systems) {
+  const indentation = findIndentation(lines, lines.position(span.start).line);
+  for (const system of session.workspace.check(span.uri).systems) {
     const subject = [...system.runs, ...system.services].find((each) => each.span.start <= span.start && span.end <= each.span.end);
     const accepts = subject && acceptLines(system, [finding]);
     if (!subject || !accepts) continue;
@@ -147,9 +145,21 @@ function acceptance(finding: Finding, systems: readonly SystemCode[], lines: Lin
     const title = titleAcceptance(finding.deployment ?? finding.service ?? finding.caller ?? 'it', finding.outcomes ?? [], under);
     return [{ title, edits: [{ span: spanNear(span, { start, end: start }), text }] }];
   }
-  const start = lines.offset({ line, column: indentation.length });
-  const edits = [{ span: spanNear(span, { start, end: start }), text: `// expect finding ${code}\n${indentation}` }];
+  // It also stands for the goals on other lines that the same cause misses.
+  const merged = listMergedWith(finding, session.findings(span.uri)).filter((other) => other.code === code);
+  const edits = uniqueBy([finding, ...merged], (each) => lines.position(each.span.start).line).map((each) => expectAbove(each, lines));
   return [{ title: `Accept ${code} here, with a comment`, edits }];
+}
+
+function expectAbove({ code, span }: Finding, lines: LineIndex): Fix['edits'][number] {
+  const { line } = lines.position(span.start);
+  const indentation = findIndentation(lines, line);
+  const start = lines.offset({ line, column: indentation.length });
+  return { span: spanNear(span, { start, end: start }), text: `// expect finding ${code}\n${indentation}` };
+}
+
+function findIndentation(lines: LineIndex, line: number): string {
+  return /^\s*/.exec(lines.line(line))?.[0] ?? '';
 }
 
 /** Undefined for a fix that would have to change the library. */

@@ -73,8 +73,8 @@ export function writeWhy(finding: Finding): string | undefined {
   return why || (decisive && describeFact(decisive));
 }
 
-/** A further harm with more facts keeps only the decisive one. */
-const maxFurtherFacts = 3;
+/** A further harm with more facts or words keeps only the decisive fact. */
+const maxFurther = { facts: 3, words: 48 };
 
 /** It repeats neither the subject, nor the trigger, nor a fact of the first harm. */
 function describeOther({ explanation: { outcome, trigger, facts }, help }: FurtherHarm, first: Explanation): string {
@@ -82,8 +82,9 @@ function describeOther({ explanation: { outcome, trigger, facts }, help }: Furth
   const lead = `Besides, it ${phrasePredicate(outcome)}${isSame ? '' : ` if ${phraseFaults(trigger)}`}.`;
   const told = first.facts.map(describeFact);
   const untold = facts.filter((fact) => !told.includes(describeFact(fact)));
-  const kept = untold.length > maxFurtherFacts ? [findDecisiveFact({ facts: untold }) as Fact] : untold;
-  return [lead, ...kept.map(describeFact), help].join(' ');
+  const tell = (kept: readonly Fact[]): string => [lead, ...kept.map(describeFact), help].join(' ');
+  const isLong = untold.length > maxFurther.facts || tell(untold).split(' ').length > maxFurther.words;
+  return tell(isLong && untold.length > 1 ? [findDecisiveFact({ facts: untold }) as Fact] : untold);
 }
 
 /** The preferred fix comes first. */

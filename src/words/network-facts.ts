@@ -27,7 +27,7 @@ export const networkFacts: FactTable<NetworkFact> = {
   },
   'no-side': { sentence: ({ name }) => `no side has everything that ${quote(name)} needs` },
   'no-path': { sentence: ({ from, to }) => `${listNames(from)} can't reach ${to.length === 0 ? 'the other members' : listNames(to)}` },
-  targets: { sentence: ({ from, names }) => `${quote(from)} calls only ${listNames(names)}` },
+  targets: { sentence: ({ from, names, areFaulty }) => `${quote(from)} calls only ${areFaulty ? 'these nodes' : listNames(names)}` },
   'idle-targets': {
     sentence: ({ name, names }) => `${listNames(names)} ${agree(names, 'is', 'are')} up, but cut off from what ${quote(name)} needs`,
   },

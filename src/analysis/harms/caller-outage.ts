@@ -50,9 +50,11 @@ function explainTargets(system: System, { callee }: Caller, outage: CallerOutage
   );
   const { name, members } = componentAt(serviceGraphOf(system), callee!);
   const callsAll = members.length > 1 && members.every((member) => outage.targets.includes(member));
+  const faulty = [...outage.faults.crashed, ...outage.faults.byzantine, ...outage.faults.omitting];
+  const areFaulty = faulty.length > 1 && faulty.length === outage.targets.length && faulty.every((node) => outage.targets.includes(node));
   const facts: Fact[] = [];
   if (apart.length < outage.targets.length && !(callsAll && apart.length > 0))
-    facts.push({ kind: 'targets', from, names: nodeNames(system, outage.targets), nodes: [from] });
+    facts.push({ kind: 'targets', from, names: nodeNames(system, outage.targets), nodes: [from], ...(areFaulty && { areFaulty }) });
   if (apart.length > 0) facts.push({ kind: 'no-path', from: [from], to: apart, nodes: [from, ...apart] });
   if (reached.length > 0) facts.push({ kind: 'idle-targets', name, names: nodeNames(system, reached), nodes: nodeNames(system, reached) });
   return facts;

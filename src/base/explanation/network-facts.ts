@@ -8,8 +8,8 @@ export type NetworkFact =
   | { readonly kind: 'split'; readonly sizes: readonly number[]; readonly names: readonly string[] }
   | { readonly kind: 'no-side'; readonly name: string }
   | { readonly kind: 'no-path'; readonly from: readonly string[]; readonly to: readonly string[] }
-  /** The only nodes to which a client sends some calls. */
-  | { readonly kind: 'targets'; readonly from: string; readonly names: readonly string[] }
+  /** The only nodes to which a client sends some calls. With `areFaulty`, the trigger names the same ones. */
+  | { readonly kind: 'targets'; readonly from: string; readonly names: readonly string[]; readonly areFaulty?: true }
   /** A client reaches these nodes, but they lack what the service or deployment `name` needs. */
   | { readonly kind: 'idle-targets'; readonly name: string; readonly names: readonly string[] }
   /** A route still takes the link between the two `ends`. `omission` is a fault of the second. */

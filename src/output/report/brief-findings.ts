@@ -15,8 +15,19 @@ export function briefFindings(findings: readonly Finding[]): Finding[] {
 
 /** One error for each cause. Fixes play no part, because an editor gets them later. */
 export function forEditor(findings: readonly Finding[]): Finding[] {
-  const overloaded = new Set(findings.flatMap(({ explanation }) => findFact(explanation?.facts ?? [], 'overload')?.names ?? []));
+  const overloaded = findOverloaded(findings);
   return [...groupBy(findings, (finding) => causeOf(finding, overloaded)).values()].map(merged);
+}
+
+/** The findings that the editor shows as this one. */
+export function listMergedWith(shown: Finding, findings: readonly Finding[]): Finding[] {
+  const overloaded = findOverloaded(findings);
+  const cause = causeOf(shown, overloaded);
+  return findings.filter((finding) => causeOf(finding, overloaded) === cause);
+}
+
+function findOverloaded(findings: readonly Finding[]): Set<string> {
+  return new Set(findings.flatMap(({ explanation }) => findFact(explanation?.facts ?? [], 'overload')?.names ?? []));
 }
 
 /** Whether the subject is overloaded, or its last alternative is. */

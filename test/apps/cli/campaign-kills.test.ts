@@ -29,7 +29,7 @@ beforeEach(() => {
 system Ring {
   node a[3]
   run Pings on a
-  scenario Long (duration: 3s, seeds: 200) { expect count(Heard) >= 1  expect p90(time_to(Heard)) <= 1s }
+  scenario Long (duration: 12s, seeds: 200) { expect count(Heard) >= 1  expect p90(time_to(Heard)) <= 1s }
 }
 `,
   );

@@ -275,12 +275,14 @@ system Table {
       const together = await run(['explore', 'dice.dsys', '--queue', server.url, ...memory], {
         started: async () => {
           while (!isOver && (await told()) < 20) await new Promise((resolve) => setTimeout(resolve, 20));
-          killed.kill('SIGKILL');
+          // The new start must find the replacement, or it has too little memory.
+          killed.kill('SIGSTOP');
           if (!isOver) await startWorker(dsys, ...memory);
+          killed.kill('SIGKILL');
         },
       });
       isOver = true;
-      expect(together.code).toBe(0);
+      expect(together.code, together.stdout + together.stderr).toBe(0);
       expect(together.stdout).toContain('No run breaks Small. Bounds: the first 3ms in time steps of 3ms (293,778 states');
       said = together.stderr;
       for (const worker of workers.splice(0)) worker.kill('SIGKILL');

@@ -28,6 +28,7 @@ function isTrueReason({ protocol, requirement, replay }: BrokenRequirement, { ou
     [/has no invariant/, protocol.invariants.length === 0],
     [/no operation that a probe could call/, protocol.operations.length === 0],
     [/doesn't know how to probe/, protocol.operations.length > 0],
+    [/fewer than two such peers/, replay.faults.some(({ kind }) => kind === 'byzantine')],
     [/lacked members/, replay.faults.length > 0],
     [/even with all members up/, replay.faultModel === null],
     [/history of calls/, requirement.outcomes.every((each) => /reads|duplicates|updates/.test(each))],

@@ -32,6 +32,9 @@ const verbs: Readonly<Record<Verb, readonly [singular: string, plural: string]>>
   'stay available': ['stays available through', 'stay available through'],
 };
 
+/** Beyond this many characters, each fault model gets a sentence of its own. */
+const maxClaimLength = 295;
+
 export interface Claim {
   readonly text: string;
   /** A second sentence on how long a failover takes, or ''. */
@@ -82,17 +85,22 @@ export function survivedSentences(
       }),
     );
   });
+  const combine = (same: typeof claims): Claim => {
+    const text = `${same[0]?.opening} ${[...new Set(same.map(({ faults }) => faults))].join(', or else ')}${same[0]?.ending}`;
+    const { deployments = [], ending } = same[0] ?? {};
+    return {
+      text,
+      pause: pauseSentence(system, same),
+      deployments: deployments.map(({ called }) => called),
+      isAboutSystem: isAboutSystem(deployments),
+      hasReservation: ending !== '',
+    };
+  };
   if (claims.length > 0) {
-    return [...groupBy(claims, ({ opening, ending }) => `${opening}${ending}`).values()].map((same) => {
-      const text = `${same[0]?.opening} ${[...new Set(same.map(({ faults }) => faults))].join(', or else ')}${same[0]?.ending}`;
-      const { deployments = [], ending } = same[0] ?? {};
-      return {
-        text,
-        pause: pauseSentence(system, same),
-        deployments: deployments.map(({ called }) => called),
-        isAboutSystem: isAboutSystem(deployments),
-        hasReservation: ending !== '',
-      };
+    return [...groupBy(claims, ({ opening, ending }) => `${opening}${ending}`).values()].flatMap((same) => {
+      const whole = combine(same);
+      if (whole.text.length + whole.pause.length <= maxClaimLength) return whole;
+      return [...groupBy(same, ({ faults }) => faults).values()].map(combine);
     });
   }
   const met = running.filter(({ index }) => {

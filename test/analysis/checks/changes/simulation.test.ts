@@ -95,7 +95,7 @@ test('the limit on combinations of faults is listed only if it is reached', () =
 
 test.each([
   ['CometBFT(timeout_propose: 1s, timeout_commit: 5s)', 'set stake = 14 on v[0]  set stake = 30 on v[0]'],
-  ['BesuQbft', 'node fresh  add fresh as learner  remove v[0]'],
+  ['BesuQbft', 'remove v[0]  remove v[2]'],
 ])('the runs of %s tell the turns of a failed validator from a halt', (run, change) => {
   const plan = planned(`import CometBFT, BesuQbft from "dsys/products"
     system S { node v[4] (stake: 10)  faults F { crash 1 of v[${run === 'BesuQbft' ? 1 : 0}] }  run ${run} on v  change C { ${change} } }`);

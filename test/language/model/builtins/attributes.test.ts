@@ -33,6 +33,7 @@ interface Places {
   readonly one?: string;
   readonly scenario?: string;
   readonly isHeavy?: boolean;
+  readonly refuses?: boolean;
 }
 
 const inParentheses = (attributes = ''): string => (attributes === '' ? '' : ` (${attributes})`);
@@ -54,6 +55,7 @@ const text = ({
   one,
   scenario,
   isHeavy,
+  refuses,
 }: Places): string => `
 protocol Store {
   quorum Majority = weighted(members, floor(weight(members) / 2) + 1)
@@ -68,10 +70,10 @@ protocol Store {
   durable value = 0
   on start { set beat after 40ms }
   on recover { set beat after 40ms }
-  on timeout beat { broadcast Copy(value: value)  if value mod 3 == 0 { sync }  set beat after 40ms }
+  on timeout beat { broadcast Copy(value: value + floor(now / 10ms))  if value mod 3 == 0 { sync }  set beat after 40ms }
   on m: Copy { value = value + m.value mod 7 + 1 }
-  operation Put(value: Int${isHeavy ? ', body: String = ""' : ''}): Int
-  on op: Put { value = value + op.value + floor(weight(members))  reply value }
+  operation Put(value: Int${isHeavy ? ', body: String = ""' : ''}): ${refuses ? 'Bool' : 'Int'}
+  on op: Put { value = value + op.value + floor(weight(members))  reply ${refuses ? 'false' : 'value'} }
 }
 ${scenario === undefined ? '' : 'protocol Clock { timer tick every 100ms  var ticks = 0  on timeout tick { ticks += 1 } }'}
 system Shop {
@@ -92,8 +94,9 @@ system Shop {
   scenario Example under Some (${scenario ?? 'duration: 3s, seeds: 1'}) {
     at 0s chaos(rate: 3/s)
     ${scenario === undefined ? '' : 'at 1500ms corrupt(Store)  expect success(Put) >= 1%  expect downtime(Kept) <= 1min'}
-    at 1s call Put(value: 3) from client to replica[0]${behind(one)}
-    ${one === undefined ? '' : 'at 900ms lose(client, replica, for: 1s)'}
+    at 1s call Put(value: 3) from client to ${refuses ? 'any(replica)' : 'replica[0]'}${behind(one)}
+    ${one === undefined || refuses ? '' : 'at 900ms lose(client, replica, for: 1s)'}
+    ${refuses ? 'expect success(Put) >= 1%' : ''}
   }
 }`;
 
@@ -133,7 +136,8 @@ const { serial, crosstalk, capacity } = scalingAttributes;
 
 const { forwards, cores, ...ofNodes } = nodeAttributes;
 const { metric, reroute, ...ofLinks } = linkAttributes;
-const { bundle, ...ofCalls } = callAttributes;
+const { bundle, fails, ...ofCalls } = callAttributes;
+const { fails: failsOnce, ...ofSingleCalls } = scenarioCallAttributes;
 
 const ofDraws = ['chosen', 'risk'];
 
@@ -144,6 +148,13 @@ const places: readonly Place[] = [
   { name: 'a node in a ring', words: { forwards, cores }, at: (node) => ({ node, shape: 'ring(replica)', isHeavy: true }) },
   { name: 'a link in a ring', words: { metric, reroute }, at: (link) => ({ link, shape: 'ring(replica)' }) },
   { name: 'a call with a payload', words: { bundle }, at: (call) => ({ call, isHeavy: true }), besides: { bundle: 'rate: 50/s' } },
+  { name: 'a refused call of a workload', words: { fails }, at: (call) => ({ call, refuses: true }) },
+  {
+    name: 'a refused call of a scenario',
+    words: { fails: failsOnce },
+    at: (one) => ({ one, refuses: true }),
+    besides: { fails: 'timeout: 500ms, retries: 3' },
+  },
   // test/analysis/facts/shares.test.ts compares the effects of the other attributes with runs.
   {
     name: 'a protocol that scales',
@@ -158,7 +169,7 @@ const places: readonly Place[] = [
   },
   {
     name: 'a call of a scenario',
-    words: scenarioCallAttributes,
+    words: ofSingleCalls,
     at: (one) => ({ one }),
     besides: { timeout: 'retries: 3', retries: 'timeout: 100ms' },
   },
@@ -210,8 +221,9 @@ describe.each(places.filter(({ words }) => Object.values(words).some(({ required
   },
 );
 
-test.each(Object.entries(scheduleEntries).filter(([name]) => name !== 'latency'))('the schedule %s does something', (_, { example }) => {
-  expect(told({ scenario: `duration: 2s, seeds: 1, ${example}` })).not.toBe(told({ scenario: 'duration: 2s, seeds: 1' }));
+test.each(Object.entries(scheduleEntries).filter(([name]) => name !== 'latency'))('the schedule %s does something', (name, { example }) => {
+  const budget = name === 'rewinding' ? 'byzantine 2 of replica with (colludes: true)' : 'crash 1 of replica';
+  expect(told({ budget, scenario: `duration: 2s, seeds: 1, ${example}` })).not.toBe(told({ budget, scenario: 'duration: 2s, seeds: 1' }));
 });
 
 test.each(Object.entries(faultWords))('the budget %s does something', (_, { example }) => {
