@@ -275,10 +275,8 @@ system Table {
       const together = await run(['explore', 'dice.dsys', '--queue', server.url, ...memory], {
         started: async () => {
           while (!isOver && (await told()) < 20) await new Promise((resolve) => setTimeout(resolve, 20));
-          // The new start must find the replacement, or it has too little memory.
-          killed.kill('SIGSTOP');
-          if (!isOver) await startWorker(dsys, ...memory);
           killed.kill('SIGKILL');
+          if (!isOver) await startWorker(dsys, ...memory);
         },
       });
       isOver = true;

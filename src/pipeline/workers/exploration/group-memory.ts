@@ -101,10 +101,11 @@ export class SharedMemoryCoordinator implements WorkerCoordinator {
   private readonly worker: number;
   private readonly sharesMemory: boolean;
 
-  /** `onNews` is called after each write that other workers wait for. */
+  /** `onNews` is called after each write that other workers wait for, and `onWait` before the first one waits for them. */
   constructor(
     { memory, worker, isRelayed }: GroupSeat,
     private readonly onNews: () => void = () => {},
+    private readonly onWait: () => void = () => {},
   ) {
     this.memory = memory;
     this.worker = worker;
@@ -139,6 +140,7 @@ export class SharedMemoryCoordinator implements WorkerCoordinator {
     const areAll = (): boolean => here.length > 0 && here.length >= Atomics.load(control, ControlWord.asked);
     let here = areHere();
     if (isLowOnMemory && !this.hasWaited) {
+      this.onWait();
       for (let waited = 0; !areAll() && waited < maxWaitMs && !this.isOver; waited += pollMs) {
         Atomics.wait(control, ControlWord.over, 0, pollMs);
         here = areHere();

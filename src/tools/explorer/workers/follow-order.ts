@@ -10,14 +10,19 @@ const exploringMs = 250;
 
 /** Explores in a thread of the pool, alone or as one of a group. */
 export function followOrder(request: RunRequest, seat: GroupSeat | null, worker: ExploringWorker): void {
-  const coordinator = seat && new SharedMemoryCoordinator(seat, seat.isRelayed ? () => worker.tell({ kind: 'news' }) : undefined);
-  const isHelper = seat !== null && seat.worker > 0;
   let told = performance.now();
+  let explored = 0;
+  // The first report also calls for helpers.
+  const tellProgress = (): void => {
+    told = performance.now();
+    worker.tell({ kind: 'exploring', states: explored });
+  };
+  const tellNews = seat?.isRelayed ? (): void => worker.tell({ kind: 'news' }) : undefined;
+  const coordinator = seat && new SharedMemoryCoordinator(seat, tellNews, tellProgress);
+  const isHelper = seat !== null && seat.worker > 0;
   const shouldStop = (states: number): boolean => {
-    if (!isHelper && performance.now() - told > exploringMs) {
-      told = performance.now();
-      worker.tell({ kind: 'exploring', states });
-    }
+    explored = states;
+    if (!isHelper && performance.now() - told > exploringMs) tellProgress();
     return worker.isHalted() || (isHelper && coordinator?.isOver === true);
   };
   try {
