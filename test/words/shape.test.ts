@@ -126,6 +126,12 @@ test('a deployment without a working leader has no load to tell', () => {
   expect(judge('generated.dsys', text)).toEqual([]);
 });
 
+test.each(['Ledger', 'atleast(2, [Ledger, Vault])'])('the picture fails what closes a restart cycle through `needs %s`', (need) => {
+  const text = `import Etcd from "dsys/products"
+    system S { node web  external Vault  run Etcd as db on web  service Ledger { needs db }  dependencies of web { needs ${need} } }`;
+  expect(judge('generated.dsys', text)).toEqual([]);
+});
+
 test('generated systems', () => {
   fc.assert(
     fc.property(drafts, (design) => {
