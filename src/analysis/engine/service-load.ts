@@ -3,8 +3,8 @@ import { once } from '../../base/once.ts';
 import { isClose } from '../../base/traffic.ts';
 import { breaksWith, leaveOpen, type Verdict, verdictOn } from '../../base/verdict.ts';
 import { slowsRequests } from '../../language/model/budget.ts';
-import type { LoadGoal } from '../../language/model/service-goal.ts';
-import { isLatency, type LoadMetric } from '../../language/model/service-goal.ts';
+import type { Goal, LoadGoal } from '../../language/model/service-goal.ts';
+import { covers, isLatency, type LoadMetric } from '../../language/model/service-goal.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import { noFaults } from '../../theory/quorums/fault-sets.ts';
 import { figureOf, findLateFailures, isFragile, isWithinError, unluckyFactorOf } from '../needs/load-figures.ts';
@@ -53,7 +53,7 @@ export class LoadQueries implements ServiceLoad {
     readonly mayBeBusy: boolean,
     private readonly detours: DetourLoad | null,
     private readonly fullLinks: () => FullLinks,
-    private readonly paysForFailures: boolean,
+    private readonly successGoals: readonly Goal[],
   ) {
     this.graph = calm.graph;
   }
@@ -136,11 +136,12 @@ export class LoadQueries implements ServiceLoad {
       : null;
   }
 
-  verdictOn({ measure, limit }: LoadGoal): Verdict<LoadMiss, LoadGap> {
+  verdictOn(goal: LoadGoal): Verdict<LoadMiss, LoadGap> {
+    const { measure, limit } = goal;
     const worst = this.worst(measure);
     if (worst === null) return leaveOpen({ kind: 'unserved' });
     const pools = [...visitsOf(this.graph, worst.sample.hops).values()].map(({ station }) => station.pool);
-    const failures = this.findUnpaidFailures(measure, limit);
+    const failures = this.findUnpaidFailures(goal);
     const isBound = failures > 0 || pools.some(({ doubt }) => doubt);
     const doubted = pools.flatMap((pool) => {
       const doubt = pool.doubt ?? findWorkerDoubts(this.graph).get(pool.nodes[0] ?? -1);
@@ -172,8 +173,10 @@ export class LoadQueries implements ServiceLoad {
   }
 
   /** As in a run, a latency only leaves out the failed requests that a goal for `success` pays for. An outage is judged as such. */
-  private findUnpaidFailures(measure: LoadMetric, limit: number): number {
-    if (!isLatency(measure) || this.paysForFailures) return 0;
+  private findUnpaidFailures({ measure, limit, faultModels }: LoadGoal): number {
+    // A goal with `under` covers the time without faults only as a part of its fault models.
+    const model = this.model?.name ?? faultModels?.[0];
+    if (!isLatency(measure) || this.successGoals.some((goal) => covers(goal, model))) return 0;
     const serving = [...this.judged(), ...this.rerouted()].filter(({ serves }) => serves);
     return serving.reduce((most, { hops }) => Math.max(most, findLateFailures(this.graph, this.service, hops, measure, limit)), 0);
   }

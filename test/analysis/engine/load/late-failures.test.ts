@@ -45,3 +45,12 @@ test('a goal for `success` pays for them', () => {
   expect(isMet(shop({ need }))).toBe(false);
   expect(isMet(shop({ need, goals: 'requires p99(latency) <= 4s  requires success >= 50%' }))).toBe(true);
 });
+
+test.each([
+  ['A', true],
+  ['B', false],
+])('under `A`, a goal for `success` under `%s` pays: %s', (model, pays) => {
+  const goals = `requires p99(latency) <= 4s under A  requires success >= 50% under ${model}`;
+  const text = shop({ need: ', concurrency: 6', node: ', queue: 20ms', goals });
+  expect(isMet(text.replace('scenario', 'faults A { crash 1 of web }  faults B { crash 1 of web }  scenario'))).toBe(pays);
+});
