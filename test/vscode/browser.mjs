@@ -90,7 +90,8 @@ export async function openPage(browser, { width = 1440, height = 900 } = {}) {
   });
   const violations = [];
   context.on('requestfailed', (request) => {
-    if (!isLocal(request.url())) violations.push(`${request.method()} ${request.url()}`);
+    const { errorText } = request.failure();
+    if (triedToLeave(request.url(), errorText)) violations.push(`${request.method()} ${request.url()}: ${errorText}`);
   });
   context.on('response', (response) => {
     if (!isLocal(response.url()) && !response.fromServiceWorker()) violations.push(`answered: ${response.url()}`);
@@ -106,6 +107,16 @@ export function staysHere(name, violations) {
     passed: violations.length === 0,
     error: violations.length === 0 ? undefined : [...new Set(violations)].join('\n'),
   };
+}
+
+/**
+ * Whether a failed request was meant for another machine. Closing a webview aborts the resources that its service worker has
+ * yet to answer. One that missed the service worker fails in another way, because its name doesn't resolve.
+ */
+export function triedToLeave(address, errorText) {
+  if (isLocal(address)) return false;
+  const isWebviewResource = new URL(address).hostname.endsWith('.vscode-resource.vscode-cdn.net');
+  return !(isWebviewResource && errorText === 'net::ERR_ABORTED');
 }
 
 function isLocal(address) {

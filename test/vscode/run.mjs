@@ -94,7 +94,7 @@ async function runSessions(sessions, editor, base) {
     // tried once more from the start, in a new window, and the result says so. What fails twice fails.
     let result = await runSession(window, session, { file, name });
     if (!result.passed) {
-      process.stdout.write(`again ${name}: ${String(result.error).split('\n')[0]}\n`);
+      process.stdout.write(`again ${name}\n${indent(result.error)}\n`);
       await window.close(name);
       window = await open(2);
       result = await runSession(window, session, { file, name });
