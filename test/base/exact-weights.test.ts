@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { asWritten, withNumbers } from '../../src/analysis/wording/expression-text.ts';
 import { scaleThreshold, scaleWeights } from '../../src/base/exact-weights.ts';
-import { binary, given, literal } from '../analysis/checks/code.ts';
+import { binary, given, group, literal } from '../analysis/checks/code.ts';
 
 describe('weights are the decimals that were written', () => {
   it('adds tenths exactly', () => {
@@ -32,6 +32,12 @@ describe('clauses with their numbers', () => {
     expect(asWritten(clause)).toBe('n > 3 * (crashed - (byzantine - 1))');
     const values: Readonly<Record<string, number>> = { n: 7, crashed: 2, byzantine: 1 };
     expect(withNumbers(clause, { given: (name) => values[name] })).toBe('7 > 3 * (2 - (1 - 1))');
+  });
+
+  it('keeps the parentheses around a receiver', () => {
+    const both = binary(group('web'), '&', group('db'));
+    expect(asWritten({ ...both, kind: 'method', receiver: both, method: 'size', arguments: [] })).toBe('(web & db).size');
+    expect(asWritten({ ...both, kind: 'index', object: both, index: literal(0) })).toBe('(web & db)[0]');
   });
 
   it('leaves a name that has no value', () => {

@@ -104,15 +104,15 @@ function nameText(expression: Expression): string {
     case 'all-nodes':
       return 'nodes';
     case 'field':
-      return `${nameText(expression.object)}.${expression.name}`;
+      return `${receiverText(expression.object)}.${expression.name}`;
     case 'index':
-      return `${nameText(expression.object)}[${asWritten(expression.index)}]`;
+      return `${receiverText(expression.object)}[${asWritten(expression.index)}]`;
     case 'enum':
       return `${expression.enum}.${expression.member}`;
     case 'intrinsic':
       return `${expression.name}(${expression.arguments.map(asWritten).join(', ')})`;
     case 'method': {
-      const receiver = nameText(expression.receiver);
+      const receiver = receiverText(expression.receiver);
       return expression.arguments.length === 0
         ? `${receiver}.${expression.method}`
         : `${receiver}.${expression.method}(${expression.arguments.map(asWritten).join(', ')})`;
@@ -136,6 +136,11 @@ function nameText(expression: Expression): string {
     default:
       return '…';
   }
+}
+
+/** `.` and `[` bind more tightly than any operator. */
+function receiverText(expression: Expression): string {
+  return print(expression, levels.length, nameText);
 }
 
 /** Probabilities just below 1 differ in their last nines, so digits are counted from the distance to 1. */
