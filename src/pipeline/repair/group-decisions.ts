@@ -175,8 +175,10 @@ function placesOf(system: System, group: NodeGroup, local: readonly number[]): R
   const neighbors = used.length === 1 ? inside(path(used[0] as number).at(-2) ?? -2).filter(canFail) : [];
   const near = local.filter((zone) => !local.includes(system.zones[zone]?.parent ?? -1));
   const withOneMore = regions.filter((zone) => !own.has(zone) && !local.includes(zone)).slice(0, 1);
+  // The other zones of its region may fail more often than its own.
+  const abroad = [near, used].map((list) => [...list, ...withOneMore]);
   return {
-    spreads: [used, ...around, ...[regions.filter(canFail), regions].filter(isSpread), near, [...near, ...withOneMore]],
+    spreads: [used, ...around, ...[regions.filter(canFail), regions].filter(isSpread), near, ...abroad],
     others: [...elsewhere, ...neighbors].map((zone) => [zone]),
   };
 }

@@ -151,6 +151,14 @@ describe('without a repair', () => {
     expect(repairLines(repair, true).join('\n')).toContain('Get 1 more region');
   });
 
+  test('it proposes a second region without the unreliable zone of the first', () => {
+    const { outcome, changes } = repaired(`protocol Pair { quorum Enough = atleast(1, members)  requires liveness available(Enough)
+        pauses "election" when one of members fails with (mean: 4s, p99: 4s)  serves on 2 of members }
+      system S { zone eu { zone eu1, eu2 }  zone us (mtbf: 300d, mttr: 18s) { zone us1 (mtbf: 10d, mttr: 1s)  zone us2 }
+        node db[3] in us2 (mtbf: 300d, mttr: 12s)  run Pair on db  service Shop { needs Pair  requires availability >= 99.99995% } }`);
+    expect([outcome, ...changes.map(({ title }) => title)]).toEqual(['proposed', 'Spread `db` evenly over `us2` and `eu1`']);
+  });
+
   test('it pairs a third region with the switch that uses it', () => {
     const { proposals, changes } = repaired(`import CockroachDB from "dsys/products"
       system S { zone eu, us  node roach[6] in [eu, us]  faults Region { outage 1 of [eu, us] }
