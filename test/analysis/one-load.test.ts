@@ -7,6 +7,7 @@ import { fileWith, resultsOf } from '../support/replays.ts';
 import { seedsOf } from '../support/tries.ts';
 import { expanded, firstSystemOf, runCalm } from './called-library.ts';
 import { librarySystem, meanLatency, simulate } from './checks/simulated.ts';
+import { check } from './engine/commands.ts';
 import { loadOf } from './engine/load/support.ts';
 
 /* Nodes carry the same load, whether a service or a protocol sends it. */
@@ -97,6 +98,20 @@ test('a stated rate leaves no core idle while requests wait for workers', () => 
   // 110 requests arrive each second and 100 leave, so about 600 wait at the end.
   expect(seconds).toBeGreaterThan(3);
   expect(seconds).toBeLessThan(20);
+});
+
+test.each([
+  [30, false],
+  [80, true],
+])('on a slow node, a stated rate of %d/s stands for the requests that reach it, in checks and runs', (stated, isDown) => {
+  const text = fileOf(
+    'node web (capacity: 300/s)  faults Slow { slow 1 of web with (factor: 3) }',
+    'workload visitors { call Site with (rate: 55/s, timeout: 1s) }',
+    `service Site { needs serving(web), Report }  service Report { needs serving(${stated}/s, web) }`,
+    'scenario T (duration: 2min, seeds: 1) { at 1s slow(web, factor: 3)  expect downtime(Site) <= 1min }',
+  );
+  expect(check(text).errors.length > 0).toBe(isDown);
+  expect(resultsOf(fileWith(text).systems[0]!)[0]!.verdicts[0]!.measured![0]!.value! > 60e9).toBe(isDown);
 });
 
 test.each(['cpu: 10ms', 'capacity: 100/s', 'cpu: 40ms, workers: 4'])('a node with %s carries both loads in runs', (attributes) => {

@@ -156,8 +156,9 @@ class Round {
   }
 
   /** In usual requests per second. */
-  private countOffered(node: number): number {
-    return sum((this.offered.byNode.get(node) ?? []).map(({ rate, station }) => rate * (station.pool.work?.weight ?? 1)));
+  private countOffered(node: number, counts: (each: Arrivals) => boolean = () => true): number {
+    const offered = this.offered.byNode.get(node) ?? [];
+    return sum(offered.filter(counts).map(({ rate, station }) => rate * (station.pool.work?.weight ?? 1)));
   }
 
   /** @param rate what the needs say that it gets, which includes stated rates and callers that are down. */
@@ -165,10 +166,16 @@ class Round {
     const node = this.graph.nodes[nodes[at]!]!;
     const { workers = 1, capacity = Infinity, heldWorkers } = node;
     const arrivals = this.flows.byNode.get(nodes[at]!) ?? [];
-    const counted = this.countOffered(nodes[at]!);
     const timeWork = (own?: Distribution): ServiceTime => serviceOf(scaleDistribution(findWork(node, own), slowdowns?.[at] ?? 1));
-    const serve = (count: number, timeCalls: (each: Arrivals) => ServiceTime): Servicing => {
-      const times = arrivals.map((each) => [each.rate, addTimes(timeWork(each.station.pool.work?.cpu), timeCalls(each))] as const);
+    const serve = (
+      count: number,
+      timeCalls: (each: Arrivals) => ServiceTime,
+      counts: (each: Arrivals) => boolean = () => true,
+    ): Servicing => {
+      const counted = this.countOffered(nodes[at]!, counts);
+      const times = arrivals
+        .filter(counts)
+        .map((each) => [each.rate, addTimes(timeWork(each.station.pool.work?.cpu), timeCalls(each))] as const);
       const parts = [...times, [Math.max(0, rate - counted), timeWork()] as const].filter(([own]) => own > 0);
       const total = sum(parts.map(([own]) => own));
       const average = (moment: keyof ServiceTime): number => sum(parts.map(([own, time]) => (own / total) * time[moment]));
@@ -176,7 +183,7 @@ class Round {
       const busy = (total * mean) / 1e9;
       return { workers: count, mean, secondMoment, cost: rate > 0 ? busy / count / rate : 0 };
     };
-    const own = serve(workers, () => noDelay);
+    const own = serve(workers, () => noDelay, takesCore);
     // A node has a whole number of workers, but its capacity is exact.
     const stretch = (workers * 1e9) / capacity / serviceOf(findWork(node)).mean || 0;
     const cores = { workers, cost: stretch * own.cost, mean: stretch * own.mean, secondMoment: stretch ** 2 * own.secondMoment };
@@ -237,6 +244,11 @@ class Round {
   private hasQueuesBehind(arrivals: Arrivals): boolean {
     return this.timeCalls(arrivals, arrivals.later).mean > (1 + notableWait) * this.timeCalls(arrivals, arrivals.later, 0).mean;
   }
+}
+
+/** A rate that a need states stands for the requests that reach it, however many they are. */
+function takesCore({ station }: Arrivals): boolean {
+  return station.pool.rate === undefined;
 }
 
 function addTimes(first: ServiceTime, second: ServiceTime): ServiceTime {
