@@ -34,6 +34,23 @@ test.each([
   expect(assess(routed(faults, 'service Shop { needs atleast(2, e) }')).pause.time).toBe(time);
 });
 
+test.each([
+  [
+    'the only node with a quick link is left without a route',
+    'link web[0] + db -- r[0]  link web[1] -- r[0] with (reroute: 200s)  link web[1] + db -- r[1] with (latency: 10ms)',
+  ],
+  [
+    'the first detour leads to the same relay',
+    `link web + db -- r[0]  link web -- r[1]  link db -- r[2]
+     link r[0] -- r[1..2] with (reroute: 200s)  link r[1] -- r[2] with (latency: 10ms)`,
+  ],
+])('a service waits for a long `reroute` if %s', (_, links) => {
+  const { findings, run } = replaysOf(`system S { node r[3] (forwards: true)  node web[2] (forwards: false)  node db (forwards: false)
+    ${links}  faults F { crash 1 of r[0] }  service Shop { needs atleast(1, web), db } }`);
+  expect(findings).toMatchObject([{ code: 'DS3902' }]);
+  expect(run(findings[0]!.replay!)).toMatchObject({ outcome: 'harm', measured: 200e9 });
+});
+
 test('a failover can follow the time to `reroute`', () => {
   const measure = (faults: string) => assess(routed(faults, 'run Etcd on e')).pause.least;
   expect(measure('crash 1 of r')).toBe(8e9 + measure('crash 1 of e'));

@@ -1,7 +1,9 @@
+import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { ifDecided, type Work } from '../../../base/work.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { makeGraph } from '../../../theory/graphs/graph.ts';
 import { complement, mark } from '../../../theory/node-marks.ts';
+import type { Hop, Paths } from '../../../theory/paths/paths.ts';
 import { listSides } from '../../../theory/paths/sides.ts';
 import { boundReroute } from '../../facts/links.ts';
 import { mayChangeRoutes, nodesBehind } from '../../needs/needed-nodes.ts';
@@ -11,7 +13,7 @@ import { componentAt, hasGrace, neededBy } from '../../services/graph.ts';
 import { Outage } from '../../services/what-if.ts';
 import type { Course, FaultWitness } from '../assessment.ts';
 import type { RouteFailure, Routing } from './routings.ts';
-import { listRoutings, toRouteWitness } from './routings.ts';
+import { avoidFailures, listRoutings, toRouteWitness } from './routings.ts';
 
 /** The longest `reroute` on a route that allowed faults break, in ns. */
 export interface Reroute {
@@ -38,7 +40,7 @@ export function findReroute(system: System, ends: readonly number[], model: Faul
     let longest = noReroute;
     for (const routing of listRoutings(system, ends, model, work)) {
       for (const failure of routing.next) {
-        const time = listWaits(routing, failure, work).reduce((most, wait) => Math.max(most, wait.time), 0);
+        const time = listWaits(system, routing, failure, work).reduce((most, wait) => Math.max(most, wait.time), 0);
         const failures = [...routing.failures, failure];
         if (time > longest.time) longest = { time, witness: failures.some(({ isBound }) => isBound) ? null : toRouteWitness(failures) };
         if (time === bound) return longest;
@@ -57,7 +59,8 @@ export function findRerouteCourse(system: System, graph: ServiceGraph, service: 
   const [usual] = listRoutings(system, ends, model, work);
   let longest: Course | null = null;
   for (const failure of usual?.next.filter(({ isBound }) => !isBound) ?? []) {
-    const waits = listWaits(usual!, failure, work);
+    const left = avoidFailures(system, [failure], work);
+    const waits = listWaits(system, usual!, failure, work).filter(({ pair }) => left.reaches(...pair));
     const live = complement(mark(failure.down, system.nodes.length));
     const isUpBefore = (end: number): boolean => {
       const pairs = waits.filter(({ time }) => time < end).map(({ pair }) => pair);
@@ -74,15 +77,28 @@ export function findRerouteCourse(system: System, graph: ServiceGraph, service: 
   return longest;
 }
 
-function listWaits({ paths, pairs }: Routing, { down, cut, kind }: RouteFailure, work: Work): Wait[] {
+/** A detour can lead to the same failed node over a link with a longer `reroute`. A pair that is left without a route has a wait too. */
+function listWaits(system: System, { failures, paths, pairs }: Routing, { down, cut, kind }: RouteFailure, work: Work): Wait[] {
   // Routes never notice these.
   if (kind === 'omission' || kind === 'byzantine') return [];
   work.spend(stepsPerRoute * pairs.length);
+  const { arcs, network } = paths;
   const gone = new Set(down);
-  const broken = new Set(cut.flatMap((link) => paths.arcs.listDirections(link)));
+  const cutArcs = new Set(cut.flatMap((link) => arcs.listDirections(link)));
+  const isBroken = (arc: number): boolean =>
+    gone.has(arcs.to[arc]!) || cutArcs.has(arc) || (kind === 'partition' && gone.has(arcs.from[arc]!));
+  const rerouteOf = (arc: number): number => network.classes[arcs.linkClass[arc]!]!.reroute ?? 0;
+  const known = new Map<number, Paths>();
+  const routeAfter = (time: number): Paths =>
+    getOrInsert(known, time, () => avoidFailures(system, failures, work, (arc) => isBroken(arc) && rerouteOf(arc) <= time));
+  const bound = boundReroute(system);
+  const measureWait = (pair: Wait['pair'], route: readonly Hop[] | null): number => {
+    const lost = route?.filter(({ arc }) => isBroken(arc)) ?? [];
+    const time = Math.max(0, ...lost.map(({ arc }) => rerouteOf(arc)));
+    return lost.length === 0 || time === bound ? time : Math.max(time, measureWait(pair, routeAfter(time).findRoute(...pair)));
+  };
   return pairs.flatMap((pair) => {
     const route = pair.some((node) => gone.has(node)) ? null : paths.findRoute(...pair);
-    const lost = route?.filter(({ from, to, arc }) => gone.has(to) || broken.has(arc) || (kind === 'partition' && gone.has(from)));
-    return lost ? { pair, time: Math.max(0, ...lost.map(({ linkClass }) => paths.network.classes[linkClass]!.reroute ?? 0)) } : [];
+    return route ? { pair, time: measureWait(pair, route) } : [];
   });
 }

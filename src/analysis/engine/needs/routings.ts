@@ -4,7 +4,7 @@ import type { Budget } from '../../../language/model/budget.ts';
 import { linksAmong, listLinksIn } from '../../../language/model/cut-links.ts';
 import type { LinkId } from '../../../language/model/network/link-id.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
-import { Paths } from '../../../theory/paths/paths.ts';
+import { type PathFaults, Paths } from '../../../theory/paths/paths.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { FaultWitness } from '../assessment.ts';
 
@@ -57,8 +57,14 @@ export function* listRoutings(system: System, ends: readonly number[], model: Fa
   }
 }
 
-export function avoidFailures({ network, nodes }: System, failures: readonly RouteFailure[], work: Work): Paths {
-  return new Paths(network, nodes.length, { down: failures.flatMap(({ down }) => down), cut: failures.flatMap(({ cut }) => cut) }, work);
+export function avoidFailures(
+  { network, nodes }: System,
+  failures: readonly RouteFailure[],
+  work: Work,
+  isCut?: PathFaults['isCut'],
+): Paths {
+  const faults = { down: failures.flatMap(({ down }) => down), cut: failures.flatMap(({ cut }) => cut), ...(isCut && { isCut }) };
+  return new Paths(network, nodes.length, faults, work);
 }
 
 function createMoveTest(paths: Paths, pairs: Routing['pairs']): (failure: RouteFailure) => boolean {
