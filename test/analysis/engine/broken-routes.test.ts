@@ -1,6 +1,7 @@
 /* What checks say about routes that break, and that runs agree. */
 import { expect, test } from 'vitest';
 import { Engine } from '../../../src/analysis/engine/index.ts';
+import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { fileWith, replaysOf, resultsOf } from '../../support/replays.ts';
 
 const routed = (faults: string, lines: string) => `import Etcd from "dsys/products"
@@ -49,6 +50,21 @@ test.each([
     ${links}  faults F { crash 1 of r[0] }  service Shop { needs atleast(1, web), db } }`);
   expect(findings).toMatchObject([{ code: 'DS3902' }]);
   expect(run(findings[0]!.replay!)).toMatchObject({ outcome: 'harm', measured: 200e9 });
+});
+
+test.each([
+  ['a service', 'service Chain { needs CometBFT }'],
+  ['a called deployment', 'workload pay on app { call Submit(command: unique) to any(v) with (rate: 1/s, timeout: 3s) }'],
+])('a long `reroute` that only may stop %s leaves it open, unless a goal allows it', (_, lines) => {
+  const isOpen = (reroute: string, goal = '') => {
+    const { report } = replaysOf(`import CometBFT from "dsys/products"
+      system S { node r[2] (forwards: true)  node v[4] (forwards: false)  node app (forwards: false)
+        link v -- r[0] with (reroute: ${reroute})  link v + app -- r[1] with (latency: 10ms)
+        run CometBFT on v  faults F { crash 1 of r[0] }  ${lines}  ${goal} }`);
+    return summaryOf(report, { scenarios: 'apart' }).some((each) => 'gap' in each && each.gap?.name === 'service-stop');
+  };
+  const goal = `requires downtime(${lines.startsWith('service') ? 'Chain' : 'CometBFT'}) <= 10min`;
+  expect([isOpen('200s'), isOpen('20s'), isOpen('200s', goal)]).toEqual([true, false, false]);
 });
 
 test('a failover can follow the time to `reroute`', () => {

@@ -1,7 +1,7 @@
 import type { Finding } from '../../../base/finding.ts';
 import { gapId } from '../../../base/gap-names.ts';
 import { formatTime } from '../../../base/units.ts';
-import { breaksWith, harmsOf, holdsOn, leaveOpen, type Verdict } from '../../../base/verdict.ts';
+import { breaksWith, gapsOf, harmsOf, holdsOn, leaveOpen, type Verdict } from '../../../base/verdict.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
@@ -14,12 +14,20 @@ import { stopReplay, subjectAt } from '../../replay/replays.ts';
 import { maxBriefStop } from '../../rules/disruptions.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Score } from '../../scorecard/scorecard.ts';
+import { type GapItem, gapUnder } from '../../scorecard/sheet.ts';
 import { findDemand } from '../staying-up/cases.ts';
 import { shortenReroutes } from './fixes.ts';
 
+type RerouteDoubt = 'work-limit' | 'service-stop';
+
+const doubtTexts: Readonly<Record<RerouteDoubt, string>> = {
+  'work-limit': 'there are too many combinations of faults to try',
+  'service-stop': 'lower `reroute`, or measure it in a scenario with `expect downtime(…)`',
+};
+
 interface RerouteScore extends Score {
   readonly faults: FaultModel;
-  readonly verdict: Verdict<Course, 'work-limit'>;
+  readonly verdict: Verdict<Course, RerouteDoubt>;
 }
 
 /** The nodes of a service call each other. Without a goal, their routes may lose messages for as long as those of any caller. */
@@ -37,8 +45,7 @@ export const ownRerouteGoal: GoalKind<Service, RerouteScore> = {
 
   explain({ card: { system }, report, remarks }, service, scores) {
     for (const { faults, verdict } of scores) {
-      const rest = ` is down for over a minute until routes avoid a failure: there are too many combinations of faults to try`;
-      if (verdict.kind === 'open') remarks.gaps.push({ id: gapId('work-limit'), lead: 'whether', rest, isLimit: true });
+      remarks.gaps.push(...gapsOf(verdict).map((doubt) => describeRerouteDoubt(doubt, faults)));
       for (const course of harmsOf(verdict)) {
         const finding = describeReroute(system, service, faults, course);
         remarks.findings.push(finding);
@@ -55,13 +62,19 @@ export const ownRerouteGoal: GoalKind<Service, RerouteScore> = {
   },
 };
 
-/** A longer `reroute` that only may stop the service is part of its failover time. */
+/** The search finds only the outages that are certain, so finding none proves nothing. */
 function judge(engine: Engine, service: number, faults: FaultModel): RerouteScore['verdict'] {
   const isBrief = boundReroute(engine.system) <= maxBriefStop || engine.rerouteOf(service, faults) <= maxBriefStop;
   if (isBrief || engine.assess(service, faults).stop !== null) return holdsOn(faults);
   const found = ifDecided(() => ({ course: engine.findRerouteCourse(service, faults) }));
   if (found === null) return leaveOpen('work-limit');
-  return found.course && found.course.time > maxBriefStop ? breaksWith(found.course) : holdsOn(faults);
+  return found.course && found.course.time > maxBriefStop ? breaksWith(found.course) : leaveOpen('service-stop');
+}
+
+export function describeRerouteDoubt(doubt: RerouteDoubt, faults: FaultModel): GapItem {
+  const isLimit = doubt === 'work-limit';
+  const rest = ` is down for over a minute until routes avoid a failure under \`${faults.name}\`: ${doubtTexts[doubt]}`;
+  return { id: isLimit ? gapId(doubt) : gapUnder(doubt, faults), lead: 'whether', rest, isLimit };
 }
 
 function describeReroute(system: System, { name, index, nameSpan }: Service, model: FaultModel, course: Course): Finding {

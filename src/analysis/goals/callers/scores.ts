@@ -2,11 +2,14 @@ import type { Span } from '../../../base/source.ts';
 import { leaveOpen, type Verdict, verdictOn } from '../../../base/verdict.ts';
 import { OutOfWork, orOutOfWork } from '../../../base/work.ts';
 import { withOwnGoals } from '../../../language/model/service.ts';
-import { findDowntimeGoal } from '../../../language/model/service-goal.ts';
+import { covers, findDowntimeGoal, listGoals } from '../../../language/model/service-goal.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { Engine } from '../../engine/index.ts';
+import { boundReroute } from '../../facts/links.ts';
 import { dropLimitedCalls } from '../../needs/caller-goals.ts';
 import { type Caller, type CallerOutage, listCallers } from '../../needs/callers.ts';
+import { ownerAt } from '../../needs/goal-owners.ts';
+import { deploymentAt } from '../../needs/service-graph.ts';
 import { maxBriefStop } from '../../rules/disruptions.ts';
 import type { Score, Scorecard } from '../../scorecard/scorecard.ts';
 import { findDemand } from '../staying-up/cases.ts';
@@ -22,8 +25,10 @@ export interface CallerScore extends Score {
   readonly caller: Caller;
   readonly limit: OutageLimit;
   /** Without faults, it has a harm for each calling node. */
-  readonly verdict: Verdict<CallerOutage, OutOfWork>;
+  readonly verdict: Verdict<CallerOutage, OutOfWork | 'reroute'>;
 }
+
+type OutageVerdict = Verdict<CallerOutage, OutOfWork>;
 
 const withoutGoal: OutageLimit = { time: maxBriefStop, goal: null };
 
@@ -38,23 +43,33 @@ export function scoreCallers({ engine }: Scorecard, system: System): CallerScore
       if (limit === null || !engine.judgesCaller(caller, faults)) return [];
       const judged = limit.goal ? caller : dropLimitedCalls(system, caller, faults.name);
       if (judged !== caller && judged.calls.length === 0) return [];
-      return { caller, part, faults, limit, verdict: judgeCaller(engine, judged, faults, limit) };
+      const verdict = judgeCaller(engine, judged, faults, limit);
+      const isOpen = verdict.kind === 'holds' && mayRerouteLate(engine, caller, faults);
+      return { caller, part, faults, limit, verdict: isOpen ? leaveOpen('reroute') : verdict };
     });
     return [calm, ...underModels];
   });
 }
 
-export function judgeCaller(engine: Engine, caller: Caller, faults: FaultModel, { time, goal }: OutageLimit): CallerScore['verdict'] {
+export function judgeCaller(engine: Engine, caller: Caller, faults: FaultModel, { time, goal }: OutageLimit): OutageVerdict {
   return judge(caller, () => {
     const outage = engine.outageFor(caller, faults, { beyond: time, replacesMachines: goal?.kind === 'downtime' });
     return outage ? [outage] : [];
   });
 }
 
-function judge(caller: Caller, listOutages: () => readonly CallerOutage[]): CallerScore['verdict'] {
+function judge(caller: Caller, listOutages: () => readonly CallerOutage[]): OutageVerdict {
   const outages = orOutOfWork(listOutages);
   if (outages instanceof OutOfWork) return leaveOpen(outages);
   return verdictOn(caller, outages, []);
+}
+
+/** Whether the routes of a called deployment can be dead for over a minute, and no goal judges that. A service has a goal for it. */
+function mayRerouteLate(engine: Engine, { callee }: Caller, faults: FaultModel): boolean {
+  const { system } = engine;
+  if (callee === null || !deploymentAt(system, callee) || boundReroute(system) <= maxBriefStop) return false;
+  const hasGoal = listGoals(ownerAt(system, callee), 'downtime').some((goal) => covers(goal, faults.name) && !goal.calls);
+  return !hasGoal && engine.rerouteOf(callee, faults) > maxBriefStop;
 }
 
 /** Null if the `survives` lines of the callee leave out the fault model. */
