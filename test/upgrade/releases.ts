@@ -13,7 +13,7 @@ export const releases = [
   { version: '0.5', commit: '995135c7' },
   { version: '0.6', commit: 'eee2fa1e' },
   { version: '0.7', commit: 'c85255be' },
-  { version: '0.8', commit: '96d0d619' },
+  { version: '0.8', commit: '2d15481c' },
 ] as const;
 
 export type Release = (typeof releases)[number]['commit'];

@@ -62,7 +62,7 @@ it.each([
   'requests.dsys Outage --campaign eee2fa1e-requests.campaign',
   'mapped.dsys Calm --campaign eee2fa1e-map.campaign',
   'parallel.dsys Cut --campaign c85255be-parallel.campaign',
-  'callers.dsys Crash --campaign 96d0d619-callers.campaign',
+  'callers.dsys Crash --campaign 2d15481c-callers.campaign',
 ])('continues %s', async (campaign) => {
   expect(await run(`run ${campaign} --jobs 1`)).toMatchObject({ code: 0, stdout: expect.stringContaining('2 seeds') });
 });
@@ -206,12 +206,12 @@ it('reads the mark of corrected loads in a campaign of c85255be', () => {
   expect(readCampaignFile(join(folder, 'c85255be-parallel.campaign')).header.correctedLoad).toBe(true);
 });
 
-it('reads the mark of corrected calls in a campaign of 96d0d619', () => {
-  expect(readCampaignFile(join(folder, '96d0d619-callers.campaign')).header.correctedCalls).toBe(true);
+it('reads the mark of corrected calls in a campaign of 2d15481c', () => {
+  expect(readCampaignFile(join(folder, '2d15481c-callers.campaign')).header.correctedCalls).toBe(true);
 });
 
-it('reads the crash in a trace of 96d0d619', () => {
-  expect(rowsOf('96d0d619-callers.trace')).toContainEqual(expect.objectContaining({ time: 1e9, kind: 'crash', node: 'db[0]' }));
+it('reads the crash in a trace of 2d15481c', () => {
+  expect(rowsOf('2d15481c-callers.trace')).toContainEqual(expect.objectContaining({ time: 1e9, kind: 'crash', node: 'db[0]' }));
 });
 
 it('reads the settings that b52c062c added', () => {
