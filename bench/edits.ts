@@ -54,7 +54,7 @@ export const values = (text: string): Generator<Replaced> =>
     ['crash # of keeper  byzantine', ['2', '3', '4']],
     ['keeper[9] in [e1, u1, asia] (availability: 99.#%', numbers(50, 1)],
     ['run Register1(reads: #,', ['7', '6']],
-    ['omission 1 of keeper  partition with (heals: #s', numbers(11, 1)],
+    ['omission 1 of keeper  partition with (for: #s', numbers(11, 1)],
     ['drift: 0.0#%', numbers(11, 1)],
   ]);
 

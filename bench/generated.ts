@@ -62,10 +62,10 @@ export const loaded = `system Loaded {
   channel eu -- us with (latency: lognormal(45ms, 0.1), bandwidth: 10Gbps)
   timing partially_synchronous(delay: 150ms, gst: 2s)
 
-  faults Nodes { crash 2 of replica  crash 3 of keeper  byzantine 2 of liar  timing 1 of replica }
+  faults Nodes { crash 2 of replica  crash 3 of keeper  byzantine 2 of liar  slow 1 of replica }
   faults Zones { outage 1 of [e1, e2, e3, u1, u2]  crash 1 of keeper }
-  faults Everything { outage 1 of [e1, e2, e3, u1, u2]  crash 1 of replica  byzantine 1 of liar  omission 1 of keeper  partition with (heals: 10s) }
-  faults Split { crash 1 of keeper  partition with (heals: 20s) }
+  faults Everything { outage 1 of [e1, e2, e3, u1, u2]  crash 1 of replica  byzantine 1 of liar  omission 1 of keeper  partition with (for: 10s) }
+  faults Split { crash 1 of keeper  partition with (for: 20s) }
   faults TooMuch { outage 2 of [eu, us, asia] }
 
   quorum Trust = slices {

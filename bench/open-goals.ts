@@ -20,8 +20,8 @@ const disasters: Readonly<Record<string, (product: string) => string>> = {
   'zone outage': () => 'faults F { outage any zone }',
   'rolling restart': () => 'faults F { rolling 1 of nodes }',
   corruption: (product) => `backup hourly of ${product} in a (every: 1h, restore: 2h)\nfaults F { corrupt ${product} }`,
-  partition: () => 'faults F { partition with (heals: 30s) }',
-  freeze: () => 'faults F { timing 1 of nodes with (pause: 30s) }',
+  partition: () => 'faults F { partition with (for: 30s) }',
+  freeze: () => 'faults F { pause 1 of nodes with (for: 30s) }',
 };
 
 function isOpen(template: string, product: string, disaster: string): boolean {

@@ -60,7 +60,7 @@ test('it is the slowest route that faults leave between members, and no message 
       );
       const worst = outcomes.reduce((most, each) => (each.time > most.time ? each : most));
       const hasSpread = listed.some(({ spread }) => spread);
-      const faults = [...worst.down.map((node) => `crash(n${node})`), ...worst.cut.map(({ from, to }) => `disconnect(n${from}, n${to})`)];
+      const faults = [...worst.down.map((node) => `crash(n${node})`), ...worst.cut.map(({ from, to }) => `cut(n${from}, n${to})`)];
       const writeLink = ({ from, to, mean, spread, metric }: (typeof listed)[number]) =>
         `link n${from} -- n${to} with (latency: ${spread ? `uniform(0ms, ${2 * mean}ms)` : `${mean}ms`}${hasMetrics ? `, metric: ${metric}` : ''})`;
       const text = `${probe} system S {

@@ -30,7 +30,7 @@ export const networkSamples: Readonly<Record<string, string>> = {
   faults Dig { outage 1 of [bridge] }
   faults Cut { cut 1 of access }
   requires link_utilization <= 80%
-  scenario Fire (duration: 5s) { at 1s disconnect(spare)  expect link_utilization <= 90% }
+  scenario Fire (duration: 5s) { at 1s cut(spare)  expect link_utilization <= 90% }
 }
 `,
   'alternatives and carriers': `protocol Echo(wait: Duration = 1s) {
@@ -71,7 +71,7 @@ system Spread {
   slowness: `system Portal {
   node web[2] (workers: 4, queue: 300ms, cpu: 20ms)
   external Rates (latency: 50ms)
-  faults Slow { timing 1 of Rates with (slowdown: 10, heals: 40s) }
+  faults Slow { slow 1 of Rates with (factor: 10, for: 40s) }
   workload traders { call Quote with (rate: 20/s, timeout: 2s) }
   service Quote {
     needs serving(web, choices: 2)

@@ -23,7 +23,7 @@ system Ring {
   run Beat on nodes
   scenario Trouble (duration: 2s, seeds: 1) {
     at 200ms crash(b)
-    at 200ms disconnect(a[0], a[1]) // the last line
+    at 200ms cut(a[0], a[1]) // the last line
   }
   scenario Empty (duration: 2s, seeds: 1) {}
 }

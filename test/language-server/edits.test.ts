@@ -20,7 +20,7 @@ system Shop {
   link client -- keeper with (latency: 6ms)
   timing partially_synchronous(delay: 150ms, gst: 0s)
   faults Zone { outage 1 of [a, b] }
-  faults Slow { crash 1 of keeper  timing 1 of replica }
+  faults Slow { crash 1 of keeper  slow 1 of replica }
   run Raft(heartbeat: 100ms, election: 1000ms..2000ms) on replica
   run Serve on keeper
   workload writers on client {

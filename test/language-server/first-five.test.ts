@@ -78,7 +78,7 @@ it.each<[keyof typeof places, string, string]>([
   ['network', 'node more[2] (', 'capacity cpu weight'],
   ['network', 'run ', 'Raft Etcd Tendermint'],
   ['cut', 'expect ', 'connected_share worst_latency'],
-  ['cut', 'at 1s disconnect(', 'site hub'],
+  ['cut', 'at 1s cut(', 'site hub'],
   ['validators', '', 'workload scenario service'],
   ['validators', 'timing ', 'partially_synchronous synchronous asynchronous'],
   ['validators', 'timing partially_synchronous(', 'delay gst'],

@@ -110,7 +110,7 @@ describe('completion', () => {
   };
 
   test('inserts plain words, and asks for nothing that only VS Code has', async () => {
-    const items = [...(await itemsAfter('at 1s ')), ...(await itemsAfter('at 1s omit(replica, '))];
+    const items = [...(await itemsAfter('at 1s ')), ...(await itemsAfter('at 1s omission(replica, '))];
     expect(items.find(({ label }) => label === 'crash')?.insertText).toBe('crash');
     expect(items.find(({ label }) => label === 'side')?.insertText).toBe('side: ');
     expect(items.filter(({ insertTextFormat, command }) => insertTextFormat !== undefined || command !== undefined)).toEqual([]);

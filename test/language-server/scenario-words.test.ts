@@ -135,9 +135,9 @@ describe('fault actions', () => {
   });
 
   test('values: words, messages of the protocols that run, behaviors and adversaries, zones', async () => {
-    expect(await labels(scenario('at 1s omit(server, side: |)'))).toEqual(['send', 'receive', 'both']);
+    expect(await labels(scenario('at 1s omission(server, side: |)'))).toEqual(['send', 'receive', 'both']);
     expect(await labels(scenario('at 1s crash(server, loses: |)'))).toEqual(['unsynced', 'all']);
-    expect(await labels(scenario('at 1s lose(message: |)'))).toEqual(['Copy']);
+    expect(await labels(scenario('at 1s loss(message: |)'))).toEqual(['Copy']);
     expect(await labels(scenario('at 1s outage(|)'))).toEqual(['north', 'south', 'for', 'loses']);
     const lies = await labels(scenario('at 1s byzantine(server[0], |)'));
     expect(lies.toSorted()).toEqual(['Liar', 'for', 'eavesdrops', 'secret', ...behaviorNames].toSorted());
@@ -166,10 +166,10 @@ describe('fault actions', () => {
   });
 
   test('so do their arguments and the words that these take', async () => {
-    expect(await hover(scenario('at 1s omit(server, si|de: send)'))).toContain('side: send | receive | both');
-    expect(await hover(scenario('at 1s omit(server, side: se|nd)'))).toContain('The node loses messages that it sends.');
-    expect(await hover(scenario('at 1s lose(mess|age: Copy)'))).toContain('Restricts the action to this message type');
-    expect(await hover(scenario('at 1s lose(fr|om: server, to: user)'))).toContain('sending end of the links');
+    expect(await hover(scenario('at 1s omission(server, si|de: send)'))).toContain('side: send | receive | both');
+    expect(await hover(scenario('at 1s omission(server, side: se|nd)'))).toContain('The node loses messages that it sends.');
+    expect(await hover(scenario('at 1s loss(mess|age: Copy)'))).toContain('Restricts the action to this message type');
+    expect(await hover(scenario('at 1s loss(fr|om: server, to: user)'))).toContain('sending end of the links');
     expect(await hover(scenario('at 1s byzantine(server[0], equi|vocate)'))).toContain('to a random half of the other nodes');
   });
 });
@@ -399,7 +399,7 @@ describe('the words of faults', () => {
 
   test.each([
     [block('tim|ing 1 of server'), 'slow 1 of'],
-    [block('timing 1 of server with (slow|down: 2)'), 'factor: Real'],
+    [block('slow 1 of server with (slow|down: 2)'), 'factor: Real'],
     [block('partition with (he|als: 2s)'), 'for: Duration'],
     [scenario('at 1s discon|nect(server, user)'), 'cut(from'],
     [scenario('at 1s crash(lea|der)'), 'show leader:'],

@@ -5,8 +5,8 @@ import { systemText, verdictOf } from './verdict.ts';
 
 const verdict = (run: string, faults: string, more = '') =>
   verdictOf(systemText(`node d[3]  faults F { ${faults} }  run ${run} as store on d  ${more}`));
-const skew = (count: number, offset: string): string => `timing ${count} of d with (skew: ${offset})`;
-const pause = (time: string): string => `timing 1 of d with (pause: ${time})`;
+const skew = (count: number, offset: string): string => `skew ${count} of d with (offset: ${offset})`;
+const pause = (time: string): string => `pause 1 of d with (for: ${time})`;
 const withGoal = (run: string, limit: string) =>
   verdict(run, 'crash 1 of d with (recovers: true)', `service Api { needs store  requires downtime <= ${limit} }`);
 

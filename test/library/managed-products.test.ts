@@ -58,7 +58,7 @@ describe.each([
 
   test("isn't said to survive a partition that its runs don't model", () => {
     const heals = /^(RDS\(|CloudSQL|AzurePostgres)/.test(run) ? seconds : 10;
-    const { system } = check(textOf(run, size, `partition with (heals: ${heals}s)`));
+    const { system } = check(textOf(run, size, `partition with (for: ${heals}s)`));
     expect(productGaps(system, system.deployments[0]!)).toHaveLength(1);
     expect(new Engine(system).assess(0, system.faultModels[0]!).gaps).toMatchObject([{ kind: 'uncovered' }]);
   });
@@ -69,7 +69,7 @@ test.each([
   'CloudSQL(availability_type: "REGIONAL", failover: 20s)',
   'AzurePostgres(high_availability: true, failover: 20s)',
 ])('%s stays consistent through a partition that heals before its failover, also in a run', (run) => {
-  const faults = 'partition with (heals: 18s)';
+  const faults = 'partition with (for: 18s)';
   expect(assessed(run, 2, faults)).toMatchObject({ harms: [], gaps: [] });
   const lines = `workload clients on db { call Write(v: unique) to any(db) with (rate: 1/s)  call Read() to any(db) with (rate: 1/s) }
     scenario Split (duration: 40s, seeds: 5) { at 5s partition(a | b, for: 18s)  expect linearizable(SharedInt) }`;

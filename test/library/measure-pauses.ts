@@ -52,7 +52,7 @@ export function measuredPauses(test: PauseCase, runs: number) {
     const faults = test.victims.map((nodes) => `at ${time(at)} ${test.silent ? 'partition' : 'crash'}(${nodes})`);
     // A call that is never answered starts the measured outage, and the calls that wait for the condition end it.
     const markers = [
-      `at ${time(at + 1e3)} lose(client, nodes, for: 10us)`,
+      `at ${time(at + 1e3)} loss(client, nodes, for: 10us)`,
       `at ${time(at + 2e3)} call ${test.call} from client to r[0]`,
       ...[0, 1].map(
         (node) => `at ${time(at + 1e6)} when ${test.until} call ${test.call} from client to r[${node}] with (timeout: ${time(mean / 4)})`,

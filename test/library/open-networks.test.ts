@@ -67,7 +67,7 @@ describe('the vectors', () => {
   });
 
   test.each(vectors.partition.rows)('a partition of $T_min minutes', ({ T_min, p }) => {
-    expectChance(open(10, `partition with (heals: ${T_min}min)`, 'Bitcoin(acceptable_risk: 1%)'), p, 0.01);
+    expectChance(open(10, `partition with (for: ${T_min}min)`, 'Bitcoin(acceptable_risk: 1%)'), p, 0.01);
   });
 
   test.each(vectors['one file on untrusted peers'].rows)('a file on $r peers', ({ n, s, r, spare, lost, available }) => {
@@ -157,7 +157,7 @@ describe('the limits of the formulas', () => {
 test.each([
   ['Set `confirmations` to 20, which leaves a risk of 0.07473%', open(100, 'byzantine 25% of peer', 'Bitcoin')],
   ['Set `confirmations` to 20', open(4, 'byzantine 1 of peer', 'Bitcoin')],
-  ['Set `confirmations` to 16, which leaves a risk of 0.04856%', open(10, 'partition with (heals: 3h)', 'Bitcoin')],
+  ['Set `confirmations` to 16, which leaves a risk of 0.04856%', open(10, 'partition with (for: 3h)', 'Bitcoin')],
   ['Set `random_ties` to true', open(5, 'byzantine 1 of peer', 'ProofOfWork(confirmations: 20, gamma: 0.7)')],
   ['Set `target` to 16', sybils(40, 20, 4)],
   ['Set `pins` to 5, which leaves a risk of 0.02059%', open(100, 'byzantine 20 of peer', 'IPFS(pins: 3)')],
@@ -180,7 +180,7 @@ describe('replays', () => {
     ['a third in a ring', open(6, 'byzantine 2 of peer', 'Bitcoin(confirmations: 2)', 'link ring(peer)')],
     ['a third after crashes', open(10, 'byzantine 1 of peer[0] crash 7 of peer[1..9]', 'Bitcoin')],
     ['a majority', open(5, 'byzantine 4 of peer', 'Bitcoin')],
-    ['a partition', open(4, 'partition with (heals: 2h)', 'Bitcoin', '(weight: [1, 3, 1, 1])')],
+    ['a partition', open(4, 'partition with (for: 2h)', 'Bitcoin', '(weight: [1, 3, 1, 1])')],
   ])('%s reverses blocks as often as predicted', (_, text) => {
     const { outcome, detail, chance } = replayed(text);
     const [seen = 0, seeds = 0] = /(\d+) of (\d+) seeds/.exec(detail)?.slice(1).map(Number) ?? [];

@@ -177,8 +177,8 @@ test.each([
   ['EnvoyOutlierDetection(max_ejection_percent: 100%) on proxy: e, upstream: d', 'panic threshold', 'crash 2 of d', 'crash 1 of d'],
   ['Envoy(num_retries: 1) on proxy: e, upstream: d, control_plane: e', "route's timeout", 'crash 1 of d', 'crash 1 of e'],
   ['AkkaSplitBrainResolver on d', 'down-all-when-unstable', 'omission 1 of d', 'crash 1 of d'],
-  ['Pacemaker(two_node: true) on host: d[0..1], fence: e', 'fence each other', 'partition with (heals: 1min)', 'crash 1 of d'],
-  ['Ethereum on d', 'inactivity leak', 'partition with (heals: 30d)', 'partition with (heals: 1h)'],
+  ['Pacemaker(two_node: true) on host: d[0..1], fence: e', 'fence each other', 'partition with (for: 1min)', 'crash 1 of d'],
+  ['Ethereum on d', 'inactivity leak', 'partition with (for: 30d)', 'partition with (for: 1h)'],
   ['DynamoDB on d + e', 'which three', 'crash 2 of d', 'crash 1 of d'],
 ])('%s says when "%s" matters', (run, omitted, harmful, harmless) => {
   const open = (faults: string) => checked(`node d[3]  node e  faults F { ${faults} }  run ${run}`).said('not-checked');

@@ -44,8 +44,8 @@ describe.each(products)('$name', { timeout: 120_000 }, (product) => {
   test('findings and the summary name no hidden parameter', () => {
     const faults = [
       'faults Crashes { crash 2 of nodes with (loses: all) }',
-      'faults Cut { partition with (heals: 4h) }',
-      'faults Slow { timing 1 of nodes with (pause: 5min) }',
+      'faults Cut { partition with (for: 4h) }',
+      'faults Slow { pause 1 of nodes with (for: 5min) }',
       'faults Lies { byzantine 1 of nodes }',
     ];
     const report = checkedFile(`${product.name}.dsys`, exampleFile(product, faults));

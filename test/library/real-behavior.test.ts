@@ -65,7 +65,7 @@ describe('etcd', () => {
         call Get(key: "k") to any(etcd) with (rate: 2/s, timeout: 1s, start: 4s)
       }
       scenario Lossy (duration: 25s) {
-        at 5s lose(etcd, etcd, 20%, for: 8s)
+        at 5s loss(etcd, etcd, 20%, for: 8s)
         expect linearizable(KeyValueStore)
         expect lost_writes(Put) == 0
       }`;
@@ -79,7 +79,7 @@ describe('etcd', () => {
     workload writes on client { call Put(key: "k", value: unique) to etcd[0] with (rate: 5/s, arrival: constant, timeout: 1s, start: 5s) }
     scenario Cut (duration: ${duration}) {
       at 4s call MoveLeader(node: etcd[0]) from client to etcd[0]
-      at 6s disconnect(etcd[0], etcd[1], for: 5s)
+      at 6s cut(etcd[0], etcd[1], for: 5s)
       expect ${expectation}
     }`;
 
@@ -142,7 +142,7 @@ describe('MongoDB', () => {
   });
 
   test('lets a secondary copy from another one, if chaining is allowed', () => {
-    const cut = 'disconnect(mongo[0], mongo[1])';
+    const cut = 'cut(mongo[0], mongo[1])';
     expect(failuresOf(failing('MongoDB(w: 3)', cut, 'expect downtime(Write) in 16s..20s  expect count(Elected) == 1', 'mongo[0]'))).toEqual(
       [],
     );
@@ -170,7 +170,7 @@ describe('MongoDB', () => {
     const chaos = `
       node mongo[5]
       node client[2]
-      faults Any { crash 2 of mongo with (recovers: true)  partition with (heals: 30s)  timing 1 of mongo with (pause: 25s) }
+      faults Any { crash 2 of mongo with (recovers: true)  partition with (for: 30s)  pause 1 of mongo with (for: 25s) }
       run MongoDB on mongo
       workload calls on client {
         call Write(v: unique) to any(mongo) with (rate: 0.3/s, timeout: 3s)

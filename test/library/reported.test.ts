@@ -34,7 +34,7 @@ test.each([
   ['patroni-two-standbys', 'survives', 'count: 2', 'count: 1'],
   ['ceph-power-cut', 'Nothing runs without power', 'unsynced', 'all'],
   ['kafka-disk', catchUp, 'replicas: 2', 'replicas: 2, eligible_leader_replicas: false'],
-  ['kafka-disk', 'survives', 'loses: all)', 'loses: all)  partition with (heals: 1min)'],
+  ['kafka-disk', 'survives', 'loses: all)', 'loses: all)  partition with (for: 1min)'],
   ['elasticsearch-disk', catchUp, 'crash 1', 'crash 3'],
   ['elasticsearch-one-restart', catchUp, 'on es', 'on data: es, voting_only: es[1..2]'],
   ['catch-up-contradiction', catchUp, 'awareness: true', 'awareness: false'],

@@ -126,7 +126,7 @@ describe('a product that answers before it has synced', () => {
 test('writes that skip the log are lost only if their server is disturbed', () => {
   const run = 'HBase(durability: "SKIP_WAL") as db on master: one, regionserver: y, hdfs: x';
   const losesUnder = (faults: string) => checked(run, faults).losesWrites;
-  expect([restart('one'), restart('y'), 'partition with (heals: 10min)'].map(losesUnder)).toEqual([false, true, true]);
+  expect([restart('one'), restart('y'), 'partition with (for: 10min)'].map(losesUnder)).toEqual([false, true, true]);
 });
 
 test('a slow failover leaves a goal open only if a fault reaches the deployment', () => {

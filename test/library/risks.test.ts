@@ -86,7 +86,7 @@ describe('weak settings', () => {
     return [...new Set([...errors, ...risks.flatMap(({ outcomes }) => outcomes.map((outcome) => `risk ${outcome}`))])];
   }
 
-  const [restart, gone, split] = ['crash 1 of x with (recovers: true)', 'crash 1 of x', 'partition with (heals: 10s)'];
+  const [restart, gone, split] = ['crash 1 of x with (recovers: true)', 'crash 1 of x', 'partition with (for: 10s)'];
   const weak = 'LeaderlessStore(reads: 1, writes: 1, eventual: true) on x';
   const redis = (appendonly: boolean) => `RedisSentinel(appendonly: ${appendonly}) on redis: x, sentinel: y`;
   const kafka = (least: number) => `InSyncReplicas(min_in_sync: ${least}) on broker: x, controller: y`;
@@ -118,8 +118,8 @@ describe('weak settings', () => {
     expect(outcomesOf(path, run, faults)).toEqual(expected);
   });
 
-  const pause = (length: string) => `timing 1 of x with (pause: ${length}, slowdown: 1)`;
-  const partition = (length: string) => `partition with (heals: ${length})`;
+  const pause = (length: string) => `pause 1 of x with (for: ${length})`;
+  const partition = (length: string) => `partition with (for: ${length})`;
 
   test.each([
     ['service/registry', 'Registry(renewal: 30s, ttl: 180s) on registry: y, instance: x', '149s', '151s', 'stops'],

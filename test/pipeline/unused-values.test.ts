@@ -150,7 +150,7 @@ it('a client that only calls a service is not idle', () => {
 it('a run leaves out a value only if it has no effect until the end', () => {
   const ring = 'link etcd -- etcd with (reroute: 1s)';
   const text = etcd(
-    `${ring}\n scenario Calm (duration: 30s) {}\n scenario Cut (duration: 30s) { at 25s disconnect(etcd[0], etcd[1], for: 1s) at 27s disconnect(etcd[0], etcd[2]) }`,
+    `${ring}\n scenario Calm (duration: 30s) {}\n scenario Cut (duration: 30s) { at 25s cut(etcd[0], etcd[1], for: 1s) at 27s cut(etcd[0], etcd[2]) }`,
     '(availability: 99%, cpu: 1ms)',
   );
   const { code, system } = checkedFile('unused.dsys', text).systems[0]!;

@@ -147,12 +147,12 @@ function drawnBudgets(system: System, random: Random, pauses: boolean): Budget[]
   return [
     ...(pauses ? [still()] : []),
     { kind: 'crash', count: some(), recovers: true, slowdown: 1, ...written },
-    { kind: 'crash', count: 1, recovers: true, loses: 'all', slowdown: 1, ...written },
+    { kind: 'crash', count: 1, recovers: true, loses: 'all', factor: 1, ...written },
     { kind: 'omission', count: some(), recovers: true, slowdown: 1, ...written },
     { kind: 'timing', count: some(), recovers: true, slowdown: 20, ...written },
     { kind: 'timing', count: 1, recovers: true, slowdown: 1, skew: 10 ** (7 + random.nextInt(4)), ...written },
     { kind: 'byzantine', count: 1, recovers: false, slowdown: 1, ...written },
-    { kind: 'partition', heals: 1e9, span },
+    { kind: 'partition', for: 1e9, span },
     { kind: 'loss', probability: 0.05, nodes: null, span },
     { kind: 'duplicate', probability: 0.05, nodes: null, span },
   ];

@@ -33,7 +33,7 @@ function listSilences(trace: Trace, members: readonly string[]) {
 }
 
 const fault = fc.record({
-  kind: fc.constantFrom('crash', 'pause', 'disconnect', 'isolate'),
+  kind: fc.constantFrom('crash', 'pause', 'cut', 'isolate'),
   node: fc.nat(4),
   at: fc.integer({ min: 4, max: 10 }),
   lasts: fc.integer({ min: 1, max: 8 }),
@@ -46,8 +46,8 @@ test('no request succeeds while a deployment that it needs answers nothing', { t
     const { service, members } = listNeeds(design)[0]!;
     const actions = faults.map(({ kind, node, at, lasts }) => {
       const [first, second] = [members[node % members.length], members[(node + 1) % members.length]];
-      if (kind !== 'disconnect') return `at ${at}s ${kind}(${first}, for: ${lasts}s)`;
-      return first === second ? '' : `at ${at}s disconnect(${first}, ${second}, for: ${lasts}s)`;
+      if (kind !== 'cut') return `at ${at}s ${kind}(${first}, for: ${lasts}s)`;
+      return first === second ? '' : `at ${at}s cut(${first}, ${second}, for: ${lasts}s)`;
     });
     const scenario = `scenario Faulty (duration: ${seconds}s, seeds: 1) { ${actions.join('  ')}  expect success(${service}) >= 50% }`;
     const scenery = design.scenery.filter(({ text }) => !/\b(workload|scenario) /.test(text));
@@ -84,7 +84,7 @@ function runShop(lines: string, scenario: string) {
   return { failed, outage: expectations[0]!.outage };
 }
 
-const lostQuorum = 'at 2s crash(store[2], for: 4s)  at 2s disconnect(store[0], store[1], for: 4s)';
+const lostQuorum = 'at 2s crash(store[2], for: 4s)  at 2s cut(store[0], store[1], for: 4s)';
 
 test('without probes, the nodes of a service are no relays for a quorum', () => {
   const { failed } = runShop('node store[3]  run Mute as db on store', `(duration: 8s) { ${lostQuorum}  expect success(Web) >= 99% }`);

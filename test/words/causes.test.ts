@@ -13,7 +13,7 @@ function explainRun(text: string) {
 }
 
 test('a run names the busiest link and its detour', () => {
-  const scenario = 'scenario Dig (duration: 2s) { at 1s disconnect(pop[1], pop[2])  expect link_utilization <= 80% }';
+  const scenario = 'scenario Dig (duration: 2s) { at 1s cut(pop[1], pop[2])  expect link_utilization <= 80% }';
   const { outcome, facts } = explainRun(backbone.replace('requires', `${scenario} requires`));
   expect(outcome).toMatchObject({ kind: 'busiest-link', share: expect.closeTo(1.1) });
   expect(facts).toMatchObject([{ kind: 'detour' }, { kind: 'link-load', names: ['pop[0] -- pop[4]'] }]);

@@ -81,7 +81,7 @@ test('a fix for load meets the goal, instead of leaving it unchecked', () => {
   const text = `system Store {
   node web[2] (workers: 4, cpu: exponential(15ms))
   external Tax (latency: exponential(80ms))
-  faults Slow { timing 1 of Tax with (slowdown: 10, heals: 1min) }
+  faults Slow { slow 1 of Tax with (factor: 10, for: 1min) }
   workload a { call Browse with (rate: 20/s, timeout: 2s) }
   workload b { call Cart with (rate: 15/s, timeout: 2s) }
   service Browse { needs serving(web)

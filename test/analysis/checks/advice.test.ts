@@ -56,7 +56,7 @@ describe('advice', () => {
   });
 
   it('names pauses, and vouches for no clock skew that no requirement reads', () => {
-    const faults = 'faults F { timing 1 of n with (slowdown: 1, pause: 2s, skew: 1h) }';
+    const faults = 'faults F { pause 1 of n with (for: 2s)  skew 1 of n with (offset: 1h) }';
     const { summary } = check(vote('requires safety longest_pause(members) < 5s'), `node n[3]  ${faults}  run Vote on n`);
     expect(summary[0]).toBe('`S` survives 1 node with process freezes of up to 2s. Pauses, if any, are not estimated');
     expect(summary).toContainEqual(expect.stringContaining('how `Vote` copes with clock skew'));
@@ -70,14 +70,14 @@ describe('a fault that the fault model of its scenario does not cover', () => {
     );
 
   it.each([
-    ['pause(n[0], for: 2s)', 'timing 1 of n', 'timing 1 of n with (pause: 2s)'],
-    ['pause(any(n), for: 2s)', 'timing 1 of n with (pause: 1s)', 'timing 1 of n with (pause: 2s)'],
-    ['skew(n[0], -2s)', 'timing 1 of n with (skew: 1s)', 'timing 1 of n with (skew: 2s)'],
-    ['slow(n[0], 20)', 'timing 1 of n', 'timing 1 of n with (slowdown: 20)'],
-    ['drift(n[0], 2%)', 'timing 1 of n', 'byzantine 1 of n'],
+    ['pause(n[0], for: 2s)', 'slow 1 of n', 'pause 1 of n with (for: 2s)'],
+    ['pause(any(n), for: 2s)', 'pause 1 of n with (for: 1s)', 'pause 1 of n with (for: 2s)'],
+    ['skew(n[0], -2s)', 'skew 1 of n with (offset: 1s)', 'skew 1 of n with (offset: 2s)'],
+    ['slow(n[0], 20)', 'slow 1 of n', 'slow 1 of n with (factor: 20)'],
+    ['drift(n[0], 2%)', 'slow 1 of n', 'byzantine 1 of n'],
     ['crash(n[0], for: 1s, loses: all)', 'crash 1 of n with (recovers: true)', 'crash 1 of n with (recovers: true, loses: all)'],
-    ['partition(n[0], for: 5s)', 'partition with (heals: 2s)', 'partition with (heals: 5s)'],
-    ['crash(any(n))', 'timing 1 of n', 'crash 1 of n'],
+    ['partition(n[0], for: 5s)', 'partition with (for: 2s)', 'partition with (for: 5s)'],
+    ['crash(any(n))', 'slow 1 of n', 'crash 1 of n'],
     ['partition(any(n), for: 1s)', 'crash 1 of n', 'partition'],
   ])('%s under %s', (action, narrow, wide) => {
     expect(warnings(narrow, action)).toMatchObject([{ severity: 'warning' }]);

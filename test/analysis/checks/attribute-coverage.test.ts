@@ -95,9 +95,9 @@ const table: Record<string, [Parameters<typeof raft>[0], RegExp] | { reason: str
   'crash.loses': [{ faults: 'crash 1 of q with (recovers: true, loses: all)' }, /DS3001/],
   'omission.side': [{ faults: 'omission 1 of q with (side: receive)' }, /not-checked: whether a member that sends but can't receive/],
   'omission.recovers': harmless('The node counts as down throughout.'),
-  'slow.factor': [{ node: 'cpu: 1ms', faults: 'timing 1 of q with (slowdown: 1000)' }, /DS3002/],
-  'slow.skew': [{ faults: 'timing 1 of q with (skew: 1h)' }, /not-checked: how `Raft` copes with clock skew/],
-  'slow.pause': [{ faults: 'timing 2 of q with (slowdown: 1, pause: 1h)' }, /DS3013/],
+  'slow.factor': [{ node: 'cpu: 1ms', faults: 'slow 1 of q with (factor: 1000)' }, /DS3002/],
+  'slow.skew': [{ faults: 'skew 1 of q with (offset: 1h)' }, /not-checked: how `Raft` copes with clock skew/],
+  'slow.pause': [{ faults: 'pause 2 of q with (for: 1h)' }, /DS3013/],
   'slow.recovers': harmless('The node counts as slow throughout.'),
   ...Object.fromEntries(
     ['crash', 'omission', 'byzantine', 'cut'].flatMap((kind) =>
@@ -112,7 +112,7 @@ const table: Record<string, [Parameters<typeof raft>[0], RegExp] | { reason: str
   'byzantine.recovers': [{ faults: 'byzantine 1 of q with (recovers: true)' }, /not-checked: an attacker who moves/],
   'outage.recovers': harmless('A zone that comes back counts as down, and the summary assumes that its disks survive.'),
   'outage.loses': [{ faults: 'outage 1 of [a, b, c] with (recovers: true, loses: all)' }, /DS3001/],
-  'partition.for': [{ faults: 'partition with (heals: 1h)' }, /holds: .* a partition that heals within 1h/],
+  'partition.for': [{ faults: 'partition with (for: 1h)' }, /holds: .* a partition that heals within 1h/],
   'partition.delays': harmless('The checks allow for late and for lost messages either way.'),
   'call.bundle': [{ more: bundled }, /not-checked: the load of `Submit`/],
   'call.rate': [{ node: 'cpu: 1ms', call: 'rate: 5000/s, timeout: 1s' }, /DS360[12]/],
@@ -196,19 +196,19 @@ describe('a slow Patroni primary', () => {
 import Patroni from "dsys/replication/patroni"
 system S {
   timing partially_synchronous(delay: 20ms)  node pg[${servers}]  node e[3]
-  faults F { timing ${slow} of pg with (${timing}) }
+  faults F { slow ${slow} of pg with (${timing}) }
   run EtcdRaft on e  run Patroni(${settings}) on postgres: pg, etcd: e
 }`);
 
   it('risks lost writes if replication is asynchronous', () => {
-    expect(patroni('', 'slowdown: 100000').said).toMatch(/risk: `Patroni` can lose writes/);
-    expect(patroni('synchronous_mode: true', 'slowdown: 100000').said).not.toMatch(/risk:/);
+    expect(patroni('', 'factor: 100000').said).toMatch(/risk: `Patroni` can lose writes/);
+    expect(patroni('synchronous_mode: true', 'factor: 100000').said).not.toMatch(/risk:/);
   });
 
   it('gets help that names only the settings that can help, with their direction', () => {
     expect(patroni('', 'pause: 60s').report.findings.map(({ help }) => help)).toEqual([expect.stringMatching(/^Set `ttl` to 150s/)]);
     // With a size that is no literal, no fix can add servers, and no longer `retry_timeout` fits into `ttl`.
-    expect(patroni('synchronous_mode: true', 'slowdown: 5000', '1 + 1', 2).report.findings.map(({ help }) => help)).toEqual([
+    expect(patroni('synchronous_mode: true', 'factor: 5000', '1 + 1', 2).report.findings.map(({ help }) => help)).toEqual([
       'To meet this requirement, raise `retry_timeout`. However, dsys found no value that solves this problem without causing another one.',
     ]);
   });

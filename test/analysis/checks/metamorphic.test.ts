@@ -113,7 +113,7 @@ function withReorderedNodes(code: SystemCode, system: System, reorder: <T>(items
 function harsherModels({ nodes, zones, groups }: System, model: FaultModel): { change: string; model: FaultModel }[] {
   const { span, budgets } = model;
   const counted = { count: 1, span, countSpan: span, countIsLiteral: true, targetsSpan: span };
-  const onNodes = { ...counted, nodes: nodes.map(({ index }) => index), side: 'both', slowdown: 1, recovers: false } as const;
+  const onNodes = { ...counted, nodes: nodes.map(({ index }) => index), side: 'both', factor: 1, recovers: false } as const;
   const onZones = { ...counted, kind: 'outage', zones: zones.map(({ index }) => index) } as const;
   const added: Budget[] = [
     { ...onNodes, kind: 'crash' },
@@ -122,10 +122,10 @@ function harsherModels({ nodes, zones, groups }: System, model: FaultModel): { c
     ...groups.slice(0, 3).map(({ first }): Budget => ({ ...onNodes, kind: 'crash', nodes: [first] })),
     { ...onNodes, kind: 'omission' },
     { ...onNodes, kind: 'byzantine' },
-    { ...onNodes, kind: 'timing', slowdown: 10, pause: 60e9, skew: 1e9 },
+    { ...onNodes, kind: 'timing', factor: 10, pause: 60e9, skew: 1e9 },
     { ...onZones, recovers: false },
     { ...onZones, recovers: true, loses: 'all' },
-    { kind: 'partition', heals: 3600e9, span },
+    { kind: 'partition', for: 3600e9, span },
     { kind: 'partition', heals: null, span },
     { kind: 'loss', probability: 0.1, nodes: null, span },
     { kind: 'duplicate', probability: 0.1, nodes: null, span },

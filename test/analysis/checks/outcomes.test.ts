@@ -31,7 +31,7 @@ describe('the headline of a requirement', () => {
 }
 system S {
   node db[3]
-  faults Cut { partition with (heals: 43s) }
+  faults Cut { partition with (for: 43s) }
   run P as carts on db
 }`;
   const headline = (requirement: string): string | undefined =>

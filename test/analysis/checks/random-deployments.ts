@@ -22,7 +22,7 @@ export function randomDeployment(path: string, dice: Dice): string {
       `crash 1 of ${dice.pick(groups)}${recovers()}`,
       `crash 1 of ${dice.pick(zones)}${recovers()}`,
       `byzantine 1 of ${dice.pick(zones)}`,
-      'partition with (heals: 10min)',
+      'partition with (for: 10min)',
     ]);
   const on = roles.length > 0 ? roles.map((role, at) => `${role}: ${groups[at]}`).join(', ') : groups[0];
   return `import ${protocol.name} from "dsys/${path}"

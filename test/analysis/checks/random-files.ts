@@ -204,8 +204,8 @@ function randomBudget(scene: Scene): string {
     () => `crash ${count} of ${nodesOf(scene)}${recovers}`,
     () => `byzantine ${count} of ${nodesOf(scene)}`,
     () => `omission ${count} of ${nodesOf(scene)}${dice.chance(50) ? ` with (side: ${dice.pick(['send', 'receive', 'both'])})` : ''}`,
-    () => `timing ${count} of ${nodesOf(scene)} with (slowdown: 10)`,
-    () => `partition${dice.pick(['', ' with (heals: 30s)', ' with (heals: 1ms)'])}`,
+    () => `slow ${count} of ${nodesOf(scene)} with (factor: 10)`,
+    () => `partition${dice.pick(['', ' with (for: 30s)', ' with (for: 1ms)'])}`,
     () => `${dice.pick(['loss', 'duplicate'])} ${dice.pick(['1%', '50%', '100%', '0'])}${dice.chance(40) ? ` on ${nodesOf(scene)}` : ''}`,
     ...(zones.length > 0
       ? Array.from(
@@ -482,8 +482,8 @@ function randomScenario(scene: Scene): string {
     () => `at 1s isolate(${nodesOf(scene)})`,
     () => `at 1s slow(${nodesOf(scene)}, factor: 10, for: 1s)`,
     () => `at 1s byzantine(${nodesOf(scene)}, silent)`,
-    () => `at 3s lose(${groupName(scene)}, ${groupName(scene)}, probability: 50%, for: 1s)`,
-    () => `at 3s disconnect(${groupName(scene)}, ${nodesOf(scene)}, one_way: ${dice.chance(50)})`,
+    () => `at 3s loss(${groupName(scene)}, ${groupName(scene)}, probability: 50%, for: 1s)`,
+    () => `at 3s cut(${groupName(scene)}, ${nodesOf(scene)}, one_way: ${dice.chance(50)})`,
     () => `at 3s slow(${groupName(scene)}, ${groupName(scene)}, factor: 10)`,
     () => `at 3s delay(${groupName(scene)}, ${groupName(scene)}, by: 5ms, for: 1s)`,
     () => 'at 4s hold(for: 1s)',

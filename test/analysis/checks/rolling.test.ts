@@ -46,7 +46,7 @@ test.each([
 });
 
 test.each([
-  ['outage any zone with (recovers: true)  partition with (heals: 1min)', 1, { fails: true, assumesCatchUp: false }],
+  ['outage any zone with (recovers: true)  partition with (for: 1min)', 1, { fails: true, assumesCatchUp: false }],
   ['outage any zone with (recovers: true)', 1, { fails: false, assumesCatchUp: true }],
   ['outage any zone with (recovers: true)', 2, { fails: false, assumesCatchUp: true }],
   ['rolling any zone', 1, { fails: false, assumesCatchUp: false }],

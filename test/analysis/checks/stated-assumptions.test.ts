@@ -23,7 +23,7 @@ const restarts = `${three}faults F { crash 1 of n with (recovers: true) }\n`;
 
 describe('the spacing of faults', () => {
   const pair = (token: string, more = '') =>
-    check(`node n[2] in [a, b]\nfaults G { partition with (heals: 60s) }
+    check(`node n[2] in [a, b]\nfaults G { partition with (for: 60s) }
       run Pacemaker(token: ${token}, two_node: true, stonith_enabled: false) on n\n${more}`);
 
   test('a longer token is no substitute for fencing', () => {
@@ -42,7 +42,7 @@ describe('the spacing of faults', () => {
   });
 
   test('a gap is assumed only where the length of a partition matters', () => {
-    const assumed = (product: string) => check(`${three}faults G { partition with (heals: 1s) }\nrun ${product} on n`).said('assumed');
+    const assumed = (product: string) => check(`${three}faults G { partition with (for: 1s) }\nrun ${product} on n`).said('assumed');
     expect(assumed('RabbitMQCluster')).toContain('partitions are far enough apart');
     expect(assumed('Etcd')).not.toContain('partitions are far enough apart');
   });
@@ -87,12 +87,12 @@ describe("a protocol of one's own", () => {
 
 describe('products', () => {
   test('advice follows the direction of the setting', () => {
-    const { errors } = check(`${three}faults G { timing 1 of n with (pause: 6s, slowdown: 1) }\nrun KubernetesLease on n`);
+    const { errors } = check(`${three}faults G { pause 1 of n with (for: 6s) }\nrun KubernetesLease on n`);
     expect(errors[0]?.why).toContain('lower `renew_deadline`');
   });
 
   test('advice names the choice that turns a switch on', () => {
-    const { errors } = check(`${three}faults G { partition with (heals: 5min) }\nrun RabbitMQCluster on n`);
+    const { errors } = check(`${three}faults G { partition with (for: 5min) }\nrun RabbitMQCluster on n`);
     expect(errors[0]?.why).toContain('`cluster_partition_handling: "pause_minority"`');
   });
 

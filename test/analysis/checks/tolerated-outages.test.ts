@@ -8,7 +8,7 @@ test.each([
   const { summary, report } = checked(`system S {
   node api[3]
   node db[2]
-  faults P { partition with (heals: 50s) }
+  faults P { partition with (for: 50s) }
   service Checkout { needs atleast(1, api), atleast(1, db)  requires downtime <= ${limit} }
 }`);
   expect(summary('assumed').join().includes('you can tolerate short outages')).toBe(isAssumed);

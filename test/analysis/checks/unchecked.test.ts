@@ -103,7 +103,7 @@ system S {
 test("the summary doesn't say that a deployment survives a long partition without a quorum", () => {
   const summary = (size: number, accept = '') => {
     check(`protocol P { requires liveness available(majority(members)) }
-system S { node db[${size}]  faults F { partition with (heals: 24h) }  run P on db  ${accept} }`);
+system S { node db[${size}]  faults F { partition with (for: 24h) }  run P on db  ${accept} }`);
     return summaryOf(checkFile(workspace, uri), { scenarios: 'run' })
       .map(({ kind, text }) => `${kind}: ${text}`)
       .join('\n');
@@ -115,7 +115,7 @@ system S { node db[${size}]  faults F { partition with (heals: 24h) }  run P on 
 
 test('a short partition without a quorum is an assumption', () => {
   const text = (size: number) => `protocol P { requires liveness available(majority(members)) }
-system S { node db[${size}]  faults F { partition with (heals: 30s) }  run P on db }`;
+system S { node db[${size}]  faults F { partition with (for: 30s) }  run P on db }`;
   expect(said(text(4), 'assumed')).toContain('you can tolerate short outages (`P` stops for up to 30s if the network splits)');
   expect(said(text(5), 'assumed')).not.toContain('a stop');
 });

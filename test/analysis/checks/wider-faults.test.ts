@@ -40,10 +40,8 @@ describe('a wider attribute never gets a better answer', () => {
     ['omission 1 of x with (side: receive)', 'omission 1 of x', 'byzantine 1 of x'],
     ['omission 1 of x with (side: send)', 'omission 1 of x'],
     ['', ', loses: unsynced', ', loses: all'].map((loses) => `crash 1 of x with (recovers: true${loses})`),
-    ['partition with (heals: 1s)', 'partition with (heals: 6h)', 'partition'],
-    ['slowdown: 1, pause: 1s', 'slowdown: 1, pause: 1h', 'slowdown: 1000, pause: 1h, skew: 1h'].map(
-      (each) => `timing 1 of x with (${each})`,
-    ),
+    ['partition with (for: 1s)', 'partition with (for: 6h)', 'partition'],
+    ['factor: 1, pause: 1s', 'factor: 1, pause: 1h', 'factor: 1000, pause: 1h, skew: 1h'].map((each) => `slow 1 of x with (${each})`),
     ['loss 1%', 'loss 30%'],
   ];
 
@@ -62,7 +60,8 @@ describe('a wider attribute never gets a better answer', () => {
 
   test.each(['Raft', 'EtcdRaft'])('%s is not said to survive a member that may only stop receiving', (name) => {
     const under = (faults: string, rest = '') => check(`node x[3]  faults F { ${faults} }  run ${name} on x  ${rest}`);
-    const scenario = (side: string) => `scenario Drops under F (duration: 30s) { at 1s omit(x[0], side: ${side})  expect messages >= 1 }`;
+    const scenario = (side: string) =>
+      `scenario Drops under F (duration: 30s) { at 1s omission(x[0], side: ${side})  expect messages >= 1 }`;
     expect(under('omission 1 of x').said('holds')).not.toContain('dropping');
     expect(under('omission 1 of x', scenario('send')).said('not-checked')).toContain("sends but can't receive");
     expect(under('omission 1 of x', scenario('receive')).problems).toEqual([]);
@@ -92,7 +91,7 @@ describe('one side of a partition must have all roles', () => {
     'RedisSentinel(min_replicas_to_write: 1, down_after: 7h) on redis: x, sentinel: y',
   ])('%s', (run) => {
     const stops = /(is down for good|stops for up to 6h) if the network splits/;
-    for (const heals of ['', ' with (heals: 6h)']) {
+    for (const heals of ['', ' with (for: 6h)']) {
       const { report, problems } = split(run, heals);
       expect(report.findings.map(told).join('\n')).toMatch(stops);
       expect(problems).not.toEqual([]);
@@ -101,9 +100,9 @@ describe('one side of a partition must have all roles', () => {
 
   test('a long stop fails --strict until it is accepted', () => {
     const kafka = 'InSyncReplicas on broker: x, controller: y';
-    expect(split(kafka, ' with (heals: 6h)').said('risk')).toContain('stops for up to 6h');
-    expect(split(kafka, ' with (heals: 6h)', 'accept stops of InSyncReplicas because "Rare."').said('risk')).toBe('');
-    expect(split(kafka, ' with (heals: 30s)').said('risk')).toBe('');
+    expect(split(kafka, ' with (for: 6h)').said('risk')).toContain('stops for up to 6h');
+    expect(split(kafka, ' with (for: 6h)', 'accept stops of InSyncReplicas because "Rare."').said('risk')).toBe('');
+    expect(split(kafka, ' with (for: 30s)').said('risk')).toBe('');
   });
 
   test('a failed relay separates the roles too', () => {
@@ -178,49 +177,49 @@ test.each([
   ['', 'reorder(x[0], x[1])', false],
   ['', 'slow(x[0], x[1], factor: 2)', false],
   ['', 'slow(x[0], x[1], factor: 1000)', true],
-  ['timing 1 of x[0] with (slowdown: 1000)', 'slow(x[0], x[1], factor: 1000)', true],
-  ['timing 1 of x[0] with (slowdown: 1000)', 'slow(x[0], x[1], factor: 1000, one_way: true)', false],
-  ['timing 1 of x with (slowdown: 3)', 'slow(x[0], factor: 3, for: 2s)  at 2s slow(x[0], factor: 3)', true],
-  ['timing 1 of x with (slowdown: 3)', 'slow(x[0], factor: 3, for: 2s)  at 4s slow(x[0], factor: 3)', false],
-  ['timing 1 of x[0] with (slowdown: 1000)', 'delay(x[0], x[1], by: 2s)', false],
-  ['timing 1 of x[1] with (slowdown: 1000)', 'delay(x[0], x[1], by: 2s)', true],
-  ['omission 1 of x[0] with (side: send)', 'lose(x[0], x[1], probability: 100%)', false],
-  ['omission 1 of x[1] with (side: send)', 'lose(x[0], x[1], probability: 100%)', true],
-  ['omission 1 of x[2]', 'lose(x[0], x[1], probability: 100%)', true],
-  ['omission 1 of x with (side: send)', 'omit(x[0], side: send)', false],
-  ['omission 1 of x with (side: send)', 'omit(x[0], side: receive)', true],
-  ['partition with (heals: 3s)', 'delay(x[0], x[1], by: 2s)  at 2s delay(x[0], x[1], by: 2s)', true],
-  ['partition with (heals: 3s)', 'delay(x[0], x[1], by: 2s)  at 2s delay(x[0], x[2], by: 2s)', false],
-  ['timing 1 of x with (slowdown: 1000)', 'delay(x, x, by: 2s)', true],
-  ['timing 3 of x with (slowdown: 1000)', 'delay(x, x, by: 2s)', false],
-  ['timing 1 of x with (slowdown: 1000)', 'slow(x[0], x[1], factor: 1000)', true],
-  ['timing 2 of x with (slowdown: 1000)', 'slow(x[0], x[1], factor: 1000)', false],
-  ['partition with (heals: 3s)', 'hold(x[0], x[1], for: 3s)', false],
-  ['partition with (heals: 3s)', 'hold(x[0], x[1], for: 2s)', false],
-  ['timing 1 of x[0] with (pause: 3s)', 'delay(x[0], x[1], by: 2s)', false],
-  ['timing 1 of x[2] with (pause: 3s)', 'delay(x[0], x[1], by: 2s)', true],
-  ['partition with (heals: 3s)', 'hold(x[0], x[1], for: 2s)  at 2s delay(x[0], x[1], by: 2s)', true],
-  ['partition with (heals: 3s)', 'delay(x[0], x[1], by: 2s)  at 2s hold(x[0], x[1], for: 2s)', true],
-  ['partition with (heals: 3s)', 'hold(x[0], x[1], for: 2s)  at 2s delay(x[0], x[1], by: 2s, for: 500ms)', false],
-  ['partition with (heals: 3s)', 'hold(x[0], x[1], for: 2s)  at 2s delay(x[1], x[0], by: 2s)', false],
-  ['partition with (heals: 3s)', 'hold(x[0], x[1], for: 2s)  at 2s hold(x[0], x[1], for: 3s)', true],
-  ['partition with (heals: 3s)', 'hold(x[0], x[1], for: 2s)  at 4s hold(x[0], x[1], for: 3s)', false],
-  ['partition with (heals: 3s)', 'delay(x[0], x[1], by: 2s, message: Vote)  at 2s delay(x, x, by: 2s)', true],
-  ['partition with (heals: 3s)', 'delay(x, x, by: 2s, message: Vote)  at 2s delay(x, x, by: 2s, message: Append)', false],
-  ['timing 1 of x with (skew: 1s)', 'skew(x[0], 1s)  at 2s skew(x[0], 1s)', true],
-  ['timing 1 of x with (skew: 1s)', 'skew(x[0], 1s)  at 2s skew(x[0], -1s)  at 3s skew(x[0], -1s)', false],
-  ['timing 1 of x with (slowdown: 1000)', 'delay(x[0], x[1], by: 2s)  at 2s delay(x[1], x[2], by: 2s)', true],
-  ['timing 1 of x with (slowdown: 1000)', 'delay(x[0], x[1], by: 2s)  at 2s delay(x[0], x[2], by: 2s)', false],
-  ['timing 1 of x with (slowdown: 1000)', 'delay(x[0], x[1], by: 2s)  at 2s slow(x[2])', true],
-  ['timing 1 of x with (slowdown: 1000)', 'delay(x[0], x[1], by: 9990ms)  at 2s slow(x[0], factor: 1000)', true],
-  ['omission 1 of x', 'lose(x[0], x[1])  at 2s lose(x[1], x[2])', false],
-  ['omission 1 of x', 'lose(x[0], x[1])  at 2s omit(x[2])', true],
-  ['omission 1 of x', 'lose(x[0], x[1], for: 1s)  at 2s omit(x[2])', false],
-  ['omission 1 of x', 'lose(x, x)', true],
-  ['omission 2 of x', 'lose(x, x)', false],
+  ['slow 1 of x[0] with (factor: 1000)', 'slow(x[0], x[1], factor: 1000)', true],
+  ['slow 1 of x[0] with (factor: 1000)', 'slow(x[0], x[1], factor: 1000, one_way: true)', false],
+  ['slow 1 of x with (factor: 3)', 'slow(x[0], factor: 3, for: 2s)  at 2s slow(x[0], factor: 3)', true],
+  ['slow 1 of x with (factor: 3)', 'slow(x[0], factor: 3, for: 2s)  at 4s slow(x[0], factor: 3)', false],
+  ['slow 1 of x[0] with (factor: 1000)', 'delay(x[0], x[1], by: 2s)', false],
+  ['slow 1 of x[1] with (factor: 1000)', 'delay(x[0], x[1], by: 2s)', true],
+  ['omission 1 of x[0] with (side: send)', 'loss(x[0], x[1], probability: 100%)', false],
+  ['omission 1 of x[1] with (side: send)', 'loss(x[0], x[1], probability: 100%)', true],
+  ['omission 1 of x[2]', 'loss(x[0], x[1], probability: 100%)', true],
+  ['omission 1 of x with (side: send)', 'omission(x[0], side: send)', false],
+  ['omission 1 of x with (side: send)', 'omission(x[0], side: receive)', true],
+  ['partition with (for: 3s)', 'delay(x[0], x[1], by: 2s)  at 2s delay(x[0], x[1], by: 2s)', true],
+  ['partition with (for: 3s)', 'delay(x[0], x[1], by: 2s)  at 2s delay(x[0], x[2], by: 2s)', false],
+  ['slow 1 of x with (factor: 1000)', 'delay(x, x, by: 2s)', true],
+  ['slow 3 of x with (factor: 1000)', 'delay(x, x, by: 2s)', false],
+  ['slow 1 of x with (factor: 1000)', 'slow(x[0], x[1], factor: 1000)', true],
+  ['slow 2 of x with (factor: 1000)', 'slow(x[0], x[1], factor: 1000)', false],
+  ['partition with (for: 3s)', 'hold(x[0], x[1], for: 3s)', false],
+  ['partition with (for: 3s)', 'hold(x[0], x[1], for: 2s)', false],
+  ['pause 1 of x[0] with (for: 3s)', 'delay(x[0], x[1], by: 2s)', false],
+  ['pause 1 of x[2] with (for: 3s)', 'delay(x[0], x[1], by: 2s)', true],
+  ['partition with (for: 3s)', 'hold(x[0], x[1], for: 2s)  at 2s delay(x[0], x[1], by: 2s)', true],
+  ['partition with (for: 3s)', 'delay(x[0], x[1], by: 2s)  at 2s hold(x[0], x[1], for: 2s)', true],
+  ['partition with (for: 3s)', 'hold(x[0], x[1], for: 2s)  at 2s delay(x[0], x[1], by: 2s, for: 500ms)', false],
+  ['partition with (for: 3s)', 'hold(x[0], x[1], for: 2s)  at 2s delay(x[1], x[0], by: 2s)', false],
+  ['partition with (for: 3s)', 'hold(x[0], x[1], for: 2s)  at 2s hold(x[0], x[1], for: 3s)', true],
+  ['partition with (for: 3s)', 'hold(x[0], x[1], for: 2s)  at 4s hold(x[0], x[1], for: 3s)', false],
+  ['partition with (for: 3s)', 'delay(x[0], x[1], by: 2s, message: Vote)  at 2s delay(x, x, by: 2s)', true],
+  ['partition with (for: 3s)', 'delay(x, x, by: 2s, message: Vote)  at 2s delay(x, x, by: 2s, message: Append)', false],
+  ['skew 1 of x with (offset: 1s)', 'skew(x[0], 1s)  at 2s skew(x[0], 1s)', true],
+  ['skew 1 of x with (offset: 1s)', 'skew(x[0], 1s)  at 2s skew(x[0], -1s)  at 3s skew(x[0], -1s)', false],
+  ['slow 1 of x with (factor: 1000)', 'delay(x[0], x[1], by: 2s)  at 2s delay(x[1], x[2], by: 2s)', true],
+  ['slow 1 of x with (factor: 1000)', 'delay(x[0], x[1], by: 2s)  at 2s delay(x[0], x[2], by: 2s)', false],
+  ['slow 1 of x with (factor: 1000)', 'delay(x[0], x[1], by: 2s)  at 2s slow(x[2])', true],
+  ['slow 1 of x with (factor: 1000)', 'delay(x[0], x[1], by: 9990ms)  at 2s slow(x[0], factor: 1000)', true],
+  ['omission 1 of x', 'loss(x[0], x[1])  at 2s loss(x[1], x[2])', false],
+  ['omission 1 of x', 'loss(x[0], x[1])  at 2s omission(x[2])', true],
+  ['omission 1 of x', 'loss(x[0], x[1], for: 1s)  at 2s omission(x[2])', false],
+  ['omission 1 of x', 'loss(x, x)', true],
+  ['omission 2 of x', 'loss(x, x)', false],
   ['byzantine 1 of x', 'duplicate(x[0], x[1])  at 2s hold(x[2], x[1], for: 2s)', false],
   ['byzantine 1 of x', 'duplicate(x, x)', true],
-  ['omission 1 of x with (side: send)', 'lose(x[0], x[1])  at 2s lose(x[1], x[2])', true],
+  ['omission 1 of x with (side: send)', 'loss(x[0], x[1])  at 2s loss(x[1], x[2])', true],
 ])('a fault model with "%s" compared with %s', (budget, action, isBeyond) => {
   const { report } = check(
     `node x[3]  faults F { crash 1 of x  ${budget} }  run Raft on x  scenario Late under F (duration: 9s) { at 1s ${action} }`,
@@ -229,14 +228,14 @@ test.each([
 });
 
 test('a link that is beyond the fault model is named with its direction', () => {
-  const { report } = check(`node x[3]  faults F { timing 1 of x[0] with (slowdown: 1000) }  run Raft on x
+  const { report } = check(`node x[3]  faults F { slow 1 of x[0] with (factor: 1000) }  run Raft on x
     scenario Late under F (duration: 9s) { at 1s slow(x[0], x[1], factor: 1000) }`);
   expect(report.findings.find(({ code }) => code === 'DS2111')?.message).toContain('messages from `x[1]` to `x[0]` take at most 10ms');
 });
 
 describe('fixes', () => {
   test('never make a failover take 45 minutes, and state how long it takes', () => {
-    const { fixes } = check(`node m  node x[3]  faults F { timing 1 of x with (pause: 4min, slowdown: 1) }
+    const { fixes } = check(`node m  node x[3]  faults F { pause 1 of x with (for: 4min) }
       run RangeShards(heartbeat: 3s, lease: 90s) on coordinator: m, storage: m, server: x, router: m`);
     expect(fixes).toEqual([expect.stringMatching(/^Set `lease` to 9min and `margin` to 0.5, .*unavailable until its lease of 9min/)]);
   });
@@ -277,7 +276,7 @@ describe('runs', () => {
 });
 
 test.each([true, false])('holding one type of message is beyond a link with `fifo: %s` only if it is FIFO', (fifo) => {
-  const { report } = check(`node x[3]  channel x -- x with (fifo: ${fifo})  faults F { partition with (heals: 3s) }  run Raft on x
+  const { report } = check(`node x[3]  channel x -- x with (fifo: ${fifo})  faults F { partition with (for: 3s) }  run Raft on x
     scenario Held under F (duration: 9s) { at 1s hold(x[0], x[1], message: Vote, for: 1s) }`);
   expect(report.findings.some(({ code }) => code === 'DS2111')).toBe(fifo);
 });

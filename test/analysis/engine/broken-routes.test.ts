@@ -100,7 +100,7 @@ test.each([1, 2])('one cut, and a client behind %i links', (count) => {
 test.each([
   ['', true],
   ['at 1s crash(app[0])', true],
-  ['at 1s disconnect(app, db)', false],
+  ['at 1s cut(app, db)', false],
 ])('a service runs on a chain of hosts: %s', (fault, passed) => {
   const text = `system S { node web[2] (forwards: false)  node app[2] (forwards: false)  node db (forwards: false)
     link app -- web + db

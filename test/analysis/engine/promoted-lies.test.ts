@@ -19,7 +19,7 @@ const isLie = (finding: Finding) => factsOf(finding, 'deceived').length > 0;
 
 test.each([
   ['crash 1 of rpc  byzantine 1 of spare', 'rpc', '', true],
-  ['timing 1 of rpc with (pause: 5min)  byzantine 1 of spare', 'rpc', '', true],
+  ['pause 1 of rpc with (for: 5min)  byzantine 1 of spare', 'rpc', '', true],
   ['byzantine 1 of spare', 'rpc', '', false],
   ['crash 2 of rpc  byzantine 2 of spare', 'majority(rpc)', '[3]', true],
   ['crash 2 of rpc  byzantine 1 of spare', 'majority(rpc)', '[3]', false],

@@ -22,14 +22,11 @@ test.each([true, false])(
 );
 
 test.each([
-  [
-    'at 1s disconnect(n[0], n[1])',
-    /`n\[0\]` still has `waits = true`\. The link `n\[0\] – n\[1\]` is still cut.*end the fault with `for:`/,
-  ],
+  ['at 1s cut(n[0], n[1])', /`n\[0\]` still has `waits = true`\. The link `n\[0\] – n\[1\]` is still cut.*end the fault with `for:`/],
   ['at 1s partition(n[0], n[1..2])', /`n\[0\]` is still cut off from `n\[1\]` and `n\[2\]`/],
-  ['at 1s disconnect(n[1], n[2])', /shows no cause/],
-  ['at 1s disconnect(n[0], n[1], for: 1s)', /shows no cause/],
-  ['at 1s disconnect(n[0], n[1])  at 2s heal()', /shows no cause/],
+  ['at 1s cut(n[1], n[2])', /shows no cause/],
+  ['at 1s cut(n[0], n[1], for: 1s)', /shows no cause/],
+  ['at 1s cut(n[0], n[1])  at 2s heal()', /shows no cause/],
 ])('a missed deadline names a cut only if it still affects the member: %s', (faults, expected) => {
   const text = `protocol P { var waits = true  eventually Served within 2s { forall m in members: m.waits leads_to not m.waits } }
     system S { node n[3]  run P on n  scenario Cut (duration: 9s, seeds: 1) { ${faults} } }`;
@@ -49,7 +46,7 @@ test.each([
 
 test("a product's liveness failure opens with the guarantee that it missed", () => {
   const text = fileOf(`node client  run Etcd on etcd  scenario Cut (duration: 15s, seeds: 1) {
-    at 0s disconnect(etcd[0], etcd[1..2])  at 1s call Get(key: "k") from client to etcd[0] }`);
+    at 0s cut(etcd[0], etcd[1..2])  at 1s call Get(key: "k") from client to etcd[0] }`);
   const { code } = checkedFile('cut.dsys', text).systems[0]!;
   const request = { code, scenarios: [], seed: null, runs: null, trace: true, summary: true, constants: {}, limits: defaultLimits };
   const { summary, findings } = runScenarios(request).results[0]!;

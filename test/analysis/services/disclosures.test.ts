@@ -35,7 +35,7 @@ test.each(['a * a[0]', 'a[0] + b + a[0]', 'P and Q and P', 'atleast(2, [a, a[0],
 });
 
 test('a system does not "survive" a long partition that stops its service', () => {
-  const { summary } = check('node a[3]  node b  faults F { partition with (heals: 10min) }  run Etcd on a  service S { needs b, Etcd }');
+  const { summary } = check('node a[3]  node b  faults F { partition with (for: 10min) }  run Etcd on a  service S { needs b, Etcd }');
   expect(summary).toMatch(/^In `H`, `Etcd` survives a partition that heals within 10min/);
 });
 

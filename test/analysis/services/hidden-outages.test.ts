@@ -176,7 +176,7 @@ test.each([
   ['2min', true],
 ])('the election after a partition of 20s counts against a goal of %s', (goal, holds) => {
   const text = `import Etcd from "dsys/products"
-    system H { node e[3]  faults F { crash 1 of e  partition with (heals: 20s) }  run Etcd(election_timeout: 10s) on e
+    system H { node e[3]  faults F { crash 1 of e  partition with (for: 20s) }  run Etcd(election_timeout: 10s) on e
       service S { needs Etcd  requires downtime <= ${goal} } }`;
   expect(checkedFile('election.dsys', text).systems[0]?.services[0]?.downtime?.holds).toBe(holds);
 });
@@ -195,7 +195,7 @@ test('the worse of two figures counts for an external service', () => {
 
 test('a short stop during a partition is part of the claim, and a long one fails --strict', () => {
   const split = (heals: string) =>
-    check(`node x  node y  faults F { crash 0 of nodes  partition with (heals: ${heals}) }  service S { needs x, y }`);
+    check(`node x  node y  faults F { crash 0 of nodes  partition with (for: ${heals}) }  service S { needs x, y }`);
   expect(split('50s').verdict?.claim).toBe('S stays up under `F` (apart from stops of up to 50s)');
   expect(split('10h').open).toMatch(/stops for up to 10h/);
 });

@@ -112,7 +112,7 @@ system S {
   ${lines} }`;
       const pairs = names.flatMap((a, at) => names.slice(at + 1).map((b) => `${a}, ${b}`));
       const scenarios = pairs.map(
-        (pair, at) => `scenario T${at} under F (duration: 2s, seeds: 1) { at 1s disconnect(${pair})  expect downtime(Site) <= 1ms }`,
+        (pair, at) => `scenario T${at} under F (duration: 2s, seeds: 1) { at 1s cut(${pair})  expect downtime(Site) <= 1ms }`,
       );
       const survives = checked(file('')).services[0]?.faultModels[0]?.survives;
       expect(survives === true).toBe(downtimesOf(file(scenarios.join('\n'))).downtimes.every(([seconds]) => seconds === 0));
@@ -131,11 +131,11 @@ system S {
   });
 
   test.each([
-    ['at 1s disconnect(x[0], x[1])', 0],
-    ['at 1s disconnect(x[0], x[1], for: 1s)  at 2s disconnect(x[1], x[2])', 0],
-    ['at 1s disconnect(x[0], x[1])  at 2s heal()  at 3s disconnect(x[1], x[2])', 0],
-    ['at 1s disconnect(x[0], x[1])  at 2s disconnect(x[1], x[2])', 1],
-    ['at 1s disconnect(x[0], web)', 1],
+    ['at 1s cut(x[0], x[1])', 0],
+    ['at 1s cut(x[0], x[1], for: 1s)  at 2s cut(x[1], x[2])', 0],
+    ['at 1s cut(x[0], x[1])  at 2s heal()  at 3s cut(x[1], x[2])', 0],
+    ['at 1s cut(x[0], x[1])  at 2s cut(x[1], x[2])', 1],
+    ['at 1s cut(x[0], web)', 1],
     ['at 1s isolate(x[0])', 1],
   ])('`%s` exceeds the budget %d times', (actions, count) => {
     expect(checked(three(`scenario T under F (duration: 5s) { ${actions} }`)).messages('DS2111')).toHaveLength(count);
@@ -148,7 +148,7 @@ system S {
   node x[3]
   run Raft on x
   service Site { needs Raft }
-  ${['x[0], x[1]', 'x[0], x[2]'].map((pair, at) => `scenario T${at} (duration: 3s, seeds: 1) { at 1s disconnect(${pair})  expect downtime(Site) <= 1h }`).join('\n')}
+  ${['x[0], x[1]', 'x[0], x[2]'].map((pair, at) => `scenario T${at} (duration: 3s, seeds: 1) { at 1s cut(${pair})  expect downtime(Site) <= 1h }`).join('\n')}
 }`);
     expect(Math.max(...downtimes.flat())).toBeGreaterThan(0.1);
   });
@@ -210,7 +210,7 @@ system S {
 
 test.each([
   ['synchronous_mode: true', '', false],
-  ['synchronous_mode: true', 'timing 1 of pg with (pause: 1min)', true],
+  ['synchronous_mode: true', 'pause 1 of pg with (for: 1min)', true],
   ['synchronous_mode: true, failsafe_mode: true', 'crash 1 of pg with (recovers: true)', true],
 ])('an endless partition of Postgres(%s) with "%s" risks split brain: %s', (settings, budget, risks) => {
   const { findings } = checkedFile(

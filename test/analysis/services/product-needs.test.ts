@@ -44,7 +44,7 @@ describe('Postgres without etcd', () => {
 
   test.each([
     ['a server fails too', failsafe, 'crash 1 of pg with (recovers: true)'],
-    ['a short partition demotes the primary', failsafe, 'partition with (heals: 20s)'],
+    ['a short partition demotes the primary', failsafe, 'partition with (for: 20s)'],
     ['the watchdog fires first', `${failsafe}, watchdog: true, loop_wait: 20s, retry_timeout: 5s`, ''],
   ])('stops if %s', (_, settings, more) => {
     expect(postgres(settings, withoutEtcd(more)).verdict?.holds).toBe(false);
@@ -102,7 +102,7 @@ test('claims about MySQL mention what can last longer', () => {
   expect(summary).toContain('`db` can stop');
   const split = check(
     'MySQLReplication',
-    `node my[3] in [a, b, c]  node orc[3] in [a, b, c]  faults F { partition with (heals: 43s) }
+    `node my[3] in [a, b, c]  node orc[3] in [a, b, c]  faults F { partition with (for: 43s) }
      run MySQLReplication as db on mysql: my, orchestrator: orc  service S { needs db }`,
   );
   expect(split.summary).toContain('`db` stops for up to 43s if the network splits, or longer if that starts a failover');

@@ -77,10 +77,7 @@ describe('one failure after another', () => {
   test.each([
     [zonal(''), /`F` doesn't say whether its faults recover, and with `recovers: true` it stops if zone `a` restarts/],
     [`${rolling('dns[0]')}  run Etcd as store on e`.replace('of e {', 'of store {').replace('majority(e)', 'store'), /if each member does/],
-    [
-      rolling('dns[0]', 'crash 1 of e with (recovers: false)  timing 1 of e with (pause: 5s)'),
-      /a paused node while a restart of `e` waits/,
-    ],
+    [rolling('dns[0]', 'crash 1 of e with (recovers: false)  pause 1 of e with (for: 5s)'), /a paused node while a restart of `e` waits/],
     [
       rolling('dns[0]', `crash 3 of e ${recovers}`, 300)
         .replace('node e[300]', 'zone a, b, c  node e[300] in [a, b, c]')

@@ -153,19 +153,19 @@ test.each([
   ['a partition', 'node web[3]  node x[3]  faults F { partition }  run Log as db on x  service A { needs atleast(1, web), db }'],
   [
     'a partition that heals',
-    'node web[3]  node x[3]  faults F { partition with (heals: 1h) }  run Log as db on x  service A { needs atleast(1, web), db }',
+    'node web[3]  node x[3]  faults F { partition with (for: 1h) }  run Log as db on x  service A { needs atleast(1, web), db }',
   ],
   [
     'a partition that outlasts several goals',
-    'node a  node b  faults F { partition with (heals: 1h) }  service A { needs a, b  requires downtime <= 1min }  service B { needs A  requires downtime <= 1min }',
+    'node a  node b  faults F { partition with (for: 1h) }  service A { needs a, b  requires downtime <= 1min }  service B { needs A  requires downtime <= 1min }',
   ],
-  ['a pause', 'node web[2]  faults F { timing 2 of web with (pause: 5min) }  service A { needs atleast(1, web) }'],
+  ['a pause', 'node web[2]  faults F { pause 2 of web with (for: 5min) }  service A { needs atleast(1, web) }'],
   ['a relay', 'node web  node db  node router  link router -- web + db  faults F { crash 1 of router }  service A { needs web, db }'],
   ['both alternatives', twoRegions('faults F { outage 1 of [eu, us]  crash 2 of e + u }  service A { needs east or west }')],
   ['a slow failover', 'node x[3]  faults F { crash 1 of x }  run Log as db on x  service A { needs db  requires downtime <= 5s }'],
   [
     'a leader that is cut off',
-    'node x[3]  faults F { partition with (heals: 30s) }  run Log as db on x  service A { needs db  requires downtime <= 5s }',
+    'node x[3]  faults F { partition with (for: 30s) }  run Log as db on x  service A { needs db  requires downtime <= 5s }',
   ],
   [
     'failovers in a row',
@@ -291,7 +291,7 @@ test('a fix for one service does not stop another', () => {
 
 test('the table of failures has a column for each fault model that allows more than one failure', () => {
   const { code } = check(`node web[3]  node x[3]  run Log as db on x  service A { needs atleast(1, web), db }
-    faults One { crash 1 of nodes }  faults Two { crash 2 of nodes }  faults Split { partition with (heals: 10s) }  faults Lossy { loss 30% }`);
+    faults One { crash 1 of nodes }  faults Two { crash 2 of nodes }  faults Split { partition with (for: 10s) }  faults Lossy { loss 30% }`);
   const { columns, rows } = overviewsOf(code, {}, 1)[0]?.failures ?? {};
   expect(columns).toEqual(['any one node', '2 crashes', 'a partition', '30% message loss']);
   expect(rows?.map(({ cells }) => cells.map(({ text }) => text))).toEqual([

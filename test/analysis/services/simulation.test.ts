@@ -44,13 +44,13 @@ describe('the downtime of a service in a run', () => {
     ['at 1s outage(a)', 0],
     ['at 1s crash(web, for: 2s)', 2],
     ['at 1s pause(web, for: 2s)', 2],
-    ['at 1s omit(web, for: 2s)', 2],
+    ['at 1s omission(web, for: 2s)', 2],
     ['at 1s crash(web, for: 2s)  at 2s crash({x[0], x[1]}, for: 2s)', 3],
     ['at 1s crash(web, for: 1s)  at 3s crash(web, for: 2s)', 2],
     ['at 1s partition(web, x, for: 2s)', 2],
     ['at 1s partition(a, for: 2s)', 0],
-    ['at 1s disconnect(web[0], x, for: 2s)', 0],
-    ['at 1s disconnect(web, x, one_way: true, for: 2s)', 2],
+    ['at 1s cut(web[0], x, for: 2s)', 0],
+    ['at 1s cut(web, x, one_way: true, for: 2s)', 2],
   ])('with `%s` it is %d s', (faults, seconds) => {
     expect(downtimesOf(small(during(faults))).downtimes[0]?.[0]).toBeCloseTo(seconds, 1);
   });

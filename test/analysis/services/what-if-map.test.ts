@@ -122,7 +122,7 @@ describe('a click', () => {
   test('is never green while the fault models make the deployment unsafe', () => {
     const text = system(
       `${majority}\nrequires safety longest_partition == 0s else split_brain`,
-      'node n[3]\nfaults F { partition with (heals: 5s) }\nrun P on n',
+      'node n[3]\nfaults F { partition with (for: 5s) }\nrun P on n',
     );
     expect(click(text, []).P).toBe('risk: up (1 to spare), but risks split brain');
   });

@@ -147,7 +147,7 @@ test('a run says that its own scenario is beyond the fault model', async () => {
     '',
     '',
     `node hub  link n -- hub  faults F { crash 1 of n }
-    scenario Beyond under F (duration: 1s, seeds: 2) { at 0s omit(hub) }`,
+    scenario Beyond under F (duration: 1s, seeds: 2) { at 0s omission(hub) }`,
   );
   const { code, stdout } = await run(text, 'Beyond');
   expect(code).toBe(0);

@@ -59,7 +59,7 @@ describe.runIf(hasBrowser)('the first screen', () => {
     const text = `system Airline {
       node web[2] (workers: 4, cpu: 10ms)
       external Fraud (latency: 100ms)
-      faults Slow { timing 1 of Fraud with (slowdown: 20) }
+      faults Slow { slow 1 of Fraud with (factor: 20) }
       workload travellers { call CheckIn with (rate: 20/s, timeout: 1s) }
       workload buyers { call Book with (rate: 10/s, timeout: 5s) }
       service CheckIn { needs serving(web) }

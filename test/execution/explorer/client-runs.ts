@@ -29,12 +29,12 @@ export function clientRuns(seed: number) {
       () => `at ${random.nextInt(5)}ms crash(${node()}, loses: unsynced${back ? ', for: 3ms' : ''})`,
     ],
     [
-      `crash 1 of f + b with (recovers: ${back})  partition with (heals: 4ms)`,
+      `crash 1 of f + b with (recovers: ${back})  partition with (for: 4ms)`,
       () => `at ${random.nextInt(5)}ms crash(${node()})  at ${random.nextInt(6)}ms isolate(${node()}, for: ${1 + random.nextInt(4)}ms)`,
     ],
-    ['loss 10%', () => 'at 0ms lose(probability: 30%)'],
+    ['loss 10%', () => 'at 0ms loss(probability: 30%)'],
     ['duplicate 10%', () => 'at 0ms duplicate(probability: 30%)'],
-    ['timing 1 of [b]', () => 'at 1ms slow(b, factor: 4, for: 5ms)'],
+    ['slow 1 of [b]', () => 'at 1ms slow(b, factor: 4, for: 5ms)'],
   ]);
   const calls = Array.from({ length: 2 + random.nextInt(2) }, (_, i) => {
     const retries = random.nextInt(3) === 0 ? ' with (timeout: 3ms, retries: 1)' : '';

@@ -18,7 +18,7 @@ export function clockFaultRuns(seed: number) {
   const faultCases: readonly (readonly [string, string, () => string])[] = [
     ['', 'crash 0 of w', () => ''],
     ['(drift: 25%)', 'crash 0 of w', () => `at 0s drift(s, ${one(['-25%', '0%', '25%'])})`],
-    ['', `timing 1 of [s] with (skew: ${skew}ms, slowdown: 1)`, () => `at ${between(end)} skew(s, ${one(['-', ''])}${skew}ms)`],
+    ['', `skew 1 of [s] with (offset: ${skew}ms)`, () => `at ${between(end)} skew(s, ${one(['-', ''])}${skew}ms)`],
     ['', 'crash 1 of [s]', () => `at ${between(end)} crash(s)`],
   ];
   const [drift, budget, injection] = one(faultCases);

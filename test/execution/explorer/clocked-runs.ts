@@ -28,14 +28,14 @@ function runsUntil(end: number, seed: number) {
   const troubles: readonly (readonly [string, (at: number) => string])[] = [
     ['crash 0 of r', () => ''],
     [`crash 1 of r with (recovers: ${back})`, (at) => `at ${at}ms crash(${node()}${back ? ', for: 2ms' : ''})`],
-    ['partition with (heals: 2ms)', (at) => `at ${at}ms isolate(${node()}, for: ${1 + random.nextInt(2)}ms)`],
-    ['omission 1 of [r[0]]', () => 'at 0ms omit(r[0], 50%)'],
-    ['loss 10%', () => 'at 0ms lose(probability: 30%)'],
+    ['partition with (for: 2ms)', (at) => `at ${at}ms isolate(${node()}, for: ${1 + random.nextInt(2)}ms)`],
+    ['omission 1 of [r[0]]', () => 'at 0ms omission(r[0], 50%)'],
+    ['loss 10%', () => 'at 0ms loss(probability: 30%)'],
     ['duplicate 10%', () => 'at 0ms duplicate(probability: 30%)'],
     ['outage 1 of [east]', (at) => `at ${at}ms outage(east)`],
     // Earlier, the node would start late.
-    ['timing 1 of r with (pause: 3ms, slowdown: 1)', (at) => `at ${Math.max(1, at)}ms pause(${node()}, for: ${1 + random.nextInt(3)}ms)`],
-    ['timing 1 of r with (slowdown: 2)', (at) => `at ${at}ms slow(${node()}, factor: 2, for: 3ms)`],
+    ['pause 1 of r with (for: 3ms)', (at) => `at ${Math.max(1, at)}ms pause(${node()}, for: ${1 + random.nextInt(3)}ms)`],
+    ['slow 1 of r with (factor: 2)', (at) => `at ${at}ms slow(${node()}, factor: 2, for: 3ms)`],
   ];
   const picked = new Set([one(troubles), ...(extra === 'fault' ? [one(troubles)] : [])]);
   const model = Array.from(picked, ([budget]) => budget).join('  ');

@@ -25,7 +25,7 @@ system S {
   run Handover on r
   explore Q under F (duration: 140ms, step: 70ms) { }
 }`;
-  const skew = 'timing 1 of r with (skew: 20ms, slowdown: 1)';
+  const skew = 'skew 1 of r with (offset: 20ms)';
 
   test('drift breaks a margin of less than 2d / (1 + d)', () => {
     expect(brokenIn(handover('82ms', 'now', '(drift: 10%)'))).toEqual(['One']);
@@ -54,7 +54,7 @@ system S {
 }
 system S {
   node r[2]
-  faults F { timing ${count} of r with (skew: 20ms) }
+  faults F { skew ${count} of r with (offset: 20ms) }
   run Stamps on r
   explore Q under F (duration: 10ms, step: 10ms) { }
 }`;
@@ -167,14 +167,14 @@ system S {
     ['no deadline, and a timer after the end', news('', '10ms'), 'not decided'],
     ['no deadline, and a lost message', news('', '40ms', { faults: 'loss 1%' }), 'breaks'],
     ['no deadline, and lost messages that are sent again', news('', '40ms', { faults: 'loss 1%', again }), 'not decided'],
-    ['a partition that loses the only message', news('within 25ms', '70ms', { faults: 'partition with (heals: 30ms)' }), 'breaks'],
-    ['a deadline that counts from the heal', news('within 25ms', '70ms', { faults: 'partition with (heals: 30ms)', again }), 'holds'],
+    ['a partition that loses the only message', news('within 25ms', '70ms', { faults: 'partition with (for: 30ms)' }), 'breaks'],
+    ['a deadline that counts from the heal', news('within 25ms', '70ms', { faults: 'partition with (for: 30ms)', again }), 'holds'],
   ])('%s', (_, text, outcome) => {
     expect(outcomeOf(text)).toBe(outcome);
   });
 
   test('a pass lists the deadlines that fall after the end', () => {
-    const { explored } = resultOf(news('within 25ms', '50ms', { faults: 'partition with (heals: 30ms)', again }));
+    const { explored } = resultOf(news('within 25ms', '50ms', { faults: 'partition with (for: 30ms)', again }));
     expect(explored?.notChecked).toContain('deadlines of `Spread` after 50ms, because the runs end there');
   });
 
@@ -229,7 +229,7 @@ system S {
   test('drift or a pause can cause the overlap', () => {
     expect(brokenIn(lease('85ms', 'now >= 100ms', '(drift: 10%)'))).toEqual(['One']);
     expect(brokenIn(lease('81ms', 'now >= 100ms', '(drift: 10%)'))).toEqual([]);
-    expect(brokenIn(lease('100ms', 'now > 100ms', '', 'timing 1 of s[0] with (pause: 4ms, slowdown: 1)'))).toEqual(['One']);
+    expect(brokenIn(lease('100ms', 'now > 100ms', '', 'pause 1 of s[0] with (for: 4ms)'))).toEqual(['One']);
   });
 
   test('a grant at the moment of the expiry is safe, and the pass says what it can miss', () => {

@@ -506,7 +506,7 @@ system S {
   run Beat on r
   explore Q under F (duration: 30ms, step: 10ms) { }
 }`;
-    expect(reportOf(text('partition with (heals: 10ms)')).results[0]?.explored).toMatchObject({
+    expect(reportOf(text('partition with (for: 10ms)')).results[0]?.explored).toMatchObject({
       claims: ['No run breaks Alive. Bounds: the first 30ms in time steps of 10ms, at most 1 partition'],
       growth: ['Messages take up to 5ms here, so `step: 5ms` would try more runs'],
     });

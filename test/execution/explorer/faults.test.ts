@@ -25,7 +25,7 @@ function both(seed: number, mode: 'in time' | 'to the end' | 'at all') {
   const faults = [
     ...(crashes > 0 ? [`crash 1 of r with (recovers: ${recovers})`] : []),
     ...(hasOutage ? [`outage 1 of [east] with (recovers: ${recovers})`] : []),
-    ...(partitions > 0 ? [`partition${heals === null ? '' : ' with (heals: 2ms)'}`] : []),
+    ...(partitions > 0 ? [`partition${heals === null ? '' : ' with (for: 2ms)'}`] : []),
     ...(omits ? ['omission 1 of [r[0]]'] : []),
   ];
   const protocol = randomTalk(random, coin())

@@ -198,11 +198,11 @@ protocol Main {
     return [
       this.when('budget crash', `crash 1 of ${of('crash')} with (recovers: ${this.wanted.has('crash recovers')}${loses})`),
       this.when('budget outage', `outage 1 of [east] with (recovers: ${this.wanted.has('outage recovers')})`),
-      this.when('budget partition', `partition${this.when('partition heals', ' with (heals: 2ms)')}`),
+      this.when('budget partition', `partition${this.when('partition heals', ' with (for: 2ms)')}`),
       this.when('budget omission', `omission 1 of ${of('omission')} with (side: ${this.side})`),
       this.when('budget loss', `loss 30% on ${of('links')}`),
       this.when('budget duplicate', `duplicate 30% on ${of('links')}`),
-      this.when('budget timing', `timing 1 of ${of('timing')} with (${this.when('timing pause', 'pause: 2ms, ')}slowdown: 2)`),
+      this.when('budget timing', `slow 1 of ${of('timing')} with (${this.when('timing pause', 'pause: 2ms, ')}slowdown: 2)`),
       this.when('budget byzantine', `byzantine 1 of ${of('byzantine')}`),
     ];
   }
@@ -231,8 +231,7 @@ protocol Main {
       const within = this.one(['', `, after_sends: ${this.one([1, 1, 2])}`]);
       return `at ${at} crash(${this.one(victims.crash)}${within}${this.one([loss, loss, ''])}${this.when('crash recovers', `, ${length()}`)})`;
     };
-    const cut = () =>
-      this.one(['isolate(r[0]', 'isolate(r[1]', 'partition(east, west', 'disconnect(r[0], r[1], one_way: true', 'isolate(c']);
+    const cut = () => this.one(['isolate(r[0]', 'isolate(r[1]', 'partition(east, west', 'cut(r[0], r[1], one_way: true', 'isolate(c']);
     const slow = this.one(victims.timing);
     const delay = (at: string) =>
       wanted.has('timing pause') && this.one([true, true, wanted.has('explore pauses')])
@@ -246,7 +245,7 @@ protocol Main {
         'budget partition',
         twice('explore partitions', (at) => `at ${at} ${cut()}${this.when('partition heals', `, ${length()}`)})`),
       ),
-      this.when('budget omission', `at ${this.time()} omit(${this.one(victims.omission)}, side: ${this.side}, share: 60%)`),
+      this.when('budget omission', `at ${this.time()} omission(${this.one(victims.omission)}, side: ${this.side}, share: 60%)`),
       this.when('budget timing', twice('explore pauses', delay)),
       this.when('budget byzantine', `at ${this.time()} byzantine(${this.one(victims.byzantine)}, ${behavior})`),
     ].filter(() => this.random.nextInt(6) > 0);

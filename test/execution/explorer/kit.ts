@@ -123,7 +123,7 @@ system S {
   node etcd
   node app[2]
   timing synchronous(delay: 10ms)
-  faults Splits { partition with (heals: 200ms) }
+  faults Splits { partition with (for: 200ms) }
   run Lease on coordinator: etcd, worker: app
   explore Leases under Splits (${times}) { }
 }`;

@@ -157,7 +157,7 @@ system S {
       'No run breaks All. Bounds: at most 1 crash, at most 1 timeout, the listed call',
     ]);
     // What was lost in a partition nobody sends again.
-    expect(under('partition with (heals: 1s)', relayed).claims).toEqual(['A run of 3 steps breaks All']);
+    expect(under('partition with (for: 1s)', relayed).claims).toEqual(['A run of 3 steps breaks All']);
   });
 
   test.for(numbersOf(200))('leaving out dead messages changes nothing: %i', (seed, { skip }) => {

@@ -66,7 +66,7 @@ describe('the same with one worker and with several', () => {
     const oneIn = (count: number): boolean => random.nextInt(count) === 0;
     const talks = !oneIn(3);
     const protocol = talks ? randomTalk(random, !oneIn(3)) : randomProtocol(random, false);
-    const faults = `crash ${random.nextInt(2)} of r with (recovers: ${oneIn(2)})  duplicate ${oneIn(3) ? 1 : 0}%  byzantine ${oneIn(5) ? 1 : 0} of r  ${oneIn(2) ? 'partition with (heals: 3ms)' : ''}  ${oneIn(4) ? 'omission 1 of [r[0]]' : ''}  ${oneIn(3) ? 'timing 1 of r with (pause: 4ms)' : ''}`;
+    const faults = `crash ${random.nextInt(2)} of r with (recovers: ${oneIn(2)})  duplicate ${oneIn(3) ? 1 : 0}%  byzantine ${oneIn(5) ? 1 : 0} of r  ${oneIn(2) ? 'partition with (for: 3ms)' : ''}  ${oneIn(4) ? 'omission 1 of [r[0]]' : ''}  ${oneIn(3) ? 'pause 1 of r with (for: 4ms)' : ''}`;
     const text = `${protocol}
 system S {
   node r[${2 + random.nextInt(2)}]

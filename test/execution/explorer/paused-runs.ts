@@ -38,7 +38,7 @@ system S {
   node c[3]
   link nodes -- nodes with (latency: 1ms, fifo: ${random.nextInt(2) === 0})
   timing synchronous(delay: ${delay}ms)
-  faults F { timing 1 of f + b with (pause: ${most}ms, slowdown: 1) }
+  faults F { pause 1 of f + b with (for: ${most}ms) }
   run Store on front: f, back: b
   ${scenarios.join('\n  ')}
   explore Q under F (duration: ${end}ms, step: 1ms, states: ${tries(60_000, 20_000)}) {

@@ -36,7 +36,7 @@ system Shop {
   node worker[2]
   node disk
   timing synchronous(delay: 10ms)
-  faults Still { timing 1 of worker with (pause: ${pause}, slowdown: 1) }
+  faults Still { pause 1 of worker with (for: ${pause}) }
   run Lock(fenced: ${fenced}) on server: server, worker: worker, store: disk
   explore Q under Still (duration: 300ms) { }
 }`;
@@ -71,7 +71,7 @@ test('the messages of a slow node take longer, and those of others do not', () =
 system S {
   node r[2]
   timing synchronous(delay: 2ms)
-  faults F { timing 1 of [${node}] with (slowdown: 3) }
+  faults F { slow 1 of [${node}] with (factor: 3) }
   run Hail on r
   explore Q under F (duration: 10ms) { }
 }`;
@@ -83,9 +83,9 @@ test.each([
   ['hears the answer in time', '5ms', '', false],
   ['is too impatient', '1ms', '', true],
   ['loses the answer', '5ms', 'loss 1%', true],
-  ['is cut off', '5ms', 'partition with (heals: 3ms)', true],
+  ['is cut off', '5ms', 'partition with (for: 3ms)', true],
   ['calls a node that crashes as it answers', '5ms', 'crash 1 of [server] with (recovers: true)', true],
-  ['calls a slow node', '5ms', 'timing 1 of [server]', true],
+  ['calls a slow node', '5ms', 'slow 1 of [server]', true],
 ])('a client that %s: whether it calls again', (_, timeout, faults, again) => {
   const { shown, claims } = explored(`protocol Box {
   durable total = 0
@@ -127,7 +127,7 @@ system S {
   node a
   node b
   timing synchronous(delay: 1ms)
-  faults F { timing 1 of [b] with (pause: 5ms, slowdown: 1)  ${faults} }
+  faults F { pause 1 of [b] with (for: 5ms)  ${faults} }
   run Talk on a + b
   explore Q under F (duration: 12ms, step: 1ms) { }
 }`;

@@ -34,9 +34,9 @@ export function plainRuns(seed: number) {
   const [model, action] = [
     [`crash 1 of r with (recovers: ${back})`, `at ${at} crash(${victim}${back ? ', for: 3ms' : ''})`],
     [`crash 1 of r with (recovers: ${back})`, `at 0ms crash(${victim}, after_sends: ${1 + random.nextInt(4)}${back ? ', for: 3ms' : ''})`],
-    [`partition${back ? ' with (heals: 3ms)' : ''}`, `at ${at} isolate(${victim}${back ? ', for: 3ms' : ''})`],
+    [`partition${back ? ' with (for: 3ms)' : ''}`, `at ${at} isolate(${victim}${back ? ', for: 3ms' : ''})`],
     [`outage 1 of [east] with (recovers: ${back})`, `at ${at} outage(east${back ? ', for: 3ms' : ''})`],
-    ['loss 10%', 'at 0ms lose(probability: 30%)'],
+    ['loss 10%', 'at 0ms loss(probability: 30%)'],
   ][fault] as [string, string];
   const protocol = randomTalk(random, coin())
     .replace('set late after 1ms', liveness ? 'b = 1' : 'set late after 1ms')

@@ -18,10 +18,10 @@ export function retryRuns(seed: number) {
   const [model, strike] = one<readonly [string, (at: number) => string]>([
     ['', () => ''],
     [`crash 1 of r with (recovers: ${back})`, (at) => `at ${at}ms crash(${node()}${back ? `, for: ${upTo(3)}ms` : ''})`],
-    ['partition with (heals: 2ms)', (at) => `at ${at}ms isolate(${one([node(), 'c'])}, for: ${upTo(2)}ms)`],
-    ['omission 1 of [r[0]]', () => 'at 0ms omit(r[0], 50%)'],
-    ['loss 10%', () => 'at 0ms lose(probability: 30%)'],
-    ['timing 1 of r with (slowdown: 2)', (at) => `at ${at}ms slow(${node()}, factor: 2, for: ${upTo(5)}ms)`],
+    ['partition with (for: 2ms)', (at) => `at ${at}ms isolate(${one([node(), 'c'])}, for: ${upTo(2)}ms)`],
+    ['omission 1 of [r[0]]', () => 'at 0ms omission(r[0], 50%)'],
+    ['loss 10%', () => 'at 0ms loss(probability: 30%)'],
+    ['slow 1 of r with (factor: 2)', (at) => `at ${at}ms slow(${node()}, factor: 2, for: ${upTo(5)}ms)`],
   ]);
   const call = `call Add() from c to ${one(['any(r)', 'r[0]'])} with (timeout: ${upTo(4)}ms, retries: ${upTo(2)})`;
   const scenarios = Array.from({ length: 12 }, (_, run) => {

@@ -93,7 +93,7 @@ describe('liveness', () => {
     ['weak', 'loss 1%', ['DS5003']],
     ['strong', 'loss 1%', []],
     ['strong', 'partition', ['DS5003']],
-    ['strong', 'partition with (heals: 1s)', []],
+    ['strong', 'partition with (for: 1s)', []],
     ['strong', 'omission 1 of r', ['DS5003']],
     ['strong', 'crash 1 of r[1]', ['DS5003']],
   ])('of a retransmission with %s fairness under `%s`', (fairness, faults, codes) => {
@@ -159,5 +159,5 @@ test.each([
   const passes = (faults: string) =>
     reportOf(`protocol P { message M  var heard = false  on start { broadcast M }  on m: M { heard = true }  ${property} }
       system S { node r[2]  faults F { ${faults} }  run P on r  explore E under F ${options} { instant M } }`).results[0]?.passed;
-  expect([passes(''), passes('partition with (heals: 1s)')]).toEqual([true, false]);
+  expect([passes(''), passes('partition with (for: 1s)')]).toEqual([true, false]);
 });

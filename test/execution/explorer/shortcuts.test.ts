@@ -30,7 +30,7 @@ function randomModel(random: Random): string {
     one('', 'a = 0', 'a = (a + 1) mod 3', 'b = not b', 'b = true', 'b = choose([false, true])', 'assert a != 2 or not b');
   const send = (...names: string[]) => `send ${one(...names)} to ${one('choose(peers)', 'members.first', 'members.last', 'self', 'peers')}`;
   const act = (...names: string[]) => `if ${guard()} { ${change()}  ${one('', send(...names), send(...names))} }`;
-  const fault = one('', '', '', '', '', 'loss 1%', 'duplicate 1%', 'crash 1 of r', 'timing 1 of r with (pause: 1s)');
+  const fault = one('', '', '', '', '', 'loss 1%', 'duplicate 1%', 'crash 1 of r', 'pause 1 of r with (for: 1s)');
   // Instant messages would pile up without end at a node that is paused before its start.
   const many = fault.startsWith('timing') ? '3' : 'unlimited';
   const read = one('m.a != 2', 'not m.b', 'm.a != 1 or m.b');

@@ -445,8 +445,8 @@ system S {
   test.each([
     ['crash 1 of r', '', ['r[2] goes down before it starts']],
     ['outage 1 of [east]', '', ['r[1] goes down before it starts', 'r[2] goes down before it starts']],
-    ['timing 1 of r[1] with (pause: 5ms)', '', ['r[1] is paused before it starts']],
-    ['timing 1 of r[1] with (pause: 5ms)', '(duration: 5ms)', ['r[1] is paused before it starts']],
+    ['pause 1 of r[1] with (for: 5ms)', '', ['r[1] is paused before it starts']],
+    ['pause 1 of r[1] with (for: 5ms)', '(duration: 5ms)', ['r[1] is paused before it starts']],
   ])('is tried: %s %s', (faults, limits, steps) => {
     expect(expectBroken(ready(faults, limits), 'AllReady').steps).toEqual(steps);
   });
@@ -466,7 +466,7 @@ system S {
     const code = `timer up  durable ready = true  var since = 0ms
   on start { since = now  set up after 1ms }
   on timeout up { if now > 4ms and since > 0ms { ready = false } }`;
-    expectBroken(ready('timing 1 of r[1] with (pause: 4ms)', '(duration: 6ms, step: 2ms)', code), 'AllReady');
+    expectBroken(ready('pause 1 of r[1] with (for: 4ms)', '(duration: 6ms, step: 2ms)', code), 'AllReady');
   });
 
   test('shows in `refusing` as the others start', () => {

@@ -18,13 +18,13 @@ const hearsOne = `role x { on start { send M to y } }
   invariant Safe { forall m in y: not m.bad }`;
 
 test.each([
-  ['timing 1 of a', true],
-  ['timing 1 of a with (pause: 50ms)', true],
-  ['timing 2 of a', false],
-  ['timing 1 of a  timing 1 of a[0]', false],
-  ['timing 1 of a  timing 1 of a with (pause: 50ms, slowdown: 1)', false],
+  ['slow 1 of a', true],
+  ['pause 1 of a with (for: 50ms)', true],
+  ['slow 2 of a', false],
+  ['slow 1 of a  slow 1 of a[0]', false],
+  ['slow 1 of a  pause 1 of a with (for: 50ms)', false],
   // The receiver is paused while both messages are due, and its overdue timer fires first.
-  ['timing 1 of a + b with (pause: 50ms)', false],
+  ['pause 1 of a + b with (for: 50ms)', false],
 ])('one of two senders is heard in time under %s: %s', (faults, holds) => {
   expect(explored(hearsOne, faults).isProof).toBe(holds);
 });
@@ -38,15 +38,15 @@ test('slowness moves to another node, and the result says that an omission does 
       on timeout u { missed = missed | (x \\ heard)  heard = {}  set u after 30ms }
     }
     invariant Safe { forall m in y: m.missed.size < 2 }`;
-  expect(explored(missesBoth, 'timing 1 of a').claims.filter((claim) => claim.includes('is slow'))).toHaveLength(2);
+  expect(explored(missesBoth, 'slow 1 of a').claims.filter((claim) => claim.includes('is slow'))).toHaveLength(2);
   expect(explored(missesBoth, 'omission 1 of a').assumed).toContain('an `omission` fault stays on the same node for the whole run');
 });
 
 test('a run that only waits for a deadline names its slow nodes', () => {
   const waits = `role x { on start { send M to y } }  role y { var got = false  on m: M { got = true } }
     eventually Got within 30ms { forall m in y: m.got }`;
-  expect(explored(waits, 'timing 1 of a', ', liveness: true').isProof).toBe(true);
-  expect(explored(waits, 'timing 2 of a', ', liveness: true').claims).toEqual([
+  expect(explored(waits, 'slow 1 of a', ', liveness: true').isProof).toBe(true);
+  expect(explored(waits, 'slow 2 of a', ', liveness: true').claims).toEqual([
     'A run in which the nodes only start and wait breaks Got',
     'In that run, a[0] is slow: the M that should reach b by 10ms is late',
     'In that run, a[1] is slow: the M that should reach b by 10ms is late',
@@ -71,11 +71,11 @@ test('a scenario keeps a partition although a client must reach the side that is
 const calm = 'role x { }  role y { var bad = false  on m: M { } }  invariant Safe { forall m in y: not m.bad }';
 
 test.each([
-  ['partition with (heals: 50ms)', 'never delays them'],
-  ['timing 1 of a with (pause: 50ms)', 'overdue timers fire before any waiting message'],
+  ['partition with (for: 50ms)', 'never delays them'],
+  ['pause 1 of a with (for: 50ms)', 'overdue timers fire before any waiting message'],
   ['crash 1 of a', 'restarts only if its budget has `for` or `recovers: true`'],
   ['crash 1 domain of [both]', 'never only some'],
-  ['timing 1 of a with (pause: 50ms)', 'pauses only between handlers'],
+  ['pause 1 of a with (for: 50ms)', 'pauses only between handlers'],
   ['byzantine 1 of a', 'even if they never lie'],
 ])('a pass under %s says how it reads that budget', (faults, assumption) => {
   expect(explored(calm, faults).assumed?.join()).toContain(assumption);
@@ -117,19 +117,14 @@ test.each([
 });
 
 test('a pass keeps its assumptions if it has also found an expected run', () => {
-  const faults = 'partition with (heals: 50ms)';
+  const faults = 'partition with (for: 50ms)';
   expect(explored(calm, faults, '', 'expect reachable(exists m in y: not m.bad)').assumed).toEqual(explored(calm, faults).assumed);
 });
 
-test.each(['loss 1%', 'duplicate 1%', 'timing 1 of a with (skew: 5ms, slowdown: 1)'])(
-  'a pass says that %s restarts no `eventually`',
-  (faults) => {
-    const { assumed } = explored(`${calm}  eventually Calm within 20ms { forall m in y: not m.bad }`, faults, ', liveness: true');
-    expect(assumed?.join()).toContain(
-      `only has to come true once, even if a later ${faults.split(' ')[0]?.replace('timing', 'skew')} fault`,
-    );
-  },
-);
+test.each(['loss 1%', 'duplicate 1%', 'skew 1 of a with (offset: 5ms)'])('a pass says that %s restarts no `eventually`', (faults) => {
+  const { assumed } = explored(`${calm}  eventually Calm within 20ms { forall m in y: not m.bad }`, faults, ', liveness: true');
+  expect(assumed?.join()).toContain(`only has to come true once, even if a later ${faults.split(' ')[0]?.replace('timing', 'skew')} fault`);
+});
 
 test.each([
   ['c', true],

@@ -21,7 +21,7 @@ const zones: readonly Zone[] = [
 
 function nodeBudget(kind: 'crash' | 'omission' | 'timing' | 'byzantine', count: number, of: readonly number[], recovers: boolean): Budget {
   const written = { span, countSpan: span, countIsLiteral: true, targetsSpan: span };
-  return { kind, count, nodes: of, recovers, side: 'both', slowdown: 4, ...written };
+  return { kind, count, nodes: of, recovers, side: 'both', factor: 4, ...written };
 }
 
 function outageBudget(count: number, of: readonly number[], recovers: boolean): Budget {
@@ -214,7 +214,7 @@ describe('chaos', () => {
       nodeBudget('timing', 1, [5], true),
       nodeBudget('byzantine', 1, [6], false),
       outageBudget(1, [1, 2, 3], true),
-      { kind: 'partition', heals: 200 * ms, span } as const,
+      { kind: 'partition', for: 200 * ms, span } as const,
     ];
     const { run } = makeRun(budgets);
     const seen = Array.from(
@@ -240,7 +240,7 @@ describe('milder forms of what a budget admits', () => {
   const seeds = Array.from({ length: 40 }, (_, seed) => seed + 1);
 
   it('cut in one direction only, or between one node and some, and heal as the budget says', () => {
-    const { run } = makeRun([{ kind: 'partition', heals: 50 * ms, span }]);
+    const { run } = makeRun([{ kind: 'partition', for: 50 * ms, span }]);
     const outcomes = seeds.map((seed) => run([storm(20)], seed));
     const cuts = ofKind(outcomes, 'disconnect');
     expect(cuts.every((cut) => cut.for !== null && cut.for <= 50 * ms)).toBe(true);

@@ -185,9 +185,9 @@ describe('nodes chosen by state', () => {
       ring(`
         at 15ms partition(r.filter(m => m.holds) + other, for: 1ms)
         at 25ms partition([other, r[0]], r.filter(m => m.holds), for: 1ms)
-        at 35ms disconnect(any(r.filter(m => m.seen > 0) \\ r[1]), other, for: 1ms)
+        at 35ms cut(any(r.filter(m => m.seen > 0) \\ r[1]), other, for: 1ms)
         at 36ms partition(r.filter(m => m.seen > 5), for: 1ms)
-        at 37ms lose(from: r.filter(m => m.seen > 5), to: other)
+        at 37ms loss(from: r.filter(m => m.seen > 5), to: other)
         at 38ms delay(r.filter(m => not m.holds), nodes \\ r, 1ms)`),
     );
     expect(outcome.applied.map(({ at, action }) => [at / 1e6, action])).toMatchObject([

@@ -50,7 +50,7 @@ describe('a call to a node that has crashed', () => {
 
   it('gets no answer at all in an outage, or over a link that is cut', () => {
     expect(ends(run(`outage(eu)  ${call()}  expect success(Add) == 0%`))).toEqual([1100]);
-    expect(ends(run(`crash(server)  disconnect(server, client, one_way: true)  ${call()}  expect success(Add) == 0%`))).toEqual([1100]);
+    expect(ends(run(`crash(server)  cut(server, client, one_way: true)  ${call()}  expect success(Add) == 0%`))).toEqual([1100]);
   });
 
   it('without a timeout ends too', () => {
@@ -81,7 +81,7 @@ system S {
 
   it('has members that have crashed, and only for those that can reach their machine', () => {
     expect(seen('crash(n[0])')).toEqual(['1 node: n[0]', '2 node: n[0]']);
-    expect(seen('crash(n[0])  disconnect(n[0], n[1])')).toEqual(['2 node: n[0]']);
+    expect(seen('crash(n[0])  cut(n[0], n[1])')).toEqual(['2 node: n[0]']);
     expect(seen('crash(n[0])  outage(a)')).toEqual([]);
     expect(seen('partition(n[0], n[1..2])')).toEqual([]);
   });
@@ -99,7 +99,7 @@ describe('a history', () => {
 
   it('keeps one of which an earlier attempt may have done something', () => {
     // The answer is lost; the second attempt is refused.
-    const lost = 'at 0s disconnect(server[0], client, one_way: true)  at 500ms crash(server[1])  at 1500ms heal()';
+    const lost = 'at 0s cut(server[0], client, one_way: true)  at 500ms crash(server[1])  at 1500ms heal()';
     const result = run(`${lost}  ${call('timeout: 1s, retries: 1')}  at 2s call Add() from client to server[0]  expect linearizable(One)`);
     expect(failed(result)).toEqual([]);
   });

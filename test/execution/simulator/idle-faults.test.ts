@@ -33,20 +33,20 @@ it.each([
   'byzantine(r[0], delay)',
   'byzantine(r[0], twins, deceives: r[1])',
   'byzantine(r[0], withhold, secret: 1s)',
-  'lose(r[0], r[1])',
+  'loss(r[0], r[1])',
   'delay(r[0], r[1], by: 1ms)',
   'slow(r[0], r[1])',
   'hold(r[0], r[1], for: 1s)',
   'isolate(r[1])',
   'partition(r[0], r[1])',
-  'disconnect(r[0], r[1])',
+  'cut(r[0], r[1])',
 ])('%s is checked only while there are messages', (action) => {
   expect(notChecked(`at 300ms ${action}`)).toEqual([]);
   expect(notChecked(`at 2s ${action}`)).toHaveLength(1);
 });
 
 it('a fault on links without matching messages is idle', () => {
-  expect(notChecked('lose(r[0], r[1], message: Other)')).toEqual([expect.stringContaining('it met no message in any run')]);
+  expect(notChecked('loss(r[0], r[1], message: Other)')).toEqual([expect.stringContaining('it met no message in any run')]);
   expect(notChecked('isolate(r[2])  isolate(r[1], for: 500ms)')).toEqual(['`isolate(r[2])`: it met no message in any run']);
 });
 

@@ -33,7 +33,7 @@ function heard(options: SystemOptions, actions: FaultAction[], duration = 65 * m
 }
 
 const always = [10, 20, 30, 40, 50, 60];
-const disconnect = (from: number[], to: number[], more: Partial<Extract<Action, { kind: 'disconnect' }>> = {}): Action => ({
+const cut = (from: number[], to: number[], more: Partial<Extract<Action, { kind: 'disconnect' }>> = {}): Action => ({
   kind: 'disconnect',
   from,
   to,
@@ -42,30 +42,30 @@ const disconnect = (from: number[], to: number[], more: Partial<Extract<Action, 
   ...more,
 });
 
-describe('disconnect', () => {
+describe('cut', () => {
   it('cuts two nodes from each other while a third sees both', () => {
-    const by = heard({ nodes: 3 }, [at(15 * ms, disconnect([0], [1], { for: 20 * ms }))]);
+    const by = heard({ nodes: 3 }, [at(15 * ms, cut([0], [1], { for: 20 * ms }))]);
     expect(by['0→1']).toEqual([10, 40, 50, 60]);
     expect(by['1→0']).toEqual([10, 40, 50, 60]);
     for (const pair of ['0→2', '2→0', '1→2', '2→1']) expect(by[pair]).toEqual(always);
   });
 
   it('cuts one direction alone', () => {
-    const by = heard({ nodes: 3 }, [at(15 * ms, disconnect([0], [1, 2], { one_way: true }))]);
+    const by = heard({ nodes: 3 }, [at(15 * ms, cut([0], [1, 2], { one_way: true }))]);
     expect(by).toMatchObject({ '0→1': [10], '0→2': [10], '1→0': always, '2→0': always, '1→2': always });
   });
 
   it('loses what is under way across the cut, and nothing else', () => {
-    const by = heard({ nodes: 3 }, [at(10.5 * ms, disconnect([0], [1], { one_way: true, for: 5 * ms }))]);
+    const by = heard({ nodes: 3 }, [at(10.5 * ms, cut([0], [1], { one_way: true, for: 5 * ms }))]);
     expect(by['0→1']).toEqual([20, 30, 40, 50, 60]);
     expect(by['1→0']).toEqual(always);
   });
 
   it('lasts as long as any of several says, and heal ends all of them', () => {
     const twice = [
-      at(15 * ms, disconnect([0], [1], { for: 10 * ms })),
-      at(15 * ms, disconnect([1], [0], { for: 30 * ms })),
-      at(15 * ms, disconnect([0], [1, 2], { for: 20 * ms })),
+      at(15 * ms, cut([0], [1], { for: 10 * ms })),
+      at(15 * ms, cut([1], [0], { for: 30 * ms })),
+      at(15 * ms, cut([0], [1, 2], { for: 20 * ms })),
     ];
     expect(heard({ nodes: 3 }, twice)).toMatchObject({ '0→1': [10, 50, 60], '0→2': [10, 40, 50, 60], '2→1': always });
     expect(heard({ nodes: 3 }, [...twice, at(25 * ms, { kind: 'heal' })])).toMatchObject({ '0→1': [10, 30, 40, 50, 60] });
@@ -80,15 +80,12 @@ describe('disconnect', () => {
         own += 1;
       },
     };
-    run({ nodes: 2 }, program, s, [at(0, disconnect([0, 1], [0, 1]))]);
+    run({ nodes: 2 }, program, s, [at(0, cut([0, 1], [0, 1]))]);
     expect(own).toBe(2);
   });
 
   it('comes on top of a partition', () => {
-    const actions = [
-      at(15 * ms, { kind: 'partition', sides: [[2]], for: 10 * ms }),
-      at(15 * ms, disconnect([0], [1], { for: 20 * ms })),
-    ] as const;
+    const actions = [at(15 * ms, { kind: 'partition', sides: [[2]], for: 10 * ms }), at(15 * ms, cut([0], [1], { for: 20 * ms }))] as const;
     expect(heard({ nodes: 3 }, [...actions])).toMatchObject({ '0→1': [10, 40, 50, 60], '0→2': [10, 30, 40, 50, 60] });
   });
 });
@@ -120,18 +117,18 @@ describe('routing around failures', () => {
   it('keeps to a link while it is there', () => expect(arrivals([])).toEqual({ 0: 15, 1: 15 }));
 
   it('goes around a link that is cut, and only in the direction that is', () => {
-    expect(arrivals([at(5 * ms, disconnect([0], [1]))])).toEqual({ 0: 12, 1: 12 });
-    expect(arrivals([at(5 * ms, disconnect([0], [1], { one_way: true }))])).toEqual({ 0: 15, 1: 12 });
+    expect(arrivals([at(5 * ms, cut([0], [1]))])).toEqual({ 0: 12, 1: 12 });
+    expect(arrivals([at(5 * ms, cut([0], [1], { one_way: true }))])).toEqual({ 0: 15, 1: 12 });
   });
 
   it('has nowhere to go when the way around is cut or down as well', () => {
-    expect(arrivals([at(5 * ms, disconnect([0], [1, 2], { one_way: true }))])).toEqual({ 0: 15 });
-    expect(arrivals([at(5 * ms, disconnect([0], [1])), at(5 * ms, { kind: 'crash', nodes: [2], for: null })])).toEqual({});
+    expect(arrivals([at(5 * ms, cut([0], [1, 2], { one_way: true }))])).toEqual({ 0: 15 });
+    expect(arrivals([at(5 * ms, cut([0], [1])), at(5 * ms, { kind: 'crash', nodes: [2], for: null })])).toEqual({});
     expect(arrivals([at(5 * ms, { kind: 'partition', sides: [[0]], for: null })])).toEqual({});
   });
 
   it('comes back to the link when the cut is over', () => {
-    expect(arrivals([at(2 * ms, disconnect([0], [1], { for: 3 * ms }))])).toEqual({ 0: 15, 1: 15 });
+    expect(arrivals([at(2 * ms, cut([0], [1], { for: 3 * ms }))])).toEqual({ 0: 15, 1: 15 });
   });
 
   it('goes around a link that churn has taken down', () => {
@@ -140,7 +137,7 @@ describe('routing around failures', () => {
   });
 
   it('knows no other way where all nodes are linked without being listed', () => {
-    expect(arrivals([at(5 * ms, disconnect([0], [1]))], { nodes: 3 })).toEqual({});
+    expect(arrivals([at(5 * ms, cut([0], [1]))], { nodes: 3 })).toEqual({});
   });
 });
 

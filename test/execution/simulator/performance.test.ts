@@ -207,7 +207,7 @@ test('`time_between` and `time_to_all` wait for every correct receiver', () => {
   expect(measure(spread(''))).toEqual([20e6, 130e6]);
   expect(measure(spread('at 0s crash(v[2], for: 1s)'))).toEqual([20e6, 2030e6]);
   expect(measure(spread('at 0s crash(v[2])'))).toEqual([10e6, 110e6]);
-  expect(measure(spread('at 0s omit(v[2])'))).toEqual([Infinity, Infinity]);
+  expect(measure(spread('at 0s omission(v[2])'))).toEqual([Infinity, Infinity]);
 });
 
 test('`measure_from` applies to services', () => {

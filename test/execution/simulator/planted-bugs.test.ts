@@ -21,7 +21,7 @@ system Bank {
   link replica -- replica with (latency: uniform(1ms, 20ms), loss: 1%, duplicate: 1%)
   link client -- replica with (latency: 2ms)
   timing partially_synchronous(delay: 50ms, gst: 0s)
-  faults Rough { crash 2 of replica with (recovers: true)  partition with (heals: 2s) }
+  faults Rough { crash 2 of replica with (recovers: true)  partition with (for: 2s) }
   run Raft on replica
   workload writers on client { call Submit(command: unique) to any(replica) with (rate: 20/s, timeout: 1s) }
   scenario Storm under Rough (duration: 20s, seeds: 15) { at 0s chaos(rate: 2/s, until: 15s) }

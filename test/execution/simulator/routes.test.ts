@@ -30,7 +30,7 @@ test.each(seedsOf(600))('each message arrives when its predicted route says: %i'
     system S { ${[...nodes, ...links].join('\n')}
       domain duct d = l${ducted}
       run P on n0 + n1 + n2 + n3
-      scenario X (duration: 5s) { at 0s outage(d)  at 0s heal()  at 0s disconnect(l${cut})  ${down.map(() => 'at 0s crash(n5)')} } }`);
+      scenario X (duration: 5s) { at 0s outage(d)  at 0s heal()  at 0s cut(l${cut})  ${down.map(() => 'at 0s crash(n5)')} } }`);
   const { network } = system;
   const { members } = system.deployments[0]!;
   const arrivals = new Map<string, number>();
@@ -63,18 +63,18 @@ const pair = 'link north = a -- b with (latency: 1ms)  link south = a -- b with 
 const backup = 'link a + b -- hub with (latency: 1ms, reroute: 2s)  link a + b -- spare with (latency: 2ms)';
 
 test.each([
-  [pair, 'at 5s disconnect(north)', 1],
-  [pair, 'at 5s disconnect(a, b, copy: 1)', 1],
-  [pair, 'at 5s disconnect(a, b)', 0.5],
-  [pair, 'at 5s disconnect(links(a, b), for: 1s)', 0.9],
-  [pair, 'at 5s disconnect(north + south)  at 6s heal()', 0.9],
+  [pair, 'at 5s cut(north)', 1],
+  [pair, 'at 5s cut(a, b, copy: 1)', 1],
+  [pair, 'at 5s cut(a, b)', 0.5],
+  [pair, 'at 5s cut(links(a, b), for: 1s)', 0.9],
+  [pair, 'at 5s cut(north + south)  at 6s heal()', 0.9],
   [pair, 'at 5s outage(bridge, for: 3s)  at 6s heal()', 0.7],
   [`${pair}  faults F { cut 1 of a + b }`, 'at 0s chaos(rate: 2/s)', 1],
   [backup, 'at 5s crash(hub)', 0.8],
-  [backup, 'at 5s disconnect(hub, b)', 0.8],
+  [backup, 'at 5s cut(hub, b)', 0.8],
   [backup, 'at 5s crash(hub, for: 1s)', 0.9],
-  [backup, 'at 5s omit(hub)', 0.5],
-  ['link a -- b with (bandwidth: 1Gbps, count: 2)  traffic a -> b with (rate: 2Gbps)', 'at 5s disconnect(a, b, copy: 0)', 0.75],
+  [backup, 'at 5s omission(hub)', 0.5],
+  ['link a -- b with (bandwidth: 1Gbps, count: 2)  traffic a -> b with (rate: 2Gbps)', 'at 5s cut(a, b, copy: 0)', 0.75],
 ])('success with `%s` and `%s`', (links, faults, share) => {
   expect(measure(links, faults)).toBeCloseTo(share, 1);
 });
@@ -87,31 +87,31 @@ test('traffic takes away bandwidth', () => {
 
 test('a parallel link has its own queue', () => {
   const links = 'link north = a -- b with (latency: 1ms, bandwidth: 10bps)  link south = a -- b with (latency: 2ms, bandwidth: 1Gbps)';
-  expect(measure(links, 'at 5s disconnect(north)')).toBeCloseTo(0.5, 1);
+  expect(measure(links, 'at 5s cut(north)')).toBeCloseTo(0.5, 1);
 });
 
 test.each([
-  ['disconnect(south, for: 1s)', 1],
-  ['disconnect(a, hub, copy: 1)', 1],
-  ['disconnect(a, b)', 2],
+  ['cut(south, for: 1s)', 1],
+  ['cut(a, hub, copy: 1)', 1],
+  ['cut(a, b)', 2],
 ])('`%s` is printed as a `cut`, and counts its links', (action, count) => {
   const system = systemOf(echo(`${pair}  link a -- hub with (count: 2)  faults F { cut 1 of nodes }`, `at 1s ${action}`));
   const { actions } = system.scenarios[0]!;
-  expect(actionText(actions[0]!, system)).toBe(action.replace('disconnect', 'cut'));
+  expect(actionText(actions[0]!, system)).toBe(action);
   expect(linksCutBy(system, actions[0]!.action)).toHaveLength(count);
   expect(isWithinCuts(system, system.faultModels[0]!, actions, actions[0]!)).toBe(count === 1);
 });
 
 test.each([
-  ['disconnect(north)', true],
+  ['cut(north)', true],
   ['outage(bridge)', false],
 ])('`stays_connected` after `%s`', (action, holds) => {
   expect(run(echo(`${pair}  link a -- hub + spare`, `at 1s ${action}`, 'stays_connected')).passed).toBe(holds);
 });
 
 test.each([
-  ['', 'lose(probability: 99%)', true],
-  ['', 'lose(n[0], n[1], probability: 100%, for: 1ms)', 'open'],
+  ['', 'loss(probability: 99%)', true],
+  ['', 'loss(n[0], n[1], probability: 100%, for: 1ms)', 'open'],
   ['with (loss: 100%)', 'crash(n[0])', 'open'],
   ['with (loss: 100%)', 'crash(n[1])', false],
 ])('as in the checks, links that lose every message give no pass: %s %s', (attributes, action, outcome) => {
@@ -126,7 +126,7 @@ test.each([
   ['worst_diameter({n[0], n[1]}) <= 1', 'open'],
   ['worst_diameter({n[0], n[1]}) < 1', false],
 ])('links that lose every message hide no failure: %s', (goal, outcome) => {
-  const faults = 'at 1s lose(n[0], n[1], probability: 100%)  at 2s crash(n[2])';
+  const faults = 'at 1s loss(n[0], n[1], probability: 100%)  at 2s crash(n[2])';
   const text = `system S { node n[4]  link line(n)  scenario R (duration: 3s, seeds: 1) { ${faults}  expect ${goal} } }`;
   const { passed, notChecked } = resultsOf(fileWith(text).systems[0]!)[0]!.verdicts.find(({ kind }) => kind === 'expectation')!;
   expect(notChecked ? 'open' : passed).toBe(outcome);

@@ -67,7 +67,7 @@ test('of many faults, the headline names the one that costs the majority', () =>
 
 test('a split names its cut and its nodes', () => {
   expect(
-    explain('system S { node n[5]  link line(n)  scenario R { at 1s disconnect(n[2], n[3])  expect connected_share >= 100% } }'),
+    explain('system S { node n[5]  link line(n)  scenario R { at 1s cut(n[2], n[3])  expect connected_share >= 100% } }'),
   ).toMatchObject({
     trigger: { faults: [{ kind: 'cut', names: ['n[2] -- n[3]'] }] },
     facts: [{ kind: 'split', sizes: [3, 2], names: ['n[3]', 'n[4]'] }],

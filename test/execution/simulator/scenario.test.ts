@@ -42,7 +42,7 @@ const gossip: Omit<ProgramOptions, 'members'> = {
 const normal = { latency: { kind: 'normal', mean: 3 * ms, sd: ms }, loss: 0.01, duplicate: 0.01 } as const;
 
 function nodeBudget(kind: 'crash' | 'byzantine' | 'omission' | 'timing', count: number, nodes: readonly number[], recovers = true): Budget {
-  return { kind, count, nodes, recovers, side: 'both', slowdown: 10, span, countSpan: span, countIsLiteral: true, targetsSpan: span };
+  return { kind, count, nodes, recovers, side: 'both', factor: 10, span, countSpan: span, countIsLiteral: true, targetsSpan: span };
 }
 
 function outageBudget(count: number, zones: readonly number[]): Budget {
@@ -138,7 +138,7 @@ describe('chaos', () => {
               nodeBudget('crash', crashes, all, recovers),
               nodeBudget('byzantine', byzantine, all),
               nodeBudget('timing', 1, all),
-              { kind: 'partition', heals: 100 * ms, span },
+              { kind: 'partition', for: 100 * ms, span },
               outageBudget(1, [0, 1]),
             ],
           });

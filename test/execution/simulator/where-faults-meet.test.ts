@@ -126,7 +126,7 @@ describe("a client's call", () => {
   const calls = 'at 10ms call Add() from c to a  at 100ms call Add() from c to a  expect count(Added) == 2';
 
   it.each([
-    ['on a detour over a link that duplicates', 'link relay -- a with (latency: 1ms, duplicate: 100%)', 'at 0s disconnect(c, a)'],
+    ['on a detour over a link that duplicates', 'link relay -- a with (latency: 1ms, duplicate: 100%)', 'at 0s cut(c, a)'],
     ['while links duplicate all', 'link relay -- a with (latency: 1ms)', 'duplicate(100%)'],
     ['that is held', 'link relay -- a with (latency: 1ms)', 'duplicate(100%)  at 5ms hold(c, a, for: 20ms)'],
   ])('takes effect once %s', (_, link, fault) => {

@@ -18,7 +18,7 @@ system Bank {
   faults Production {
     crash 2 of replica
     outage 1 of [eu1, eu2, us]
-    partition with (heals: 30s)
+    partition with (for: 30s)
   }
 
   run Raft(heartbeat: 50ms) on replica
@@ -274,7 +274,7 @@ system Mesh {
   }
   faults Chaos {
     crash 2 of backend with (recovers: true)
-    timing 1 of backend with (slowdown: 20)
+    slow 1 of backend with (factor: 20)
   }
   scenario RetryStorm under Chaos (duration: 60s, seeds: 50) {
     vary users in [10, 100, 1000]

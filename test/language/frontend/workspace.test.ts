@@ -164,7 +164,7 @@ describe('a workspace', () => {
 
   it('checks half-written text without a crash', () => {
     const full =
-      'import Echo from "dsys/test/echo"\nconst k = 2\nsystem S {\n  zone z\n  node a[k] in [z]\n  link ring(a) with (latency: 2ms)\n  faults F { crash 1 of a with (recovers: true) }\n  run Echo on a\n  workload w on a { call Go(unique) to any(a) with (rate: 5/s) }\n  scenario X under F (duration: 1s) {\n    vary k in [1]\n    at 1s lose(a, a, 10%)\n    expect p99(latency(Go)) < 5ms\n    expect linearizable(Spec)\n  }\n}\n';
+      'import Echo from "dsys/test/echo"\nconst k = 2\nsystem S {\n  zone z\n  node a[k] in [z]\n  link ring(a) with (latency: 2ms)\n  faults F { crash 1 of a with (recovers: true) }\n  run Echo on a\n  workload w on a { call Go(unique) to any(a) with (rate: 5/s) }\n  scenario X under F (duration: 1s) {\n    vary k in [1]\n    at 1s loss(a, a, 10%)\n    expect p99(latency(Go)) < 5ms\n    expect linearizable(Spec)\n  }\n}\n';
     const made = workspace();
     for (let end = 0; end <= full.length; end++) {
       made.setText('file:///main.dsys', full.slice(0, end));

@@ -215,7 +215,7 @@ describe('faults', () => {
     expect(system(code).faultModels[0]?.budgets).toMatchObject([
       { kind: 'crash', count: 1, nodes: [0, 1, 2, 3], recovers: true, side: 'both', countIsLiteral: true, countSpan: count.span },
       { kind: 'outage', count: 1, zones: [0, 1], recovers: false },
-      { kind: 'partition', heals: 5 },
+      { kind: 'partition', for: 5 },
       { kind: 'loss', probability: 0.1, nodes: null },
     ]);
   });

@@ -3,7 +3,7 @@ const inventor = `adversary Inventor for Gossip {
   on m: Tell { for r in m.rumours { send Tell({Rumour(self, r.number + 1000)}) to peers } }
 }`;
 
-const lostDisk = 'faults NewDisk { crash 1 of replica with (recovers: true, loses: all)  partition with (heals: 6s) }';
+const lostDisk = 'faults NewDisk { crash 1 of replica with (recovers: true, loses: all)  partition with (for: 6s) }';
 
 /**
  * Deployments of each protocol of the library, by the file's name: at both sides of its bounds, so that a bound that is

@@ -147,7 +147,7 @@ test.each([
 ])('the picture of a finding shows that %s is %i times slower', (part, factor, goal, status) => {
   const { view } = viewOf(`system S {
     node web[2] (cpu: 5ms, ${factor > 4 ? 'workers: 8' : 'capacity: 2000/s'})  node db (cpu: 2ms)  external Pay (latency: 20ms)
-    faults Slow { timing 1 of ${part} with (slowdown: ${factor}) }
+    faults Slow { slow 1 of ${part} with (factor: ${factor}) }
     workload w { call Shop with (rate: 100/s, timeout: 1s) }
     service Shop { needs serving(web), serving(db), Pay  ${goal} }
   }`);

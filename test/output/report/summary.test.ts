@@ -215,7 +215,7 @@ describe('what a check says that it covers', () => {
   });
 
   it('does not contradict a warning that something stops', () => {
-    expect(summary(bank('faults F { partition with (heals: 24h) }  run Vote on db[0] + db[1]'))).toMatch(
+    expect(summary(bank('faults F { partition with (for: 24h) }  run Vote on db[0] + db[1]'))).toMatch(
       /^✓ `Bank` meets its requirements, but has 1 warning/,
     );
     expect(summary(bank('faults F { crash 1 of db }  run Vote on db  quorum Each = atleast(3, db)'))).toMatch(
@@ -421,9 +421,9 @@ describe('what the fault models leave out', () => {
   });
 
   it('assumes that a slowdown only delays messages, unless the nodes have a `cpu`', () => {
-    const slow = 'timing 1 of db with (slowdown: 400)';
+    const slow = 'slow 1 of db with (factor: 400)';
     expect(summaryWith(slow)).toContain('a slowdown of `db` only delays messages');
     expect(summaryWith(slow, '(cpu: 1ms)')).not.toContain('only delays messages');
-    expect(summaryWith('timing 1 of db with (pause: 1s, slowdown: 1)')).not.toContain('only delays messages');
+    expect(summaryWith('pause 1 of db with (for: 1s)')).not.toContain('only delays messages');
   });
 });

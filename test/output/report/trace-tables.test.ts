@@ -60,7 +60,7 @@ test('a file has sides, links and routes as data', () => {
       link a -- b with (latency: 1ms)
       link b -- c with (latency: 2ms)
       run P on {a, c}
-      scenario R (duration: 3s) { at 1s partition(a, {b, c})  at 2s disconnect(b, c) }
+      scenario R (duration: 3s) { at 1s partition(a, {b, c})  at 2s cut(b, c) }
     }`).save();
   expect(readRecords(file, 'faults')).toMatchObject([{ sides: [['a'], ['b', 'c']] }, { from: ['b'], to: ['c'], isOneWay: false }]);
   expect(readRecords(file, 'hops').filter((hop) => hop[4] === 0)).toEqual([

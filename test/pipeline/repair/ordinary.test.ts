@@ -235,7 +235,7 @@ describe('independent parts', () => {
 test('workers that wait for a slow third party get as many nodes as the run needs', () => {
   const repair = repaired(`system S { node web[7] (cpu: 5ms, workers: 8)
     external Pay (latency: 100ms)
-    faults Slow { timing 1 of Pay with (slowdown: 30) }
+    faults Slow { slow 1 of Pay with (factor: 30) }
     workload u { call Home with (rate: 100/s, timeout: 1s) call Buy with (rate: 20/s, timeout: 10s) }
     service Home { needs serving(web) } service Buy { needs serving(web), Pay } }`);
   expect(repair.replays).toMatchObject([{ outcome: 'no-harm' }, { outcome: 'no-harm' }]);

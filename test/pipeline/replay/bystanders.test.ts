@@ -8,7 +8,7 @@ function replayFor(name: string, text: string) {
 
 test('a node that rejects most requests is out for its other users', () => {
   const text = `system S {
-    node web (capacity: 100/s, queue: 500ms)  faults F { timing 1 of web with (slowdown: 4) }
+    node web (capacity: 100/s, queue: 500ms)  faults F { slow 1 of web with (factor: 4) }
     workload w { call Shop with (rate: 80/s, timeout: 1s) }
     service Shop { needs serving(web) }  service Search { needs web  survives F with (rto: 20s) }
   }`;
@@ -20,7 +20,7 @@ test('the side of a partition without a deployment waits for its switch', () => 
     quorum Any = atleast(1, members)  requires liveness available(Any)  pauses never  operation Put(key: Int)  on op: Put { reply }
   }
   system S {
-    node web  node spare  run Echo as it on web  faults F { partition with (heals: 8s) }
+    node web  node spare  run Echo as it on web  faults F { partition with (for: 8s) }
     service Shop { needs failover(it, spare, after: 40s)  survives F with (rto: 5s) }
   }`;
   expect(replayFor('Shop', text)).toBe('harm');

@@ -120,7 +120,7 @@ test.each(['cut 1 of pg', 'cut 1 of nodes', 'cut 1 of pg  crash 1 of web'])(
 
 test.each([
   ['crash 0 of web', 'the fault model allows no fault that a run can inject'],
-  ['timing 1 of web with (skew: 1s, slowdown: 1)', 'no fault had an effect'],
+  ['skew 1 of web with (offset: 1s)', 'no fault had an effect'],
 ])('the worst case of `%s` is not checked', (budgets, reason) => {
   const { system, run } = replaysOf(ledger(budgets));
   expect(worstCases(system).map((replay) => run(replay, true))).toMatchObject([

@@ -193,21 +193,24 @@ test.each([
 
 test('a requirement about freezes is replayed with a freeze, and with no fault that the model forbids', () => {
   const { checked } = replaysOf(`import Postgres from "dsys/products"
-    system S { node pg[2]  node etcd[3]  faults Freeze { timing 1 of pg with (pause: 20s) }
+    system S { node pg[2]  node etcd[3]  faults Freeze { pause 1 of pg with (for: 20s) }
       run Postgres(synchronous_mode: true) on postgres: pg, etcd: etcd }`);
   const { replay } = checked.findings.find(({ code }) => code === 'DS3001')!;
   expect(replay?.faults).toMatchObject([{ kind: 'pause', nodes: ['pg[0]'], lasts: 20e9 }, { kind: 'slow' }]);
 });
 
-test.each(['omit(db)  at 5s pause(db, for: 1s)', 'pause(db, for: 1s)  at 5s omit(db)'])('the longer fault counts: %s', (actions) => {
-  const [result] = resultsIn(`system S { zone us  node db
+test.each(['omission(db)  at 5s pause(db, for: 1s)', 'pause(db, for: 1s)  at 5s omission(db)'])(
+  'the longer fault counts: %s',
+  (actions) => {
+    const [result] = resultsIn(`system S { zone us  node db
     backup copy of db in us (every: 1s, restore: 3s)
     service Search { needs db }
     scenario Both (duration: 60s, seeds: 1) { at 5s ${actions}  expect downtime(Search) <= 4s } }`);
-  expect(valuesOf(result!)).toEqual([3]);
-});
+    expect(valuesOf(result!)).toEqual([3]);
+  },
+);
 
-describe.each(['crash(hub, for: 7s)', 'omit(hub, for: 7s)', 'byzantine(hub, silent, for: 7s)'])('after %s', (action) => {
+describe.each(['crash(hub, for: 7s)', 'omission(hub, for: 7s)', 'byzantine(hub, silent, for: 7s)'])('after %s', (action) => {
   test.each([
     ['needs are cut off', '', 7],
     ['needs take another path', 'link web -- spare  link spare -- db', 0],
@@ -225,7 +228,7 @@ test('an omitting relay drops the messages of a protocol', () => {
     system S { node db[3]  node hub  link db -- hub
       run Raft as store on db
       service Shop { needs store }
-      scenario Relay (duration: 10s, seeds: 1) { at 5s omit(hub)  expect downtime(Shop) <= 1s } }`);
+      scenario Relay (duration: 10s, seeds: 1) { at 5s omission(hub)  expect downtime(Shop) <= 1s } }`);
   expect(valuesOf(result!)).toHaveLength(1);
   expect(result!.passed).toBe(false);
 });
@@ -241,7 +244,7 @@ test.each(['byzantine', 'omission'])('operators follow the goals of every fault 
   expect(run(replay).outcome).toBe('harm');
 });
 
-test.each(['omit(db)', 'byzantine(db, silent)'])('operators don’t wait for a repair that leaves %s', (action) => {
+test.each(['omission(db)', 'byzantine(db, silent)'])('operators don’t wait for a repair that leaves %s', (action) => {
   const [result] = resultsIn(`system S { zone eu, us  node db in eu  node replica in us
     standby replica of db (lag: 0s, failover: 5s)
     service Search { needs db }

@@ -41,7 +41,7 @@ const shortLease = (run: string): string => `protocol Lease(lease: Duration = 15
 }
 system S {
   node member[3]
-  faults F { timing 1 of member with (pause: 25s) }
+  faults F { pause 1 of member with (for: 25s) }
   run ${run} on member
 }`;
 
@@ -237,7 +237,7 @@ system S {
 }
 system S {
   node member[3]
-  faults F { timing 1 of member with (pause: 10s) }
+  faults F { pause 1 of member with (for: 10s) }
   run Lease on member
 }`,
     offers: ['Set `margin` to 0.7', 'Set `lease` to 45s, at the cost of a slower reaction to failures'],
@@ -442,7 +442,7 @@ system S {
 
 system S {
   node member[3]
-  faults F { timing 1 of member with (pause: 2s) }
+  faults F { pause 1 of member with (for: 2s) }
   run Lease on member
 }`);
     expect(offered).toEqual(['Set `margin` to 0.15', 'Set `lease` to 30s, at the cost of a slower reaction to failures']);

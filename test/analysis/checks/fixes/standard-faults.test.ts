@@ -46,7 +46,7 @@ describe.runIf(isSoak)('no changed setting brings a new kind of harm under the s
   const standard = `faults Crash { crash 1 of nodes }
     faults Disk { crash 1 of nodes with (loses: all, recovers: true) }
     faults Split { partition }
-    faults Freeze { timing 1 of nodes with (pause: 10min) }`;
+    faults Freeze { pause 1 of nodes with (for: 10min) }`;
   /** The outcomes of the errors, for each standard fault on its own. Only one crash must not stop the system. */
   const harms = (text: string) =>
     standard.split('\n').flatMap((model, index) =>
@@ -60,7 +60,7 @@ describe.runIf(isSoak)('no changed setting brings a new kind of harm under the s
     const broken = [
       [product.example.replace(/(node \w+)\[\d+\]/, '$1[2]'), 'crash 1 of nodes'],
       [defaults, 'crash 1 of nodes with (loses: all, recovers: true)'],
-      [defaults, 'partition with (heals: 1min)'],
+      [defaults, 'partition with (for: 1min)'],
     ] as const;
     for (const [example, faults] of broken) {
       const text = exampleFile({ ...product, example }, [`faults F { ${faults} }`]);

@@ -12,7 +12,7 @@ system Store {
   node replica[5]
   node east
   node west
-  faults Cut { partition with (heals: 30s) }
+  faults Cut { partition with (for: 30s) }
   run Register on replica
   ${workloads}
   scenario Split under Cut (duration: 60s, seeds: 1) {

@@ -26,7 +26,7 @@ const budgets = [
   'crash 2 of {s0, s2}',
   'crash 1 of pool with (recovers: true, loses: unsynced)',
   'byzantine 1 of {s1, s2}',
-  'timing 1 of {s0} with (slowdown: 100)',
+  'slow 1 of {s0} with (factor: 100)',
   'partition',
 ];
 const links = ['', '', 'link pool -- boss', 'link nodes -- nodes', 'channel a -- b with (latency: 40ms)'];

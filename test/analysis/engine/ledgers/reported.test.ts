@@ -44,7 +44,7 @@ test('a leader without its needs stops the chain, whatever the goal', () => {
   expect(harms(text.replace('needs conductor', '$& survives OneDown with (rto: 1h)'))).toEqual(['Blocks stops']);
   expect(harms(text.replace(/service.*/, ''))).toEqual(['conductor stops']);
   expect(harms(text.replace('leader needs', 'needs'))).toEqual([]);
-  expect(check(text.replace(/crash 1.*\)/, 'partition with (heals: 1s)')).checked.services[0]?.holds).toBe('undecided');
+  expect(check(text.replace(/crash 1.*\)/, 'partition with (for: 1s)')).checked.services[0]?.holds).toBe('undecided');
 });
 
 test('a plan must not restart what a leader needs', () => {

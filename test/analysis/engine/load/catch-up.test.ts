@@ -95,7 +95,7 @@ test('retries keep the cache of an alternative empty', () => {
 
 test('a storm may also jam other nodes than its bottleneck', () => {
   const { checked } = replaysOf(
-    systemOf(`node web (capacity: 150/s)  node db (capacity: 100/s)  faults F { timing 1 of db with (pause: 10s) }
+    systemOf(`node web (capacity: 150/s)  node db (capacity: 100/s)  faults F { pause 1 of db with (for: 10s) }
       workload w { call Shop with (rate: 80/s, timeout: 1s, retries: 3) }
       service Shop { needs serving(web), serving(db) }  service Status { needs serving(web)  survives F with (rto: 1min) }
       scenario X (duration: 2min, seeds: 1) { at 5s pause(db, for: 10s)  expect downtime(Status) <= 1min }`),
@@ -107,7 +107,7 @@ test('a storm may also jam other nodes than its bottleneck', () => {
 test('a cache drains although the standby of its nodes is overloaded', () => {
   const load = loadOf(
     systemOf(`node db[2] (capacity: 1000/s)  node copy[2] (capacity: 100/s)  node web (capacity: 1000/s)
-      standby copy of db (lag: 1s, failover: 5s)  faults F { crash 1 of db  timing 1 of copy with (slowdown: 10) }
+      standby copy of db (lag: 1s, failover: 5s)  faults F { crash 1 of db  slow 1 of copy with (factor: 10) }
       workload w { call Shop with (rate: 80/s, timeout: 1s) }
       service Shop { needs serving(web, behind: db, hits: 50%), serving(db), db  survives F with (rto: 1min, rpo: 1min) }`),
   );

@@ -110,7 +110,7 @@ describe('an overload', () => {
     [100, [['DS3904', 'harm']]],
   ])('at %i/s misses a goal only if a run would count the waits', (rate, replays) => {
     const { checked, replays: run } = load(`node web (capacity: 150/s)  node db
-      faults Split { partition with (heals: 5s) }
+      faults Split { partition with (for: 5s) }
       workload a { call Feed with (rate: ${rate}/s) }
       service Feed { needs serving(web), db  requires downtime <= 5s }`);
     expect(run().filter(([code]) => code === 'DS3904')).toEqual(replays);

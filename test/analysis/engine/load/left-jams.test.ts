@@ -3,7 +3,7 @@ import { replaysOf } from '../../../support/replays.ts';
 import { loadOf, systemOf } from './support.ts';
 
 const writeSystem = (options: string, ownRate: number) =>
-  systemOf(`node db (capacity: 100/s)  node spare (capacity: 1000/s)  faults F { timing 1 of db }
+  systemOf(`node db (capacity: 100/s)  node spare (capacity: 1000/s)  faults F { slow 1 of db }
     service Shop { needs failover(serving(db), serving(spare), after: 7s)  survives F with (rto: 1min) }
     service Ledger { needs serving(db)  survives F with (rto: 2s) }
     workload w { call Shop with (rate: 30/s${options})  ${ownRate > 0 ? `call Ledger with (rate: ${ownRate}/s${options})` : ''} }`);
@@ -42,7 +42,7 @@ test('calls that have gone elsewhere miss no goal', () => {
 
 test('a standby that is only jammed is not too small', () => {
   const text = systemOf(`node db  node copy (capacity: 100/s)  standby copy of db (lag: 1s, failover: 10s)
-    faults F { crash 1 of db  timing 1 of copy with (slowdown: 10) }  workload w { call Report with (rate: 60/s, timeout: 1s) }
+    faults F { crash 1 of db  slow 1 of copy with (factor: 10) }  workload w { call Report with (rate: 60/s, timeout: 1s) }
     service Report { needs serving(copy) }  service Ledger { needs db  survives F with (rto: 1min, rpo: 1min) }`);
   expect(loadOf(text).messages.find((message) => message.startsWith('`Ledger`'))).toContain('answers too late');
 });

@@ -138,11 +138,11 @@ test.each([
 });
 
 test.each([
-  ['timing 1 of api with (slowdown: 10)', false],
-  ['timing 1 of api with (slowdown: 1.2)', true],
-  ['timing 1 of api with (skew: 1s)', 'undecided'],
+  ['slow 1 of api with (factor: 10)', false],
+  ['slow 1 of api with (factor: 1.2)', true],
+  ['skew 1 of api with (offset: 1s)', 'undecided'],
   ['loss 30%', 'undecided'],
-  ['timing 1 of other with (slowdown: 10)', true],
+  ['slow 1 of other with (factor: 10)', true],
 ])('under `%s`, a goal for latency is %s', (budget, answer) => {
   const { checked } = loadOf(
     systemOf(`node api[3] (capacity: 100/s, cpu: exponential(10ms))  node other  faults F { ${budget} }

@@ -61,7 +61,7 @@ describe('against real servers', () => {
   });
 });
 
-const portal = (need: string, fault = 'timing 1 of Rates with (slowdown: 10, heals: 40s)', latency = '50ms') =>
+const portal = (need: string, fault = 'slow 1 of Rates with (factor: 10, for: 40s)', latency = '50ms') =>
   systemOf(`node web[2] (workers: 4, cpu: exponential(20ms))
     external Rates (latency: exponential(${latency}), mttr: 2min)
     ${fault && `faults Bad { ${fault} }`}
@@ -128,7 +128,7 @@ test.each(['requires downtime <= 10s', 'survives Bad with (rto: 10s)'])('a slowd
 test.each([
   ['has no `cpu`', portal('needs Rates').replace(', cpu: exponential(20ms)', '')],
   ['has no `latency`', portal('needs Rates').replace('latency: exponential(50ms),', '')],
-  ['has no `pause`', portal('needs Rates', 'timing 1 of Rates with (pause: 1s)')],
+  ['has no `pause`', portal('needs Rates', 'pause 1 of Rates with (for: 1s)')],
   ['only applies to nodes', portal('needs serving(Rates, cpu: 1s)')],
   ['no choice of nodes', portal('needs serving(web, choices: 2, key: uniform_key(9))')],
   ['is written with `>=`', portal('requires success <= 99%')],
@@ -145,13 +145,13 @@ test.each(['chaos(rate: 1/s)', 'at 5s slow(Rates, for: 40s)'])('`%s` slows an ex
 });
 
 test('a slowdown that may heal before the queue is full is left to a run', () => {
-  expect(summarize(portal('needs Rates', 'timing 1 of Rates with (slowdown: 10, heals: 3s)'), 'Home').holds).toBe('undecided');
+  expect(summarize(portal('needs Rates', 'slow 1 of Rates with (factor: 10, for: 3s)'), 'Home').holds).toBe('undecided');
 });
 
 describe('workers that wait for longer than the timeout of others', () => {
   const shop = (nodes: number, heals = '') =>
     systemOf(`node web[${nodes}] (cpu: 5ms, workers: 8)  external Pay (latency: 100ms)
-      faults Slow { timing 1 of Pay with (slowdown: 30${heals}) }
+      faults Slow { slow 1 of Pay with (factor: 30${heals}) }
       workload u { call Home with (rate: 20/s, timeout: 1s)  call Buy with (rate: 4/s, timeout: 10s) }
       service Home { needs serving(web) }  service Buy { needs serving(web), Pay }`);
 
@@ -166,19 +166,19 @@ describe('workers that wait for longer than the timeout of others', () => {
   });
 
   test('meet an `rto` that outlasts the slowdown', () => {
-    expect(summarize(withGoal(shop(2, ', heals: 20s'), 'Home', 'survives Slow with (rto: 1min)'), 'Home').holds).toBe(true);
+    expect(summarize(withGoal(shop(2, ', for: 20s'), 'Home', 'survives Slow with (rto: 1min)'), 'Home').holds).toBe(true);
   });
 });
 
 test('a replay looks for a hash that gives the hottest key to the slow shard', () => {
-  const text = systemOf(`node db[3] (capacity: 150/s)  faults F { timing 1 of db with (slowdown: 2) }
+  const text = systemOf(`node db[3] (capacity: 150/s)  faults F { slow 1 of db with (factor: 2) }
     workload w { call Shop with (rate: 100/s) }  service Shop { needs serving(db, key: zipf(10, 1))  requires utilization <= 60% }`);
   expect(loadOf(text).replays()).toEqual([['DS3907', 'harm']]);
 });
 
 test('the requests that wait when a slowdown heals keep a storm alive', () => {
   const load = loadOf(
-    systemOf(`node db (capacity: 100/s)  faults F { timing 1 of db with (slowdown: 20, heals: 10s) }
+    systemOf(`node db (capacity: 100/s)  faults F { slow 1 of db with (factor: 20, for: 10s) }
     workload w { call Shop with (rate: 40/s, timeout: 1s, retries: 3) }  service Shop { needs serving(db)  survives F with (rto: 1min) }`),
   );
   expect(load.downtime('Shop')).toBe(Infinity);

@@ -150,7 +150,7 @@ test('no standby takes over for a service that has no `survives` line, and so ga
 
 test.each(['web', 'grace(web, for: 1s)'])('a partition that heals is a warning for a service that needs %s', (need) => {
   const { findings } = check(
-    systemOf(`node web  node db  faults Split { partition with (heals: 70s) }  service Shop { needs db, ${need} }`),
+    systemOf(`node web  node db  faults Split { partition with (for: 70s) }  service Shop { needs db, ${need} }`),
   ).report;
   expect(findings.filter(({ service }) => service === 'Shop')).toMatchObject([{ code: 'DS3902', severity: 'warning' }]);
 });

@@ -317,7 +317,7 @@ describe('a restart that waits', () => {
 describe.each(['requires downtime <= 1min', 'survives Split with (rto: 1min)'])('with too many splits to play, `%s`', (goal) => {
   const holdsWith = (count: number, after: string) =>
     check(`system S { zone a, b, c, d, e  node x[5] in [a, b, c, d, e]  node y[5] in [a, b, c, d, e]
-      faults Split { partition with (heals: 1h) }
+      faults Split { partition with (for: 1h) }
       service A { needs atleast(${count}, x) }  service B { needs atleast(${count}, y) }
       service App { needs failover(A, B, after: ${after})  ${goal} } }`).checked.services[2]?.holds;
 

@@ -70,11 +70,11 @@ describe('what a deployment costs and carries', () => {
 
   it('tells what a slow member would have to do', () => {
     const text = store('', 'workload w on client { call Write(v: unique) to any(replica) with (rate: 30/s) }');
-    const found = section(text.replace('crash 2 of replica', 'timing 1 of replica with (slowdown: 8)'));
+    const found = section(text.replace('crash 2 of replica', 'slow 1 of replica with (factor: 8)'));
     expect(found?.rows.at(-1)).toMatchObject({
       label: 'if `replica[0]` is 8× slower',
       value: 'its load is 163% of its capacity',
-      data: { node: 'replica[0]', slowdown: 8 },
+      data: { node: 'replica[0]', factor: 8 },
     });
   });
 

@@ -45,7 +45,7 @@ it.each([
   ['pauses "x" when one of members fails with (mean: 1s, p99: 2810ms)', '', '. Failover takes up to 2.9s (99th percentile)'],
   [
     'pauses "x" when one of members fails with (mean: 1s, p99: 2s)',
-    'faults G { partition with (heals: 1h) }',
+    'faults G { partition with (for: 1h) }',
     '. Failover after a crash takes up to 2s (99th percentile)',
   ],
   ['pauses never', '', '. There is no failover pause'],

@@ -126,7 +126,7 @@ describe('the overview of a system', () => {
 
   test('counts a short partition as a pause, and a long one as a stop', () => {
     const cellUnder = (heals: string) =>
-      overviewOf(raft(`node r[4]  faults F { partition with (heals: ${heals}) }  run Raft on r`)).rows[0]?.cells[0];
+      overviewOf(raft(`node r[4]  faults F { partition with (for: ${heals}) }  run Raft on r`)).rows[0]?.cells[0];
     expect(cellUnder('20s')).toMatchObject({ status: 'pauses', pause: 20e9 });
     expect(cellUnder('1h')).toMatchObject({ status: 'stops', failure: { sides: [expect.any(Array), expect.any(Array)] } });
   });

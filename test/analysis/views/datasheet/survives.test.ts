@@ -105,10 +105,10 @@ describe('what a deployment survives', () => {
     const value = (members: number, heals: string, label: RegExp) =>
       survives(raft(`node replica[${members}] faults Cut { partition${heals} }`))?.rows.find((row) => label.test(row.label))?.value;
     expect(value(4, '', /^can stop with/)).toBe('faults within the fault model: the network splits for good');
-    expect(value(4, ' with (heals: 10s)', /available/)).toBe(
+    expect(value(4, ' with (for: 10s)', /available/)).toBe(
       'holds: a quorum is left after any allowed faults, except during some partitions (up to 10s)',
     );
-    expect(value(5, ' with (heals: 10s)', /available/)).toBe('holds: a quorum is left after any allowed faults');
+    expect(value(5, ' with (for: 10s)', /available/)).toBe('holds: a quorum is left after any allowed faults');
   });
 
   test('all zones of a level may be lost where members outside of them are enough', () => {

@@ -38,7 +38,7 @@ test.each(['leader needs', 'needs'])('a zone that holds the `%s` lowers the marg
 });
 
 test('a leader that may be stuck gets no tick', () => {
-  const { survives, lines } = hintOf(rollup.replace('crash 1 of nodes with (recovers: true)', 'partition with (heals: 5s)'), 'conductor');
+  const { survives, lines } = hintOf(rollup.replace('crash 1 of nodes with (recovers: true)', 'partition with (for: 5s)'), 'conductor');
   expect(survives).toBe('undecided');
   expect(lines).toMatch(/^\[unknown: the leader of `conductor` may stay in office/);
 });

@@ -52,7 +52,7 @@ test('a full mesh has no figures about splits', () => {
 
 test('proof of work has no coalitions, and splits its brain between halves', () => {
   const { overview } = analyze(`import ProofOfWork from "dsys/ledger/proof_of_work"
-    system S { node miner[9]  timing partially_synchronous(delay: 12s, gst: 0s)  faults Firewall { partition with (heals: 2h) }
+    system S { node miner[9]  timing partially_synchronous(delay: 12s, gst: 0s)  faults Firewall { partition with (for: 2h) }
       run ProofOfWork(confirmations: 3) on miner }`);
   expect(overview.coalitions).toBeUndefined();
   expect(overview.rows[0]?.cells[0]?.failure.sides.map(({ length }) => length)).toEqual([4, 5]);

@@ -93,7 +93,7 @@ describe.runIf(hasBrowser)('the picture of members', () => {
       system Miners {
         node pool[4] (weight: [40, 30, 20, 10])
         timing partially_synchronous(delay: 12s, gst: 0s)
-        faults Firewall { partition with (heals: 3h) }
+        faults Firewall { partition with (for: 3h) }
         run ProofOfWork(confirmations: 2) on pool
         scenario Split (duration: 4h, seeds: 1) { at 30min partition({pool[0], pool[3]}, {pool[1], pool[2]}, for: 3h) }
       }`,

@@ -43,7 +43,7 @@ describe.runIf(hasBrowser)('the panel', () => {
 
   test.each([
     ['before its fault', 'at 1s crash(r[1])', '80%'],
-    ['in its second fault', 'at 1s disconnect(r[2], r[3], for: 1s)  at 3s disconnect(r[0], r[1], for: 1s)', '160%'],
+    ['in its second fault', 'at 1s cut(r[2], r[3], for: 1s)  at 3s cut(r[0], r[1], for: 1s)', '160%'],
   ])('opens a run when its links are busiest: %s', async (name, faults, share) => {
     await panel.client.change(
       uri,

@@ -91,7 +91,7 @@ describe.runIf(hasBrowser)('the stage', () => {
   test('a cut link that splits the network has the votes of both sides', async () => {
     const text = split
       .replace('link mesh(v)', 'link v[0] -- v[1]  link v[1] -- v[2]  link mesh(v[2..4])')
-      .replace(/partition\(.*/, 'disconnect(v[1], v[2])');
+      .replace(/partition\(.*/, 'cut(v[1], v[2])');
     await play('bridge', text.replaceAll('Raft', 'Pbft').replace('/raft', '/pbft'));
     expect(await page.locator('.stage-node.stranded').count()).toBe(2);
     await pick('Members');

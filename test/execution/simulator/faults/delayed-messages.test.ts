@@ -17,7 +17,7 @@ const counting = (delays: boolean, shape: string, rest: string, size = 4) =>
 system S {
   node v[${size}] (forwards: true)
   ${shape} with (latency: uniform(1ms, 30ms), fifo: true)
-  faults Split { partition with (heals: 5s, delays: ${delays}) }
+  faults Split { partition with (for: 5s, delays: ${delays}) }
   run Count on v
   ${rest}
 }`);
@@ -36,10 +36,10 @@ test.each([full, 'link line(v)'])('with `%s`, every message arrives once and in 
   }
 });
 
-test('nothing crosses before the end, and `disconnect` still loses messages', () => {
+test('nothing crosses before the end, and `cut` still loses messages', () => {
   const deliveredWith = (action: string) => runScenarioOf(counting(true, full, during(`at 0s ${action}`)).system).delivered;
   expect(deliveredWith('isolate(v[0], for: 3s)')).toBe(all / 2);
-  expect(deliveredWith('disconnect(v[0], v[1..3], for: 1.5s)')).toBe(all / 2);
+  expect(deliveredWith('cut(v[0], v[1..3], for: 1.5s)')).toBe(all / 2);
 });
 
 test('an exploration skips no message either, or is refused', () => {

@@ -167,7 +167,7 @@ system Search {
   link n -- n with (latency: 2ms, loss: 5%, duplicate: 5%)
   link client -- n
   timing partially_synchronous(delay: 20ms, gst: 1s)
-  faults Some { crash 1 of n with (recovers: true)  partition with (heals: 500ms) }
+  faults Some { crash 1 of n with (recovers: true)  partition with (for: 500ms) }
   run Store on n
   workload Puts on client { call Put(number: 3) to n with (rate: 100/s, timeout: 50ms, retries: 2) }
   scenario S under Some (duration: 3s) { chaos(rate: 3/s)  at 1s crash(n[0], for: 500ms) }

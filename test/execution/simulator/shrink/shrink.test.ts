@@ -84,7 +84,7 @@ system S {
   link client -- replica with (latency: uniform(1ms, 3ms))
   faults F {
     crash 2 of replica with (recovers: true)
-    partition with (heals: 1s)
+    partition with (for: 1s)
   }
   run Copies on replica
   workload w on client { call Write(value: unique) to any(replica) with (rate: 10/s, timeout: 100ms, retries: 2) }
@@ -331,7 +331,7 @@ system S {
   node server[2]
   node client[2]
   timing synchronous(delay: 5ms)
-  faults Cut { partition with (heals: 1s) }
+  faults Cut { partition with (for: 1s) }
   run Copies on server
   workload adds on client { call Add(v: unique) to any(server) with (rate: 10/s, limit: 4) }
   workload left on client[0] { call All() to server[0] with (rate: 3/s) }
@@ -471,7 +471,7 @@ system Shop {
 
 test('requests to services count against the budget', () => {
   const text = `system S { node web[2] (capacity: 100/s)  service Home { needs serving(web) }
-    faults F { timing 1 of web with (slowdown: 30) }
+    faults F { slow 1 of web with (factor: 30) }
     workload users { call Home with (rate: 150/s, timeout: 1s) }
     scenario X under F (duration: 10s, seeds: 1) { at 0s slow(web[0], factor: 30)  expect downtime(Home) <= 1s } }`;
   expect(only(run(text, 'X', { runs: 2 })).runs).toBeLessThan(10);

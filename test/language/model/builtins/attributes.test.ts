@@ -95,7 +95,7 @@ system Shop {
     at 0s chaos(rate: 3/s)
     ${scenario === undefined ? '' : 'at 1500ms corrupt(Store)  expect success(Put) >= 1%  expect downtime(Kept) <= 1min'}
     at 1s call Put(value: 3) from client to ${refuses ? 'any(replica)' : 'replica[0]'}${behind(one)}
-    ${one === undefined || refuses ? '' : 'at 900ms lose(client, replica, for: 1s)'}
+    ${one === undefined || refuses ? '' : 'at 900ms loss(client, replica, for: 1s)'}
     ${refuses ? 'expect success(Put) >= 1%' : ''}
   }
 }`;

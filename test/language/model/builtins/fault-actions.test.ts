@@ -37,7 +37,7 @@ system Talk {
   node replica[4] in [eu, us]
   node client
   link nodes -- nodes with (latency: 3ms)
-  faults Some { crash 1 of replica with (recovers: true)  partition with (heals: 2s) }
+  faults Some { crash 1 of replica with (recovers: true)  partition with (for: 2s) }
   run Chat on replica + client
   workload Asking on client { call Ask() to replica[1] with (rate: 5/s, timeout: 1s) }
   scenario Example under Some (duration: 22s, seeds: 1) {
