@@ -5,9 +5,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { CampaignRecord } from '../src/execution/campaign/campaign-record.ts';
-import { CampaignWriter, openBlock, readCampaignFile } from '../src/execution/campaign/campaign-store.ts';
-import { SeedBlockBuilder } from '../src/execution/campaign/seed-block.ts';
+import { CampaignRecord } from '../src/stored/campaign/campaign-record.ts';
+import { CampaignWriter, openBlock, readCampaignFile } from '../src/stored/campaign/campaign-store.ts';
+import { SeedBlockBuilder } from '../src/stored/campaign/seed-block.ts';
 import { report } from './report.ts';
 
 const dsys = fileURLToPath(new URL('../cli/dsys.cjs', import.meta.url));

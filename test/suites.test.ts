@@ -55,7 +55,7 @@ const others = [
   'vscode',
 ];
 
-const stages = ['analysis', 'apps', 'execution', 'language', 'output', 'pipeline', 'platforms'];
+const stages = ['analysis', 'apps', 'execution', 'language', 'output', 'pipeline', 'platforms', 'stored'];
 
 /** The tests of `src/tools` are with the stage that each tool extends. */
 const ofTools = ['execution/explorer', 'execution/programs', 'execution/prover', 'execution/recorded', 'platforms/audit'];

@@ -40,9 +40,9 @@ const layers: readonly (readonly string[])[] = [
   below('src/analysis', 'wording rules needs engine'),
   below('src/analysis', 'harms replay goals scorecard fixes'),
   below('src/analysis', 'checks views design'),
-  ['src/execution'],
+  below('src/execution', 'simulator history'),
   ['src/language/frontend', 'src/language/project', 'src/platforms'],
-  ['src/pipeline'],
+  ['src/stored', 'src/execution/campaign', 'src/pipeline'],
   ['src/output'],
   below('src/apps', 'debugger panel extension'),
   [...below('src/apps', 'api cli langium start'), 'language-server'],
@@ -54,6 +54,7 @@ const keptApart: readonly (readonly [RegExp, RegExp, reason: string])[] = [
   [/^src.(language|theory|compiler|analysis.(facts|services|needs|engine))/, /^src.words/, 'data has no sentences'],
   [/^src.language/, /^src.(compiler|analysis|execution|platforms|theory.(?!delays))/, 'the language needs no engine'],
   [/^src.execution/, /^src.analysis.(harms|replay|goals|scorecard|fixes|checks|views|design)/, 'runs judge without the checks'],
+  [/^src.stored/, /^src.pipeline/, 'reading a file runs nothing'],
   [/^src.apps.(debugger|panel|extension)/, /^src.(compiler|language|pipeline|output.report)/, 'the editor asks its server'],
 ];
 
@@ -124,14 +125,14 @@ describe('imports point down the architecture', () => {
       'src/tools/prover/workers/z3-instance.ts',
       'src/tools/prover/workers/z3.ts',
       'src/base/append-only-file.ts',
-      'src/execution/campaign/campaign-entry.ts',
-      'src/execution/campaign/campaign-store.ts',
+      'src/stored/campaign/campaign-entry.ts',
+      'src/stored/campaign/campaign-store.ts',
       'src/tools/explorer/checkpoint/checkpoint-file.ts',
       'src/language/frontend/node-library.ts',
       'src/language/frontend/node-pages.ts',
     ];
     const others = [
-      ...below('src', 'language/frontend pipeline execution/campaign'),
+      ...below('src', 'language/frontend pipeline stored'),
       ...below('src/tools', 'audit/diff audit/sources explorer/checkpoint explorer/workers prover/workers'),
     ];
     const wrong = [...core, ...others.flatMap(sources)]

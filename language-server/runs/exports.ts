@@ -2,7 +2,7 @@ import type { ExportFormatInfo, ExportParams, ExportResult } from '../../src/out
 import { renderExport } from '../../src/output/report/exports/export.ts';
 import { exportFormats, exportTitles } from '../../src/output/report/exports/formats.ts';
 import { joined } from '../../src/output/report/exports/joined.ts';
-import type { TraceFile } from '../../src/output/report/trace-reader.ts';
+import type { TraceFile } from '../../src/stored/trace/trace-reader.ts';
 
 /** Exports the displayed run in the formats of other tools. The server keeps the full trace, since the panel gets only what it draws. */
 export class RunExporter {

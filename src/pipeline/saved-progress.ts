@@ -1,4 +1,4 @@
-import type { StoredSource } from '../execution/campaign/campaign-file.ts';
+import type { StoredSource } from '../stored/campaign/campaign-file.ts';
 
 /** What a saved exploration belongs to. Documented in docs/reference/formats.md. */
 export interface CheckpointOrigin {

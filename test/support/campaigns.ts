@@ -1,8 +1,8 @@
-import type { CampaignHeader } from '../../src/execution/campaign/campaign-file.ts';
-import { CampaignRecord } from '../../src/execution/campaign/campaign-record.ts';
-import { CampaignWriter, openBlock, readCampaignFile } from '../../src/execution/campaign/campaign-store.ts';
-import { SeedBlockBuilder } from '../../src/execution/campaign/seed-block.ts';
 import type { EncodedOutcome } from '../../src/execution/simulator/verdicts/outcome-text.ts';
+import type { CampaignHeader } from '../../src/stored/campaign/campaign-file.ts';
+import { CampaignRecord } from '../../src/stored/campaign/campaign-record.ts';
+import { CampaignWriter, openBlock, readCampaignFile } from '../../src/stored/campaign/campaign-store.ts';
+import { SeedBlockBuilder } from '../../src/stored/campaign/seed-block.ts';
 
 /** What came of each seed of a campaign file or record, by variant and seed. */
 export function outcomesIn(campaign: string | CampaignRecord): (EncodedOutcome & { readonly variant: string })[] {

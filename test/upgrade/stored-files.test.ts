@@ -3,11 +3,11 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { readCampaignFile } from '../../src/execution/campaign/campaign-store.ts';
 import { parseConfig } from '../../src/language/project/config.ts';
 import type { Report } from '../../src/output/report/json-report.ts';
-import { TraceReader } from '../../src/output/report/trace-reader.ts';
-import { kindName, nodeName } from '../../src/output/report/trace-text.ts';
+import { readCampaignFile } from '../../src/stored/campaign/campaign-store.ts';
+import { kindName, nodeName } from '../../src/stored/trace/trace-names.ts';
+import { TraceReader } from '../../src/stored/trace/trace-reader.ts';
 import { type Outcome, Package } from '../apps/cli/dsys.ts';
 import { editCampaign, outcomesIn } from '../support/campaigns.ts';
 

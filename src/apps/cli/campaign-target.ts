@@ -1,4 +1,7 @@
 import { renameSync, rmSync, statSync } from 'node:fs';
+import type { Schedule } from '../../language/model/builtins/schedules.ts';
+import type { SystemCode } from '../../language/model/system-code.ts';
+import { scheduleText } from '../../language/model/text/schedule-text.ts';
 import {
   BlankCampaignFile,
   type CampaignContent,
@@ -7,12 +10,9 @@ import {
   damagedCampaign,
   difference,
   shardText,
-} from '../../execution/campaign/campaign-file.ts';
-import { CampaignRecord, DuplicateSeedError, type Shard } from '../../execution/campaign/campaign-record.ts';
-import { CampaignWriter, type ReadOptions, readCampaignFile, type StoredCampaign } from '../../execution/campaign/campaign-store.ts';
-import type { Schedule } from '../../language/model/builtins/schedules.ts';
-import type { SystemCode } from '../../language/model/system-code.ts';
-import { scheduleText } from '../../language/model/text/schedule-text.ts';
+} from '../../stored/campaign/campaign-file.ts';
+import { CampaignRecord, DuplicateSeedError, type Shard } from '../../stored/campaign/campaign-record.ts';
+import { CampaignWriter, type ReadOptions, readCampaignFile, type StoredCampaign } from '../../stored/campaign/campaign-store.ts';
 import type { Checker } from '../api/checker.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { toolVersion } from '../api/installation.ts';

@@ -1,7 +1,5 @@
 import { serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { ifDecided } from '../../base/work.ts';
-import type { CampaignRecord } from '../../execution/campaign/campaign-record.ts';
-import { servesAllCalls } from '../../execution/campaign/served-calls.ts';
 import { measuresRounds } from '../../execution/simulator/clients/causal-paths.ts';
 import { sendsSignatures } from '../../execution/simulator/faults/alteration.ts';
 import { listQueuedNodes } from '../../execution/simulator/network/queued-nodes.ts';
@@ -21,6 +19,8 @@ import { allNeeds, type Service } from '../../language/model/service.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { listScenarioGoals } from '../../pipeline/scenario-goals.ts';
+import type { CampaignRecord } from '../../stored/campaign/campaign-record.ts';
+import { servesAllCalls } from '../../stored/campaign/served-calls.ts';
 
 const alteringBehaviors: readonly BuiltInBehavior[] = ['equivocate', 'corrupt', 'random'];
 

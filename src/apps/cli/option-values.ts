@@ -1,8 +1,8 @@
 import { InvalidArgumentError } from 'commander';
 import type { DesignRequest } from '../../analysis/design/request.ts';
-import type { Shard } from '../../execution/campaign/campaign-record.ts';
 import type { Schedule } from '../../language/model/builtins/schedules.ts';
 import { parseSchedule } from '../../language/model/text/schedule-text.ts';
+import type { Shard } from '../../stored/campaign/campaign-record.ts';
 
 /* Parsers for the values of command-line options. Each rejects an invalid value with an example of a valid one. */
 

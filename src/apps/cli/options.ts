@@ -3,10 +3,10 @@ import type { ExportFormat } from '../../output/report/exports/formats.ts';
 // The parsed options of each command.
 
 import type { DesignGoal, DesignRequest } from '../../analysis/design/request.ts';
-import type { Shard } from '../../execution/campaign/campaign-record.ts';
 import type { IsolationLevel } from '../../execution/history/transactions/model.ts';
 import type { Criterion } from '../../language/model/builtins/criteria.ts';
 import type { Schedule } from '../../language/model/builtins/schedules.ts';
+import type { Shard } from '../../stored/campaign/campaign-record.ts';
 import type { ColorChoice } from './terminal.ts';
 
 /** The formats that are written as one document at the end, unlike text, which is streamed. */

@@ -1,8 +1,8 @@
 import { closeSync, openSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { firstLineOf } from '../../base/append-only-file.ts';
-import { campaignFormat } from '../../execution/campaign/campaign-file.ts';
 import { isSpecification } from '../../language/frontend/library.ts';
+import { campaignFormat } from '../../stored/campaign/campaign-file.ts';
 import { UsageError } from '../api/exit-code.ts';
 
 /** The options of any command that name a file to overwrite. */

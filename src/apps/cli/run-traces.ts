@@ -1,7 +1,7 @@
 import { counted } from '../../base/units.ts';
 import { renderExport } from '../../output/report/exports/export.ts';
 import type { ExportFormat } from '../../output/report/exports/formats.ts';
-import { traceHeader } from '../../output/report/trace-file.ts';
+import { traceHeader } from '../../stored/trace/trace-file.ts';
 import { UsageError } from '../api/exit-code.ts';
 import type { RunOptions } from './options.ts';
 import { OutFile } from './out-file.ts';

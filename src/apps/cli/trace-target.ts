@@ -2,9 +2,9 @@ import { mkdirSync, readdirSync, rmdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import type { Trace, TraceSink } from '../../execution/simulator/trace/trace.ts';
-import { type TraceOrigin, TraceWriter, traceHeader } from '../../output/report/trace-file.ts';
-import { sampledRows } from '../../output/report/trace-sample.ts';
 import type { TraceEnd } from '../../pipeline/workers/trace-task.ts';
+import { type TraceOrigin, TraceWriter, traceHeader } from '../../stored/trace/trace-file.ts';
+import { sampledRows } from '../../stored/trace/trace-sample.ts';
 import { OutFile, outFailure } from './out-file.ts';
 
 export interface TraceChoice {

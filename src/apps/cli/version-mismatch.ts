@@ -1,8 +1,8 @@
-import { releaseText } from '../../execution/campaign/campaign-file.ts';
-import { CampaignRecord } from '../../execution/campaign/campaign-record.ts';
-import { openBlock } from '../../execution/campaign/campaign-store.ts';
 import type { RunRequest } from '../../pipeline/api.ts';
 import type { SimulationPool } from '../../pipeline/workers/pool.ts';
+import { releaseText } from '../../stored/campaign/campaign-file.ts';
+import { CampaignRecord } from '../../stored/campaign/campaign-record.ts';
+import { openBlock } from '../../stored/campaign/campaign-store.ts';
 import { toolVersion } from '../api/installation.ts';
 import type { CampaignTarget } from './campaign-target.ts';
 

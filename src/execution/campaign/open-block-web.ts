@@ -1,8 +1,2 @@
-import type { StoredBlock } from './campaign-record.ts';
-import { SeedBlock } from './seed-block.ts';
-
-/** The browser's version of `openBlock`. A browser has no campaign files, so every block is in memory. */
-export function openBlock({ content }: StoredBlock): SeedBlock {
-  if (content instanceof Uint8Array) return new SeedBlock(content);
-  throw new Error('a browser has no campaign files');
-}
+// The target of `#open-block` in package.json.
+export { openBlock } from '../../stored/campaign/open-block-web.ts';

@@ -1,24 +1,13 @@
 import { formatSeconds } from '../../base/units.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
 import { nameAction } from '../../language/model/builtins/faults.ts';
+import { nodeName } from '../../stored/trace/trace-names.ts';
 
 /** A human-readable description of one event of a run. */
 export interface EventText {
   readonly time: string;
   readonly node: string;
   readonly text: string;
-}
-
-const kindNames = Object.fromEntries(Object.entries(EventKind).map(([name, value]) => [value, name])) as Readonly<Record<number, string>>;
-
-/** The name of a kind, as in the trace file: `send`, `deliver`, … */
-export function kindName(kind: number): string {
-  return kindNames[kind] ?? String(kind);
-}
-
-/** The inverse of `kindName`. Returns undefined for an unknown name. */
-export function kindNumber(name: string): number | undefined {
-  return Object.hasOwn(EventKind, name) ? EventKind[name as keyof typeof EventKind] : undefined;
 }
 
 /** The last `limit` events up to the index `event` or, if that is negative, up to `time`. Violation rows are skipped. */
@@ -35,10 +24,6 @@ export function eventsBefore(trace: Trace, event: number, time: number, limit: n
 export function describeEvent(trace: Trace, row: number): EventText {
   const node = nodeName(trace, trace.node[row] as number);
   return { time: formatSeconds(trace.time[row] as number), node: node === '' ? 'all' : node, text: textOf(trace, row) };
-}
-
-export function nodeName(trace: Trace, node: number): string {
-  return node < 0 ? '' : (trace.nodes[node] ?? String(node));
 }
 
 function textOf(trace: Trace, row: number): string {

@@ -1,7 +1,7 @@
 import type { Finding } from '../../base/finding.ts';
-import { type CampaignRecord, PartRecord, type Shard } from '../../execution/campaign/campaign-record.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import { memoryFinding } from '../../execution/simulator/verdicts/lost-seeds.ts';
+import { type CampaignRecord, PartRecord, type Shard } from '../../stored/campaign/campaign-record.ts';
 import type { RunProgress, RunReport, RunRequest } from '../api.ts';
 import { judgeTrial } from '../load-search.ts';
 import type { Plan, PlannedPart } from '../plan.ts';

@@ -1,7 +1,5 @@
 import { openBlock } from '#open-block';
 import { serveThread } from '#threads';
-import { SeedBlockBuilder } from '../../execution/campaign/seed-block.ts';
-import { judgedSeeds } from '../../execution/campaign/stored-seeds.ts';
 import type { RunMoment } from '../../execution/simulator/run-moment.ts';
 import { concludeScenario, SeedRunner } from '../../execution/simulator/scenario.ts';
 import type { LazyTrace } from '../../execution/simulator/trace/lazy-trace.ts';
@@ -11,6 +9,8 @@ import { addCoverage, type CoverageData } from '../../execution/simulator/verdic
 import { reachedLimit } from '../../execution/simulator/verdicts/judged-seed.ts';
 import { encodeOutcome } from '../../execution/simulator/verdicts/outcome-text.ts';
 import { RunningCode } from '../../language/model/running-code.ts';
+import { SeedBlockBuilder } from '../../stored/campaign/seed-block.ts';
+import { judgedSeeds } from '../../stored/campaign/stored-seeds.ts';
 import type { RunRequest } from '../api.ts';
 import { withContradictedSpreads } from '../contradicted-spreads.ts';
 import { listPossibleParts, type Plan, type PlannedPart, planOf, setUp, UnpreparedSeed } from '../plan.ts';

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
-import { readCampaignFile } from '../../../src/execution/campaign/campaign-store.ts';
+import { readCampaignFile } from '../../../src/stored/campaign/campaign-store.ts';
 import { type Outcome, Package, type RunSettings } from './dsys.ts';
 
 /* A campaign survives whatever ends its process, and a second process that wants its file. */

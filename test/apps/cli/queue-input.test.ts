@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { queuedSystem } from '../../../src/apps/cli/campaign-specification.ts';
 import { type Batch, readBatch, readResult, readSpecification, seriesOf, writeResult } from '../../../src/apps/cli/queue/batches.ts';
-import { SeedBlockBuilder } from '../../../src/execution/campaign/seed-block.ts';
+import { SeedBlockBuilder } from '../../../src/stored/campaign/seed-block.ts';
 
 /* What stands in a queue may be from anybody: it is checked, limited, and never leads to a worker's own files. */
 

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readCampaignFile } from '../../../src/execution/campaign/campaign-store.ts';
+import { readCampaignFile } from '../../../src/stored/campaign/campaign-store.ts';
 import { nodeWith } from '../../execution/programs/support.ts';
 import { twoServers } from '../../pipeline/two-servers.ts';
 import { freePort, hasRedis, RedisServer } from '../../support/redis.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { parseConfig } from '../../../src/language/project/config.ts';
-import { TraceReader } from '../../../src/output/report/trace-reader.ts';
+import { TraceReader } from '../../../src/stored/trace/trace-reader.ts';
 import { outcomesIn } from '../../support/campaigns.ts';
 import { Package } from './dsys.ts';
 

@@ -6,7 +6,7 @@ import { RunTraces } from '../../../src/apps/cli/run-traces.ts';
 import type { Terminal } from '../../../src/apps/cli/terminal.ts';
 import type { RunAgain, TracedResult } from '../../../src/apps/cli/trace-target.ts';
 import type { ScenarioResult } from '../../../src/execution/simulator/result.ts';
-import { type TraceFile, TraceReader } from '../../../src/output/report/trace-reader.ts';
+import { type TraceFile, TraceReader } from '../../../src/stored/trace/trace-reader.ts';
 import { failing, trace } from '../../output/report/made-up-report.ts';
 
 /* What becomes of the files when a run that is made again for its trace does not come to its end. */

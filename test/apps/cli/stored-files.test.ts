@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { readCampaignFile } from '../../../src/execution/campaign/campaign-store.ts';
+import { readCampaignFile } from '../../../src/stored/campaign/campaign-store.ts';
 import { editCampaign, outcomesIn } from '../../support/campaigns.ts';
 import { type Outcome, Package } from './dsys.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { contentOf } from '../../../src/execution/campaign/campaign-file.ts';
 import { scenarioText } from '../../../src/language/model/text/scenario-text.ts';
 import { worstCases } from '../../../src/pipeline/replay/replays.ts';
 import { systemSummary } from '../../../src/pipeline/summary.ts';
+import { contentOf } from '../../../src/stored/campaign/campaign-file.ts';
 import { check } from '../../analysis/engine/commands.ts';
 import { linesOf } from '../../pipeline/diff/compare.ts';
 import { fileWith, replaysOf } from '../../support/replays.ts';

@@ -1,10 +1,10 @@
 import type { ValueBranch, ValueTree } from '../../../src/base/value-tree.ts';
 import type { Trace } from '../../../src/execution/simulator/trace/trace.ts';
-import { TraceWriter, traceHeader } from '../../../src/output/report/trace-file.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { planOf, setUp } from '../../../src/pipeline/plan.ts';
 import { PreparedSystems } from '../../../src/pipeline/prepared-system.ts';
 import { streamTrace } from '../../../src/pipeline/stream-trace.ts';
+import { TraceWriter, traceHeader } from '../../../src/stored/trace/trace-file.ts';
 import { uncheckedSystems } from '../../support/library.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
 

@@ -4,7 +4,7 @@ import { counted } from '../../../base/units.ts';
 import { type ExportWindow, maxDrawnEvents, renderExport } from '../../../output/report/exports/export.ts';
 import type { ExportFormat } from '../../../output/report/exports/formats.ts';
 import { joined } from '../../../output/report/exports/joined.ts';
-import { type TraceFile, TraceFileError, TraceReader } from '../../../output/report/trace-reader.ts';
+import { type TraceFile, TraceFileError, TraceReader } from '../../../stored/trace/trace-reader.ts';
 import { suggestion } from '../../api/checker.ts';
 import { UsageError } from '../../api/exit-code.ts';
 import { reason } from '../../api/reason.ts';

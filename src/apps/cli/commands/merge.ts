@@ -1,13 +1,13 @@
 import { counted } from '../../../base/units.ts';
-import { type CampaignContent, type CampaignHeader, difference, shardText } from '../../../execution/campaign/campaign-file.ts';
-import { CampaignRecord, DuplicateSeedError } from '../../../execution/campaign/campaign-record.ts';
-import { SeedSet } from '../../../execution/campaign/seed-set.ts';
 import type { ScenarioResult } from '../../../execution/simulator/result.ts';
 import { resultOfScenario } from '../../../execution/simulator/verdicts/not-checked.ts';
 import type { Schedule } from '../../../language/model/builtins/schedules.ts';
 import { parseSchedule } from '../../../language/model/text/schedule-text.ts';
 import { varySeries } from '../../../output/report/vary.ts';
 import type { SimulationPool } from '../../../pipeline/workers/pool.ts';
+import { type CampaignContent, type CampaignHeader, difference, shardText } from '../../../stored/campaign/campaign-file.ts';
+import { CampaignRecord, DuplicateSeedError } from '../../../stored/campaign/campaign-record.ts';
+import { SeedSet } from '../../../stored/campaign/seed-set.ts';
 import { UsageError } from '../../api/exit-code.ts';
 import { repeatCommand, simulate, simulationPool } from '../../api/simulate.ts';
 import { type CampaignSpecification, isSameCode, libraryChange, pathFrom, sourcesOf, specificationOf } from '../campaign-specification.ts';

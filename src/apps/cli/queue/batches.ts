@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as z from 'zod';
-import { SeedBlock } from '../../../execution/campaign/seed-block.ts';
 import type { CoverageData } from '../../../execution/simulator/verdicts/coverage.ts';
 import type { BatchResult } from '../../../pipeline/workers/batch-task.ts';
+import { SeedBlock } from '../../../stored/campaign/seed-block.ts';
 import { installed, toolVersion } from '../../api/installation.ts';
 
 /*

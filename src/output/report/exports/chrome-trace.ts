@@ -1,8 +1,9 @@
 import { jsonText } from '../../../base/printable.ts';
 import { EventKind, type Trace } from '../../../execution/simulator/trace/trace.ts';
 import { contentAt, detailAt, isFault, nameAt, stepsOf, type TraceSteps } from '../../../execution/simulator/trace/trace-steps.ts';
-import type { TraceFile } from '../trace-reader.ts';
-import { describeEvent, kindName } from '../trace-text.ts';
+import { kindName } from '../../../stored/trace/trace-names.ts';
+import type { TraceFile } from '../../../stored/trace/trace-reader.ts';
+import { describeEvent } from '../trace-text.ts';
 
 /** One event of the Trace Event Format. */
 interface ChromeEvent {

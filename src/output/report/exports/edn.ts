@@ -2,7 +2,7 @@ import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { jsonText } from '../../../base/printable.ts';
 import { EventKind, type Trace } from '../../../execution/simulator/trace/trace.ts';
 import { detailAt, nameAt, stepsOf } from '../../../execution/simulator/trace/trace-steps.ts';
-import type { TraceFile } from '../trace-reader.ts';
+import type { TraceFile } from '../../../stored/trace/trace-reader.ts';
 
 /**
  * Renders the calls as a Jepsen history for Knossos and Elle, with one operation map per line.

@@ -1,5 +1,5 @@
 import type { Trace } from '../../../execution/simulator/trace/trace.ts';
-import type { TraceFile } from '../trace-reader.ts';
+import type { TraceFile } from '../../../stored/trace/trace-reader.ts';
 import { renderChromeTrace } from './chrome-trace.ts';
 import { renderEdn } from './edn.ts';
 import type { ExportFormat } from './formats.ts';

@@ -2,7 +2,7 @@ import { printable } from '../../../base/printable.ts';
 import { counted, formatSeconds } from '../../../base/units.ts';
 import { EventKind, type Trace } from '../../../execution/simulator/trace/trace.ts';
 import { contentAt, isFault, nameAt, stepsOf } from '../../../execution/simulator/trace/trace-steps.ts';
-import type { TraceFile } from '../trace-reader.ts';
+import type { TraceFile } from '../../../stored/trace/trace-reader.ts';
 import { describeEvent } from '../trace-text.ts';
 
 /** The maximum length of an arrow's label. Longer labels make the diagram wider than a page. */

@@ -1,7 +1,7 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { EventKind } from '../../../execution/simulator/trace/trace.ts';
 import { stepsOf } from '../../../execution/simulator/trace/trace-steps.ts';
-import type { TraceFile } from '../trace-reader.ts';
+import type { TraceFile } from '../../../stored/trace/trace-reader.ts';
 
 /** Intervals into which a run is divided. */
 const intervals = 100;

@@ -1,8 +1,9 @@
 import { jsonText } from '../../../base/printable.ts';
 import { EventKind } from '../../../execution/simulator/trace/trace.ts';
 import { contentAt, nameAt, stepsOf } from '../../../execution/simulator/trace/trace-steps.ts';
-import type { TraceFile } from '../trace-reader.ts';
-import { describeEvent, kindName } from '../trace-text.ts';
+import { kindName } from '../../../stored/trace/trace-names.ts';
+import type { TraceFile } from '../../../stored/trace/trace-reader.ts';
+import { describeEvent } from '../trace-text.ts';
 
 /** Runs start at 2000-01-01T00:00:00Z, in nanoseconds since 1970, because some backends reject timestamps near zero. */
 const epoch = 946_684_800_000_000_000n;

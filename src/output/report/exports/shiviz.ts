@@ -1,7 +1,7 @@
 import { printable } from '../../../base/printable.ts';
 import { EventKind } from '../../../execution/simulator/trace/trace.ts';
 import { nameAt, stepsOf } from '../../../execution/simulator/trace/trace-steps.ts';
-import type { TraceFile } from '../trace-reader.ts';
+import type { TraceFile } from '../../../stored/trace/trace-reader.ts';
 import { describeEvent } from '../trace-text.ts';
 
 /**

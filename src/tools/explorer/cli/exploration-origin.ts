@@ -9,12 +9,12 @@ import {
   queuedSystem,
 } from '../../../apps/cli/campaign-specification.ts';
 import { misreadConstants } from '../../../apps/cli/misread-constants.ts';
-import { releaseText } from '../../../execution/campaign/campaign-file.ts';
 import { RunningCode } from '../../../language/model/running-code.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import type { Value } from '../../../language/model/values.ts';
 import type { CheckpointOrigin } from '../../../pipeline/saved-progress.ts';
+import { releaseText } from '../../../stored/campaign/campaign-file.ts';
 import type { StoredOrigin } from '../checkpoint/checkpoint-file.ts';
 import { CannotResume, misreadsConstants, stepChangesSince, stepSemanticsVersion } from '../checkpoint/saved-exploration.ts';
 

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import { checksumBytes, checksumOf, hasZeroSector, objectIn, readAt } from '../../base/append-only-file.ts';
-import type { CoverageData } from '../simulator/verdicts/coverage.ts';
-import type { LostSeed } from '../simulator/verdicts/lost-seeds.ts';
+import type { CoverageData } from '../../execution/simulator/verdicts/coverage.ts';
+import type { LostSeed } from '../../execution/simulator/verdicts/lost-seeds.ts';
 
 /* An entry of a campaign file holds one save: a fixed-size head, a compressed index and compressed blocks. See docs/reference/formats.md. */
 

@@ -2,8 +2,8 @@ import { Digest } from '../../execution/simulator/digest.ts';
 import type { RunResult, ScenarioResult } from '../../execution/simulator/result.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import type { OperationAnswers } from '../../language/model/answers.ts';
+import { kindName, nodeName } from './trace-names.ts';
 import { listTables } from './trace-tables.ts';
-import { kindName, nodeName } from './trace-text.ts';
 
 /** Columns of a row, in their order in the file. */
 export const traceColumns = ['time', 'kind', 'node', 'peer', 'name', 'link', 'detail'] as const;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { renderExport } from '../../../src/output/report/exports/export.ts';
 import { exportFormats } from '../../../src/output/report/exports/formats.ts';
-import { TraceReader } from '../../../src/output/report/trace-reader.ts';
-import { readRecords, runToSave } from './saved-runs.ts';
+import { TraceReader } from '../../../src/stored/trace/trace-reader.ts';
+import { readRecords, runToSave } from '../../output/report/saved-runs.ts';
 
 function runShop(call = 'rate: 20/s, timeout: 100ms', goal = 'success(Checkout) >= 99%') {
   return runToSave(`system Shop {

@@ -5,7 +5,7 @@ import { AnnexBuilder } from '../../execution/simulator/trace/annex-builder.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import { RequestTableBuilder } from './request-table-builder.ts';
 import { type TraceHeader, traceColumns, traceFormat, traceVersion } from './trace-file.ts';
-import { kindNumber } from './trace-text.ts';
+import { kindNumber } from './trace-names.ts';
 
 /** Explains why a file can't be read as a trace. The message follows the file's name in a sentence. */
 export class TraceFileError extends Error {}

@@ -1,5 +1,5 @@
-import { addCoverage, type CoverageData } from '../simulator/verdicts/coverage.ts';
-import type { LostSeed } from '../simulator/verdicts/lost-seeds.ts';
+import { addCoverage, type CoverageData } from '../../execution/simulator/verdicts/coverage.ts';
+import type { LostSeed } from '../../execution/simulator/verdicts/lost-seeds.ts';
 import { SeedBlock, SeedBlockBuilder } from './seed-block.ts';
 import { SeedSet } from './seed-set.ts';
 

@@ -1,6 +1,6 @@
+import { Digest } from '../../execution/simulator/digest.ts';
 import { RunningCode } from '../../language/model/running-code.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
-import { Digest } from '../simulator/digest.ts';
 import type { CampaignRecord, Shard } from './campaign-record.ts';
 
 /** A source file as it was when the seeds ran. */

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
-import { type CampaignHeader, contentOf, difference } from '../../../src/execution/campaign/campaign-file.ts';
-import { CampaignRecord } from '../../../src/execution/campaign/campaign-record.ts';
-import { CampaignWriter, readCampaignFile } from '../../../src/execution/campaign/campaign-store.ts';
 import { emptyLibrary } from '../../../src/language/frontend/library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import type { SystemCode } from '../../../src/language/model/system-code.ts';
 import { defaultLimits, type RunRequest } from '../../../src/pipeline/api.ts';
+import { type CampaignHeader, contentOf, difference } from '../../../src/stored/campaign/campaign-file.ts';
+import { CampaignRecord } from '../../../src/stored/campaign/campaign-record.ts';
+import { CampaignWriter, readCampaignFile } from '../../../src/stored/campaign/campaign-store.ts';
 import { runInWorkers } from '../../support/temporary-pool.ts';
 
 /* Campaigns: what is kept of them, and that it makes no difference in how many pieces they are run. */

@@ -1,13 +1,13 @@
 import type { Span } from '../../base/source.ts';
+import type { Violation } from '../../execution/simulator/result.ts';
+import type { SeedOutcome } from '../../execution/simulator/scenario-setup.ts';
+import { spreadOf } from '../../execution/simulator/verdicts/judged-seed.ts';
+import type { EventSample, OperationSample, RunSample } from '../../execution/simulator/verdicts/metrics.ts';
+import type { EncodedOutcome } from '../../execution/simulator/verdicts/outcome-text.ts';
 import type { ProtocolCode } from '../../language/model/code.ts';
 import type { RunningCode } from '../../language/model/running-code.ts';
 import type { Scenario } from '../../language/model/scenario.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
-import type { Violation } from '../simulator/result.ts';
-import type { SeedOutcome } from '../simulator/scenario-setup.ts';
-import { spreadOf } from '../simulator/verdicts/judged-seed.ts';
-import type { EventSample, OperationSample, RunSample } from '../simulator/verdicts/metrics.ts';
-import type { EncodedOutcome } from '../simulator/verdicts/outcome-text.ts';
 
 /** A seed from a campaign file of version 1 or 2. Its outcome is kept as it was written, and decoded only on demand. */
 export interface OldSeed {

@@ -1,7 +1,7 @@
 import { objectIn } from '../../base/append-only-file.ts';
-import { Digest } from '../simulator/digest.ts';
-import type { CoverageData } from '../simulator/verdicts/coverage.ts';
-import type { LostSeed } from '../simulator/verdicts/lost-seeds.ts';
+import { Digest } from '../../execution/simulator/digest.ts';
+import type { CoverageData } from '../../execution/simulator/verdicts/coverage.ts';
+import type { LostSeed } from '../../execution/simulator/verdicts/lost-seeds.ts';
 import { type CampaignHeader, damagedCampaign } from './campaign-file.ts';
 import { type CampaignRecord, DuplicateSeedError, type PartRecord } from './campaign-record.ts';
 import { encodeOld, type OldSeed } from './old-outcomes.ts';

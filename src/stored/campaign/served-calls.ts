@@ -1,4 +1,4 @@
-import type { RunMetrics } from '../simulator/result.ts';
+import type { RunMetrics } from '../../execution/simulator/result.ts';
 import type { CampaignRecord } from './campaign-record.ts';
 import { openBlock } from './campaign-store.ts';
 import { seedsInOrder } from './seeds-in-order.ts';

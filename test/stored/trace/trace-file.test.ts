@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EventKind, type Trace } from '../../../src/execution/simulator/trace/trace.ts';
-import { TraceWriter, traceHeader } from '../../../src/output/report/trace-file.ts';
-import { TraceFileError, TraceReader } from '../../../src/output/report/trace-reader.ts';
-import { sampledRows } from '../../../src/output/report/trace-sample.ts';
+import { TraceWriter, traceHeader } from '../../../src/stored/trace/trace-file.ts';
+import { TraceFileError, TraceReader } from '../../../src/stored/trace/trace-reader.ts';
+import { sampledRows } from '../../../src/stored/trace/trace-sample.ts';
 import '../../support/seed.ts';
+import { failing, trace } from '../../output/report/made-up-report.ts';
 import { casesOf } from '../../support/tries.ts';
-import { failing, trace } from './made-up-report.ts';
 
 const origin = { tool: '0.1.0', file: 'bank.dsys', content: 'fedcba9876543210', constants: ['n=3'] };
 
