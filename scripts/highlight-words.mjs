@@ -8,12 +8,8 @@ export async function highlightWords() {
   const tables = await importSource(`
     export { outcomes } from './src/base/outcomes.ts';
     export { criteria } from './src/language/model/builtins/criteria.ts';
-    import { oldSpellings } from './src/language/frontend/old-spellings.ts';
-    import { actionsByVerb, faultVerbs } from './src/language/model/builtins/faults.ts';
-    const withOld = (verbs, where) =>
-      Object.fromEntries([...verbs, ...oldSpellings.filter(({ place }) => place === where).map(({ old }) => old)].map((verb) => [verb]));
-    export const faultActions = withOld(actionsByVerb.keys(), 'action');
-    export const faultBudgets = withOld(Object.keys(faultVerbs), 'budget');
+    export { faultActions } from './src/language/model/builtins/fault-actions.ts';
+    export { faultVerbs as faultBudgets } from './src/language/model/builtins/faults.ts';
     export { timingModels } from './src/language/model/builtins/attributes.ts';
   `);
   const text = readFileSync(file, 'utf8');

@@ -4,7 +4,6 @@ import { type Declaration, wordDeclaration } from '../../src/language/frontend/e
 import { positionalNames } from '../../src/language/frontend/elaborate/fault-actions.ts';
 import { leaderDeclaration } from '../../src/language/frontend/elaborate/fault-targets.ts';
 import { anyOf } from '../../src/language/frontend/elaborate/system-context.ts';
-import { findCurrentWord, respellAction } from '../../src/language/frontend/old-spellings.ts';
 import {
   bursty,
   callAttributes,
@@ -25,7 +24,7 @@ import {
   isReferenceWord,
   type ReferenceWord,
 } from '../../src/language/model/builtins/fault-actions.ts';
-import { actionsByVerb, faultWords } from '../../src/language/model/builtins/faults.ts';
+import { faultWords } from '../../src/language/model/builtins/faults.ts';
 import { linkShapeWords } from '../../src/language/model/builtins/link-shapes.ts';
 import { messageAttributes, operationAttributes, scalingAttributes } from '../../src/language/model/builtins/load-attributes.ts';
 import { pauseAttributes } from '../../src/language/model/builtins/pauses.ts';
@@ -97,12 +96,11 @@ function storesItems({ argument, isEmpty, names }: Parentheses): ArgumentItems |
 }
 
 function actionAt({ block, statement }: CompletionContext, { callee, isOutermost }: Parentheses): Words | undefined {
-  const action = actionsByVerb.get(respellAction(callee));
-  return block === 'scenario' && isOutermost && statement === callee && action ? faultActionWords[action].arguments : undefined;
+  return block === 'scenario' && isOutermost && statement === callee ? optionOf(faultActionWords, callee)?.arguments : undefined;
 }
 
 function budgetWords(verb: string): Words | undefined {
-  return optionOf(faultWords, findCurrentWord(verb) ?? verb)?.attributes;
+  return optionOf(faultWords, verb)?.attributes;
 }
 
 function trafficWords(isWith: boolean, hasFile: boolean): Words | undefined {

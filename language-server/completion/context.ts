@@ -1,4 +1,3 @@
-import { oldSpellings } from '../../src/language/frontend/old-spellings.ts';
 import { type BlockKind, beginnings } from './keywords.ts';
 
 export interface CompletionContext {
@@ -143,16 +142,11 @@ export function completionContext(text: string, offset: number): CompletionConte
   };
 }
 
-/** Whether the next word is a name even if it is a keyword too, as in `node backup`. */
 function beginsStatement(block: BlockKind, word: string): boolean {
-  const isOfFaults = block === 'faults' || block === 'scenario';
-  return firstWords.get(block)?.has((isOfFaults && findCurrentVerb(word)) || word) === true;
+  return firstWords.get(block)?.has(word) === true;
 }
 
-function findCurrentVerb(word: string): string | undefined {
-  return oldSpellings.find(({ old, place }) => old === word && typeof place === 'string')?.current;
-}
-
+/** Whether the next word is a name even if it is a keyword too, as in `node backup`. */
 function precedesName(last: string, statement: string): boolean {
   return (
     /^(?:\.|of|in|across|as)$/.test(last) || (last === statement && /^(?:node|zone|external|standby|backup|rebuild|assume)$/.test(last))

@@ -1,6 +1,6 @@
 import { outcomeNames } from '../../src/base/outcomes.ts';
 import { faultActionWords } from '../../src/language/model/builtins/fault-actions.ts';
-import { actionsByVerb, faultWords } from '../../src/language/model/builtins/faults.ts';
+import { faultWords } from '../../src/language/model/builtins/faults.ts';
 import { metrics, yearlyMetrics } from '../../src/language/model/builtins/metrics.ts';
 import { corruptAction, needWords, partitionGoal } from '../../src/language/model/builtins/services.ts';
 import { snippetOf } from './snippets.ts';
@@ -18,8 +18,8 @@ const word = (label: string, about: string, snippet: string): KeywordEntry => ({
 const usualActions = ['crash', 'outage', 'partition', 'byzantine', 'cut', 'isolate', 'slow', 'pause'];
 
 /** The fault actions, which can appear in a scenario on their own or after `at` and `when`. The common ones come first. */
-export const faultActions: readonly KeywordEntry[] = [...actionsByVerb]
-  .map(([verb, action]) => word(verb, faultActionWords[action].summary, snippetOf(faultActionWords[action].example)))
+export const faultActions: readonly KeywordEntry[] = Object.entries(faultActionWords)
+  .map(([verb, { summary, example }]) => word(verb, summary, snippetOf(example)))
   .concat(word('corrupt', corruptAction.summary, snippetOf(corruptAction.example)))
   .sort((a, b) => rankOf(a.label) - rankOf(b.label));
 
@@ -101,7 +101,6 @@ const protocolMembers = [
     'show ${1:term}, leader: ${0:leading}',
   ),
   word('shards', 'Splits the data into partitions, each replicated on a few nodes of a role.', 'shards ${1:members} with (copies: ${0:3})'),
-  word('formerly', 'The order that the parameters had in an earlier version of the protocol.', 'formerly(${0})'),
   word('quorum', 'A named quorum system.', 'quorum ${1:Majority} = ${0:majority(members)}'),
   word('durable', 'State that survives a crash.', 'durable ${1:name} = ${0:0}'),
   ...state,

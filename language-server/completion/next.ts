@@ -1,5 +1,4 @@
 import { type CompletionItem, CompletionItemKind } from 'vscode-languageserver';
-import { findCurrentWord } from '../../src/language/frontend/old-spellings.ts';
 import type { NextWord } from '../../src/language/frontend/syntax/next.ts';
 import { type Fit, fit } from './ranking.ts';
 
@@ -26,10 +25,7 @@ export class NextTokens {
     // Before a colon and after a dot any word is a name.
     return this.words
       .filter(
-        ({ token, slot }) =>
-          /^[a-z]/.test(token) &&
-          !(slot === 'Budget.kind' && findCurrentWord(token)) &&
-          !/^(?:Argument\.name|Attribute\.name|SendWord\.name|Postfix\.member)$/.test(slot),
+        ({ token, slot }) => /^[a-z]/.test(token) && !/^(?:Argument\.name|Attribute\.name|SendWord\.name|Postfix\.member)$/.test(slot),
       )
       .map((word) => ({
         label: word.token,

@@ -1,4 +1,3 @@
-import { findCurrentWord } from '../../src/language/frontend/old-spellings.ts';
 import { markdownFence } from '../../src/output/report/markdown.ts';
 import { completionContext, wordAt } from '../completion/context.ts';
 import { beginnings } from '../completion/keywords.ts';
@@ -16,11 +15,10 @@ export function keywordAt(
 ): { readonly paragraphs: string[]; readonly range: { start: number; end: number } } | null {
   const found = wordAt(text, offset);
   if (!found) return null;
-  const { word: written, start } = found;
-  const end = start + written.length;
+  const { word, start } = found;
+  const end = start + word.length;
   const { block, dot, previousWord } = completionContext(text, end);
   if (dot >= 0) return null;
-  const word = (block === 'faults' && findCurrentWord(written)) || written;
   const begins = beginnings[block]
     .filter(({ label }) => label.split(' ')[0] === word || label === `${previousWord} ${word}`)
     .map(({ about, snippet }) => ({ about, example: withoutStops(snippet) }));

@@ -1,8 +1,7 @@
 import type { SignatureHelp, SignatureInformation } from 'vscode-languageserver';
 import { baseScope } from '../../src/language/frontend/elaborate/symbols.ts';
-import { respellAction } from '../../src/language/frontend/old-spellings.ts';
 import { faultActionEntries } from '../../src/language/model/builtins/fault-action-entries.ts';
-import { actionsByVerb } from '../../src/language/model/builtins/faults.ts';
+import { isFaultAction } from '../../src/language/model/builtins/fault-actions.ts';
 import { declarationsFor } from '../completion/completion.ts';
 import { type CompletionContext, completionContext, type Parentheses } from '../completion/context.ts';
 import { NamesAt } from '../completion/names.ts';
@@ -32,9 +31,8 @@ function signatureOf(context: CompletionContext, { callee, isOutermost }: Parent
           parameters: parameters.map(({ detail, documentation }) => ({ label: detail, documentation })),
         };
   }
-  const action = actionsByVerb.get(respellAction(callee));
-  if (context.block === 'scenario' && isOutermost && action) {
-    const { signature, summary } = faultActionEntries[action];
+  if (context.block === 'scenario' && isOutermost && isFaultAction(callee)) {
+    const { signature, summary } = faultActionEntries[callee];
     return { label: signature, documentation: summary, parameters: partsOf(signature) };
   }
   const declared = names.called(callee) ?? [...baseScope('handler').visible()].find(({ name }) => name === callee)?.declaration;

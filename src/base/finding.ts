@@ -185,7 +185,7 @@ export interface Finding {
   readonly trigger?: AuditTrigger;
   /** The name of the machine or zone that is the trigger. */
   readonly place?: string;
-  readonly tags?: readonly ('unnecessary' | 'deprecated')[];
+  readonly tags?: readonly 'unnecessary'[];
 }
 
 /** A copy that keeps its offsets when the text is edited. */

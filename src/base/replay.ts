@@ -99,15 +99,15 @@ export type FaultKind =
       /** With `twins`: the nodes that talk to the second copies. */
       readonly deceives?: readonly string[];
     }
-  | { readonly kind: 'omit' | 'pause'; readonly nodes: readonly string[] }
+  | { readonly kind: 'omission' | 'pause'; readonly nodes: readonly string[] }
   /** `copy` is set for one of several parallel links, and `name` if the link has its own. */
-  | { readonly kind: 'disconnect'; readonly nodes: readonly string[]; readonly copy?: number; readonly name?: string }
+  | { readonly kind: 'cut'; readonly nodes: readonly string[]; readonly copy?: number; readonly name?: string }
   /** `amount` is the offset of the clocks, or the factor of the slowdown. */
   | { readonly kind: 'skew' | 'slow'; readonly nodes: readonly string[]; readonly amount: number }
   | { readonly kind: 'partition'; readonly sides: readonly (readonly string[])[] }
   /** The messages from the first side to the second wait until it ends. */
   | { readonly kind: 'hold'; readonly sides: readonly [readonly string[], readonly string[]] }
-  | { readonly kind: 'lose' | 'duplicate'; readonly probability: number };
+  | { readonly kind: 'loss' | 'duplicate'; readonly probability: number };
 
 /** A service, a deployment by its `as` name or protocol, or a caller. */
 export interface Subject {

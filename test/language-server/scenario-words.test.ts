@@ -14,7 +14,7 @@ import {
 import { behaviorNames } from '../../src/language/model/builtins/behaviors.ts';
 import { criteria } from '../../src/language/model/builtins/criteria.ts';
 import { faultActionWords, isReferenceWord } from '../../src/language/model/builtins/fault-actions.ts';
-import { actionsByVerb, faultVerbs } from '../../src/language/model/builtins/faults.ts';
+import { faultVerbs } from '../../src/language/model/builtins/faults.ts';
 import { linkShapeWords } from '../../src/language/model/builtins/link-shapes.ts';
 import { scheduleWords } from '../../src/language/model/builtins/schedules.ts';
 import { LspClient } from '../support/lsp-client.ts';
@@ -87,7 +87,7 @@ const hover = async (marked: string) => {
   const found = await client.request<Hover | null>('textDocument/hover', (await at(marked)).place);
   return (found?.contents as { value: string } | undefined)?.value ?? '';
 };
-const actions = [...actionsByVerb].map(([verb, action]) => [verb, faultActionWords[action]] as const);
+const actions = Object.entries(faultActionWords);
 const named = (words: object) => Object.keys(words);
 
 describe('fault actions', () => {
@@ -112,7 +112,7 @@ describe('fault actions', () => {
 
   test('their snippets speak of the nodes and zones of the system, and each is right as it is unfolded', async () => {
     const offered = await items(scenario('|'));
-    const snippets = offered.filter(({ label }) => actionsByVerb.has(label)).map(({ insertText }) => insertText ?? '');
+    const snippets = offered.filter(({ label }) => Object.hasOwn(faultActionWords, label)).map(({ insertText }) => insertText ?? '');
     expect(snippets).toContain(`crash(\${1:server[0]}, for: \${2:5s})`);
     expect(snippets).toContain(`outage(\${1:north}, for: \${2:5s})`);
     const unfolded = snippets.map((snippet) => `at 1s ${snippet.replace(/\$\{\d+:([^}]*)\}/g, '$1')}`);

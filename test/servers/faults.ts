@@ -39,7 +39,7 @@ export function faultOf(at: number, action: PlainAction, system: System): Fault 
       return fault(action.sides[0] ?? [], partition(action.sides));
     case 'isolate':
       return fault(action.nodes, partition(action.nodes.map((node) => [node])));
-    case 'disconnect': {
+    case 'cut': {
       const leads = (a: number, b: number): boolean => action.from.includes(a) && action.to.includes(b);
       return fault(
         [...action.from, ...action.to],

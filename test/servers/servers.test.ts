@@ -97,7 +97,7 @@ describe('a plan', () => {
   });
 
   test.each([
-    ['at 3s loss(redis, redis, 10%)', undefined, 'cannot replay `lose`'],
+    ['at 3s loss(redis, redis, 10%)', undefined, 'cannot replay `loss`'],
     ['at 3s crash(redis[0], loses: all)', undefined, 'with `loses`'],
     ['', 'timeout: 1s', 'closed loop'],
     ['', 'rate: 5/s, timeout: 1s, retries: 1', 'without `retries`'],

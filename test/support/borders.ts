@@ -37,7 +37,7 @@ export interface Complaint {
 }
 
 type NodeBudget = Extract<Budget, { readonly kind: NodeFault }>;
-type Split = Extract<Budget, { readonly kind: 'partition' }> & { readonly heals: number };
+type Split = Extract<Budget, { readonly kind: 'partition' }> & { readonly for: number };
 
 const seconds = (...all: readonly number[]): number[] => all.map((each) => each * 1e9);
 const pauses = seconds(0.1, 0.3, 1, 3, 10, 30, 100, 300);
@@ -48,7 +48,7 @@ const losses = [0.001, 0.01, 0.05];
 
 /** Splits of the network that end in time. */
 function partitionsWithin(duration: number, span: Span): Split[] {
-  return [...heals.filter((time) => time < duration / 5), duration / 5].map((time) => ({ kind: 'partition', heals: time, span }));
+  return [...heals.filter((time) => time < duration / 5), duration / 5].map((time) => ({ kind: 'partition', for: time, span }));
 }
 
 /** Every kind of fault, for each group that runs a protocol. Those that last longer than a fifth of the run are left out. */
@@ -79,13 +79,13 @@ export function laddersOf({ system, scenario }: Pick<Target, 'system' | 'scenari
       counted('crash', { kind: 'crash' }),
       counted('crash and lose all', { kind: 'crash', loses: 'all' }),
       counted('crash and lose unsynced', { kind: 'crash', loses: 'unsynced' }),
-      counted('omit', { kind: 'omission' }),
+      counted('omission', { kind: 'omission' }),
       ...graded('pause', pauses.filter(ends), formatDuration, (pause) => ({ pause })),
-      ...graded('slow', slowdowns, String, (slowdown) => ({ slowdown })),
+      ...graded('slow', slowdowns, String, (factor) => ({ factor })),
       ...graded('skew', skews, formatDuration, (skew) => ({ skew })),
     ];
   });
-  const partitions = partitionsWithin(scenario.duration, span).map((budget) => ({ text: formatDuration(budget.heals), budget }));
+  const partitions = partitionsWithin(scenario.duration, span).map((budget) => ({ text: formatDuration(budget.for), budget }));
   const lost = losses.map((probability) => ({
     text: String(probability),
     budget: { kind: 'loss', probability, nodes: null, span } as const,
@@ -94,7 +94,7 @@ export function laddersOf({ system, scenario }: Pick<Target, 'system' | 'scenari
 }
 
 function faultOf(nodes: readonly number[], span: Span): Omit<NodeBudget, 'kind' | 'count'> {
-  return { nodes, recovers: true, slowdown: 1, side: 'both', span, countSpan: span, countIsLiteral: true, targetsSpan: span };
+  return { nodes, recovers: true, factor: 1, side: 'both', span, countSpan: span, countIsLiteral: true, targetsSpan: span };
 }
 
 function modelOf({ span, nameSpan }: System, budgets: readonly Budget[]): FaultModel {
@@ -170,7 +170,7 @@ export function breaks(
   if (!inTime) return found.filter(({ side }) => side === 'safety');
   const isLate = !areRefused && lasts && budgets.some(({ kind }) => kind === 'omission' || kind === 'timing');
   // A proxy promises an answer in time. While its server is gone or slow, or messages get lost, that may be an error.
-  const stays = findGoneNodes(run).size > 0 || budgets.some((each) => each.kind === 'loss' || (isOfNodes(each) && each.slowdown > 1));
+  const stays = findGoneNodes(run).size > 0 || budgets.some((each) => each.kind === 'loss' || (isOfNodes(each) && each.factor > 1));
   const asked = stays && !areRefused ? programs.map(acceptErrors) : programs;
   return [...found.filter(({ side }) => !isLate || side === 'safety'), ...unanswered(system, asked, run, seed)];
 }
@@ -223,13 +223,13 @@ function betweenSplits({ system: written, programs, scenario }: Target, budget: 
   });
   const [first, second] = [halves.flatMap(([one]) => one), halves.flatMap(([, other]) => other)];
   const start = random.chance(0.5) ? 0 : Math.floor(scenario.duration * (0.1 + 0.3 * random.nextFloat()));
-  const between = start + longest.heals;
+  const between = start + longest.for;
   const act = (at: number, action: GivenAction): FaultAction => ({ at, span: scenario.span, action: withDefaultArguments(action) });
   const split = (at: number, one: readonly number[], other: readonly number[]): FaultAction =>
-    act(at, { kind: 'partition', sides: [one, other].map((side) => [...side].sort((a, b) => a - b)), for: longest.heals - 1e6 });
+    act(at, { kind: 'partition', sides: [one, other].map((side) => [...side].sort((a, b) => a - b)), for: longest.for - 1e6 });
   const splits = [split(start, [...first, ...struck], second)];
   if (random.chance(0.7)) splits.push(split(between, first, [...second, ...struck]));
-  const moment = random.chance(0.5) ? between : start + Math.floor(longest.heals * random.nextFloat());
+  const moment = random.chance(0.5) ? between : start + Math.floor(longest.for * random.nextFloat());
   const strikes = struck.map((node) => {
     const fault = lastingFault(budget, node, random);
     return act(moment, fault.kind === 'crash' ? { ...fault, for: 1e6 } : fault);
@@ -289,7 +289,9 @@ function withPatientCalls(system: System, run: Scenario): System {
 }
 
 function findGoneNodes({ actions }: Scenario): Set<number> {
-  return new Set(actions.flatMap(({ action }) => ((action.kind === 'crash' || action.kind === 'omit') && !action.for ? action.nodes : [])));
+  return new Set(
+    actions.flatMap(({ action }) => ((action.kind === 'crash' || action.kind === 'omission') && !action.for ? action.nodes : [])),
+  );
 }
 
 function acceptErrors(program: Target['programs'][number]): Target['programs'][number] {
@@ -312,7 +314,7 @@ function lasting(system: System, budgets: readonly Budget[], { duration, span }:
       const all = random.shuffle(system.nodes.map(({ index }) => index));
       const cut = 1 + random.nextInt(all.length - 1);
       const sides = [all.slice(0, cut), all.slice(cut)].map((side) => side.sort((a, b) => a - b));
-      return [strike({ kind: 'partition', sides, for: budget.heals })];
+      return [strike({ kind: 'partition', sides, for: budget.for })];
     }
     if (!isOfNodes(budget)) return [];
     return random
@@ -322,13 +324,13 @@ function lasting(system: System, budgets: readonly Budget[], { duration, span }:
   });
 }
 
-function lastingFault({ kind, loses, side, pause, skew, slowdown }: NodeBudget, node: number, random: Random): GivenAction {
+function lastingFault({ kind, loses, side, pause, skew, factor }: NodeBudget, node: number, random: Random): GivenAction {
   const nodes = [node];
   // Half of the crashes come between two messages, so that some hear of what it did and others don't.
   const sends = random.chance(0.5) ? { after_sends: 1 + random.nextInt(2), within: 1e8 } : {};
   if (kind === 'crash') return { kind: 'crash', nodes, ...sends, ...(loses && { loses }) };
-  if (kind === 'omission') return { kind: 'omit', nodes, side };
+  if (kind === 'omission') return { kind: 'omission', nodes, side };
   if (pause !== undefined) return { kind: 'pause', nodes, for: pause };
   if (skew !== undefined) return { kind: 'skew', nodes, offset: random.chance(0.5) ? skew : -skew };
-  return { kind: 'slow', nodes, factor: slowdown };
+  return { kind: 'slow', nodes, factor };
 }

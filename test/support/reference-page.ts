@@ -1,6 +1,5 @@
 import { groupBy } from '../../src/base/group-by.ts';
 import { listed } from '../../src/base/units.ts';
-import { oldSpellings } from '../../src/language/frontend/old-spellings.ts';
 import {
   callAttributes,
   explorationAttributes,
@@ -15,7 +14,7 @@ import { behaviorEntries } from '../../src/language/model/builtins/behaviors.ts'
 import { criteria } from '../../src/language/model/builtins/criteria.ts';
 import { faultActionEntries, leaderEntry } from '../../src/language/model/builtins/fault-action-entries.ts';
 import { faultActionWords, isReferenceWord } from '../../src/language/model/builtins/fault-actions.ts';
-import { actionsByVerb, faultWords } from '../../src/language/model/builtins/faults.ts';
+import { faultWords } from '../../src/language/model/builtins/faults.ts';
 import {
   distributionFunctions,
   drawFunctions,
@@ -169,7 +168,7 @@ export const sections: readonly Section[] = [
       'The affected nodes can also depend on the run: `crash(leader)`, `crash(any(replica \\ leader, 2))` or `crash(replica.filter(m => m.term > 2))`.',
       'The terms of `+`, `\\` and `&` are evaluated from left to right when the fault is injected. In `a + any(b)`, the draw avoids `a`.',
     ].join('\n'),
-    words: { ...Object.fromEntries([...actionsByVerb].map(([verb, action]) => [verb, faultActionEntries[action]])), leader: leaderEntry },
+    words: { ...faultActionEntries, leader: leaderEntry },
   },
   { title: 'Arguments of fault actions', words: actionArguments() },
   { title: 'Byzantine behaviors', words: behaviorEntries },
@@ -255,26 +254,6 @@ function budgetAttributes(): Readonly<Record<string, WordEntry>> {
   );
 }
 
-function oldSpellingsSection(): string {
-  const rows = oldSpellings.map(({ old, current, place }) => {
-    const where =
-      typeof place === 'string' ? `the verb of ${place === 'action' ? 'an' : 'a'} ${place}` : `an attribute of ${listed(place)}`;
-    return `| \`${old}\` | \`${current}\` | ${where} |`;
-  });
-  return [
-    '## Old spellings',
-    '',
-    'These words of earlier releases mean the same as the current ones. They cause no finding, and `dsys fmt` keeps them.',
-    '',
-    '| old | current | as |',
-    '|---|---|---|',
-    ...rows,
-    '| `timing … with (slowdown: 1, pause: D)` | `pause … with (for: D)` | a budget. Without `slowdown: 1`, it also allows a tenfold slowdown |',
-    '| `timing … with (slowdown: 1, skew: D)` | `skew … with (offset: D)` | a budget, likewise |',
-    '| `crash 1 domain of [a, b]` | `outage 1 of [a, b]`, `outage any LABEL` | a budget |',
-  ].join('\n');
-}
-
 /** The arguments of all actions, those that several share once. The table of the actions has their examples. */
 function actionArguments(): Readonly<Record<string, WordEntry>> {
   const found: Record<string, WordEntry> = {};
@@ -303,7 +282,7 @@ function placed(names: Readonly<Record<string, NameEntry>>): Readonly<Record<str
 }
 
 export function referencePage(): string {
-  return `${[introduction, ...sections.map(sectionText), oldSpellingsSection()].join('\n\n')}\n`;
+  return `${[introduction, ...sections.map(sectionText)].join('\n\n')}\n`;
 }
 
 const introduction = `# Built-ins

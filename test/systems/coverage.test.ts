@@ -15,7 +15,6 @@ const leftOut: Readonly<Record<string, readonly string[]>> = {
   'only `dsys audit` acts on it, by rewriting the system before the same checks': [
     ...['Zone(source)', 'NodeGroup(source)', 'External(source)', 'Backup(source)'],
   ],
-  'it is an old spelling, which only the law about respelling writes': ['Budget.kind=timing'],
   'it names a scenario': ['AcceptUnchecked.scenario', "AcceptUnchecked 'in'"],
   'it hides findings, which the tests compare': ['ExpectFinding'],
   'it reads a file, and then acts like `channel` lines': ['Latencies'],

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { expand } from '../../src/language/model/expand/expand.ts';
 import { fileWith } from '../support/replays.ts';
 import { casesOf } from '../support/tries.ts';
+import { upgraded } from '../support/upgraded.ts';
 import type { Design } from './design.ts';
 import { textOf, textWithoutLabelsOf } from './print.ts';
 import { runRecorded } from './recorded-requests.ts';
@@ -42,20 +43,21 @@ const led = draftsWithout('products', 'traffic', 'extras', 'routes')
 
 const scenario = (name: string, ...actions: string[]) => `scenario ${name} under Bad (duration: 2s, seeds: 1) { ${actions.join('  ')} }`;
 
-test('respelling changes no model', () => {
+test('upgrading the old words restores the model', () => {
   const seen = new Set<string>();
   const respelled = drafts.map(textOf).filter((text) => inOldWords(text) !== text);
   fc.assert(
     fc.property(respelled, (text) => {
       for (const [word] of inOldWords(text).matchAll(/slowdown: 1, \w+|slowdown|heals/g)) seen.add(word);
-      expect(modelsOf(inOldWords(text))).toBe(modelsOf(text));
+      expect(modelsOf(upgraded(inOldWords(text)))).toBe(modelsOf(text));
+      expect(upgraded(text)).toBe(text);
     }),
     casesOf(400),
   );
   expect([...seen]).toEqual(expect.arrayContaining(['slowdown: 1, pause', 'slowdown', 'heals']));
 });
 
-test('respelling changes no run', () => {
+test('upgrading the old words restores the run', () => {
   const actions = ['at 100ms cut(web, db, for: 300ms)', 'at 500ms loss(30%, for: 300ms)', 'at 1s omission(db, for: 300ms)'];
   const budgets = 'pause any db with (for: 1s)  skew any web with (offset: 1s)  slow any node with (factor: 3)  partition with (for: 1s)';
   fc.assert(
@@ -63,7 +65,7 @@ test('respelling changes no run', () => {
       const own = runnableTextOf(design).replace('faults Bad {', `$& ${budgets} `);
       const text = withLines(own, scenario('S', ...actions, 'chaos(rate: 10/s)'));
       expect(inOldWords(text)).toMatch(/timing any db.*timing any web.*timing any node.*heals.*disconnect.*lose.*omit/s);
-      expect(digestsOf(inOldWords(text))).toEqual(digestsOf(text));
+      expect(digestsOf(upgraded(inOldWords(text)))).toEqual(digestsOf(text));
     }),
     casesOf(40, 4),
   );

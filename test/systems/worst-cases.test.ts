@@ -27,7 +27,7 @@ test('a worst case has faults, and leaves open what `check` leaves open', { time
       if (faults.length + linkFaults.length === 0) expect(run(replay, true).outcome, `${faultModel}`).not.toBe('no-harm');
       if (measure.kind !== 'downtime') continue;
       if (faultModel === 'Only_cut' && system.network.complete && system.nodes.length > 1) {
-        expect(faults.map(({ kind }) => kind)).toEqual(['disconnect']);
+        expect(faults.map(({ kind }) => kind)).toEqual(['cut']);
         seen.cuts++;
       }
       const service = checked.services.find(({ name }) => name === measure.subject.name);

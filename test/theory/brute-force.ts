@@ -139,7 +139,7 @@ export function available(
   directed = false,
   answering = (1 << system.nodes.length) - 1,
 ): boolean {
-  const forever = model.budgets.some((budget) => budget.kind === 'partition' && budget.heals === null);
+  const forever = model.budgets.some((budget) => budget.kind === 'partition' && budget.for === null);
   for (const gone of admissible(system, model, ['crash', 'omission', 'byzantine'])) {
     const live = answering & ~gone;
     const isWhole = (side: number): boolean =>

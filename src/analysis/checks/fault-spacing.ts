@@ -55,7 +55,7 @@ function partitionGaps(engine: Engine, deployment: Deployment, protocol: Protoco
     const rules = engine.rulesOf(deployment, model);
     const longer = engine.rulesOf(deployment, {
       ...model,
-      budgets: model.budgets.map((each) => (each.kind === 'partition' ? { ...each, heals } : each)),
+      budgets: model.budgets.map((each) => (each.kind === 'partition' ? { ...each, for: heals } : each)),
     });
     return timed.some((each) => rules.evaluate(each).holds === true && longer.evaluate(each).holds !== true);
   };
@@ -75,7 +75,7 @@ function partitionGaps(engine: Engine, deployment: Deployment, protocol: Protoco
 }
 
 function healingTime({ budgets }: FaultModel): number {
-  return Math.max(0, ...budgets.map((budget) => (budget.kind === 'partition' ? (budget.heals ?? 0) : 0)));
+  return Math.max(0, ...budgets.map((budget) => (budget.kind === 'partition' ? (budget.for ?? 0) : 0)));
 }
 
 /** For partitions that follow each other at fixed times: the time between them, and from the start of one to the end of the other. */

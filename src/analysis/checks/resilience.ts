@@ -176,9 +176,9 @@ function detailOf(requirement: Requirement, outcome: RequirementOutcome, facts: 
 
 /** How long, in nanoseconds, a partition can leave both sides without a quorum. Null if one side always has one, or if unknown. */
 function waitForHealing(requirement: Requirement, { model, system, deployment, options }: Facts): number | null {
-  const longest = Math.max(0, ...(model?.budgets ?? []).map((budget) => (budget.kind === 'partition' ? (budget.heals ?? 0) : 0)));
+  const longest = Math.max(0, ...(model?.budgets ?? []).map((budget) => (budget.kind === 'partition' ? (budget.for ?? 0) : 0)));
   if (model === null || longest === 0) return null;
-  const forever = { ...model, budgets: model.budgets.map((budget) => (budget.kind === 'partition' ? { ...budget, heals: null } : budget)) };
+  const forever = { ...model, budgets: model.budgets.map((budget) => (budget.kind === 'partition' ? { ...budget, for: null } : budget)) };
   const outcome = new Engine(system, options).rulesOf(deployment, forever).evaluate(requirement);
   return outcome.holds === false ? longest : null;
 }

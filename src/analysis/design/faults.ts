@@ -75,6 +75,6 @@ function synthetic(system: System, kind: 'crash' | 'outage', count: number, targ
   const budget: Budget =
     kind === 'outage'
       ? { kind, zones: targets, ...places }
-      : { kind, nodes: targets, loses: 'unsynced', side: 'both', slowdown: 1, ...places };
+      : { kind, nodes: targets, loses: 'unsynced', side: 'both', factor: 1, ...places };
   return { name: '', span, nameSpan: span, budgets: [budget] };
 }

@@ -154,7 +154,7 @@ export function hasOtherWaits({ system, graph }: Engine): boolean {
 
 /** The time until the first of the faults ends. */
 function lengthOf(system: System, model: FaultModel, { faults, how }: Breach): number {
-  const split = Math.max(0, ...model.budgets.map((budget) => (budget.kind === 'partition' ? (budget.heals ?? Infinity) : 0)));
+  const split = Math.max(0, ...model.budgets.map((budget) => (budget.kind === 'partition' ? (budget.for ?? Infinity) : 0)));
   return Math.min(...faultLengths(system, model, faults).map(({ length }) => length), how === 'partition' ? split : Infinity);
 }
 

@@ -2,7 +2,7 @@ import { uniqueBy } from '../../base/group-by.ts';
 import { once } from '../../base/once.ts';
 import { isClose } from '../../base/traffic.ts';
 import { breaksWith, leaveOpen, type Verdict, verdictOn } from '../../base/verdict.ts';
-import { slowsRequests } from '../../language/model/budget.ts';
+import { isSlowdown } from '../../language/model/budget.ts';
 import type { Goal, LoadGoal } from '../../language/model/service-goal.ts';
 import { covers, isLatency, type LoadMetric } from '../../language/model/service-goal.ts';
 import type { FaultModel } from '../../language/model/system.ts';
@@ -238,8 +238,8 @@ export class LoadQueries implements ServiceLoad {
     const hits = (nodes: readonly number[] | null): boolean => nodes === null || nodes.some((node) => visited.has(node));
     return (this.model?.budgets ?? []).some((budget) => {
       if (budget.kind === 'loss') return budget.probability > 0 && hits(budget.nodes);
-      if (budget.kind !== 'timing' || budget.count === 0 || budget.slowdown === 1) return false;
-      return hits(budget.nodes.filter((node) => !slowsRequests(budget) || this.graph.nodes[node]?.capacity === undefined));
+      if (budget.kind !== 'timing' || budget.count === 0 || budget.factor === 1) return false;
+      return hits(budget.nodes.filter((node) => !isSlowdown(budget) || this.graph.nodes[node]?.capacity === undefined));
     });
   }
 

@@ -5,8 +5,8 @@ export function longestPartition({ model }: { readonly model: FaultModel | null 
   let longest = 0;
   for (const budget of model?.budgets ?? []) {
     if (budget.kind !== 'partition') continue;
-    if (budget.heals === null) return null;
-    longest = Math.max(longest, budget.heals);
+    if (budget.for === null) return null;
+    longest = Math.max(longest, budget.for);
   }
   return longest;
 }

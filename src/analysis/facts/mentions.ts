@@ -78,7 +78,7 @@ function definitionsOf(protocol: ProtocolCode): object {
   return definitions.get(protocol, ({ constants, functions }) => ({ constants, functions }));
 }
 
-const isSlow = (budget: Budget): boolean => budget.kind === 'timing' && budget.slowdown > 1;
+const isSlow = (budget: Budget): boolean => budget.kind === 'timing' && budget.factor > 1;
 
 /** The protocol's parameters on which a requirement depends, through its quorums, constants, functions and placement too. */
 export function parametersOf(protocol: ProtocolCode, requirement: number): ReadonlySet<string> {

@@ -121,7 +121,7 @@ export function doubtLinks(system: System, losesAll: boolean): string | null {
 export function findLatencyDoubt({ system, model }: Pick<Facts, 'system' | 'model'>): string | null {
   const unmeasured = countUnmeasuredLinks(system);
   if (unmeasured > 0) return `the map has no latency or length for ${counted(unmeasured, 'link')}`;
-  const canSlow = model?.budgets.some((budget) => budget.kind === 'timing' && budget.count > 0 && (budget.slowdown > 1 || budget.pause));
+  const canSlow = model?.budgets.some((budget) => budget.kind === 'timing' && budget.count > 0 && (budget.factor > 1 || budget.pause));
   return canSlow ? "`worst_latency` doesn't include slow nodes" : null;
 }
 

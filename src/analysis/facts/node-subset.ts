@@ -140,6 +140,6 @@ export class NodeSubset {
 
 /** Whether a budget allows one of these fault kinds. A partition counts only if it never heals. */
 function isOf(budget: Budget, kinds: FaultKinds): boolean {
-  if (budget.kind === 'partition') return budget.heals === null && kinds.includes('crash');
+  if (budget.kind === 'partition') return budget.for === null && kinds.includes('crash');
   return 'countSpan' in budget && kinds.includes(budget.kind === 'outage' ? 'crash' : budget.kind);
 }

@@ -11,7 +11,7 @@ function slownessOf({ family }: Facts): (node: number) => number {
   const most = new Map<number, number>();
   for (const budget of family.model?.budgets ?? []) {
     if (budget.kind !== 'timing' || budget.count === 0) continue;
-    for (const node of budget.nodes) most.set(node, Math.max(most.get(node) ?? 1, budget.slowdown));
+    for (const node of budget.nodes) most.set(node, Math.max(most.get(node) ?? 1, budget.factor));
   }
   return (node) => most.get(node) ?? 1;
 }

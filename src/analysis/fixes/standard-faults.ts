@@ -19,7 +19,7 @@ export type Version = (model: FaultModel | null) => DeploymentRules;
 const standardFaults = {
   'one crash': (crash: Budget) => crash,
   'one lost disk': (crash: Budget) => ({ ...crash, loses: 'all', recovers: true }) as Budget,
-  'a lasting partition': ({ span }: Budget): Budget => ({ kind: 'partition', heals: null, span }),
+  'a lasting partition': ({ span }: Budget): Budget => ({ kind: 'partition', for: null, span }),
   'a long pause': (crash: Budget) => ({ ...crash, kind: 'timing', pause: maxFailover, recovers: true }) as Budget,
 } as const;
 

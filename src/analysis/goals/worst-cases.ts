@@ -30,7 +30,7 @@ export function worstCasesOf(engine: Engine, model: FaultModel): Replay[] {
 function linkFaultsOf({ budgets }: FaultModel): ReplayFault[] {
   return budgets.flatMap((budget): ReplayFault[] => {
     if (!('probability' in budget) || budget.probability === 0) return [];
-    return [{ kind: budget.kind === 'loss' ? 'lose' : 'duplicate', probability: budget.probability, at: 0, lasts: null }];
+    return [{ kind: budget.kind === 'loss' ? 'loss' : 'duplicate', probability: budget.probability, at: 0, lasts: null }];
   });
 }
 

@@ -1,4 +1,4 @@
-import { slowsRequests } from '../../language/model/budget.ts';
+import { isSlowdown } from '../../language/model/budget.ts';
 import type { Budget, FaultModel, System } from '../../language/model/system.ts';
 import { type FaultSet, noFaults } from '../../theory/quorums/fault-sets.ts';
 import type { FaultWitness } from '../engine/index.ts';
@@ -13,8 +13,8 @@ export function anyFaults({ zones }: System, { budgets }: FaultModel): FaultWitn
   };
   const spent = (kind: Budget['kind']): number[] => [...new Set(budgets.filter((budget) => budget.kind === kind).flatMap(targetsOf))];
   const slowness = budgets
-    .filter(slowsRequests)
-    .flatMap(({ externals, slowdown: factor, heals = null }) =>
+    .filter(isSlowdown)
+    .flatMap(({ externals, factor, for: heals = null }) =>
       externals ? { nodes: [], externals: externals.names.slice(0, externals.count), factor, heals } : [],
     );
   const faults: FaultSet = {

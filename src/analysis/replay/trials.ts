@@ -166,7 +166,7 @@ export class Trials {
       return bothStarts([...cutOff(first, 0), ...hurry(faults).map((fault) => ({ ...fault, at: lasts })), ...cutOff(others, lasts)]);
     const attacks = first.length * others.length > maxCutLinks ? [] : this.listAttacks(faults);
     if (attacks.length === 0) return bothStarts([...faults, ...cutOff(first, 0)]);
-    const cuts = first.flatMap((one) => others.map((other): ReplayFault => ({ kind: 'disconnect', nodes: [one, other], at: 0, lasts })));
+    const cuts = first.flatMap((one) => others.map((other): ReplayFault => ({ kind: 'cut', nodes: [one, other], at: 0, lasts })));
     return [faults, ...attacks.slice(1)].flatMap((attack) => bothStarts([...attack, ...cuts]).slice(0, 1));
   }
 
@@ -200,7 +200,7 @@ export class Trials {
     if (isOfStop || allowed >= 3 * pace) return Math.min(allowed, longestDeadline);
     const { span } = deployment;
     const base = model ?? { name: '', span, nameSpan: span, budgets: [] };
-    const split: FaultModel = { ...base, budgets: [...base.budgets, { kind: 'partition', heals: 3 * pace, span }] };
+    const split: FaultModel = { ...base, budgets: [...base.budgets, { kind: 'partition', for: 3 * pace, span }] };
     return this.countCauses(split, false) <= 1 ? 3 * pace : allowed;
   }
 

@@ -93,7 +93,7 @@ export class WitnessFaults {
       const nodes = nodeNames(this.system, fault.nodes);
       if (fault.kind === 'outage') return [{ ...zoneFault(this.system.zones[fault.domain] as Zone, null), ...times }];
       if (fault.kind === 'byzantine') return [{ kind: 'byzantine', nodes, attack: 'silence', ...times }];
-      return [fault.kind === 'crash' ? { kind: 'crash', nodes, loses: null, ...times } : { kind: 'omit', nodes, ...times }];
+      return [fault.kind === 'crash' ? { kind: 'crash', nodes, loses: null, ...times } : { kind: 'omission', nodes, ...times }];
     });
   }
 
@@ -128,11 +128,11 @@ export class WitnessFaults {
 
   private omission(node: number, repairs: Repairs): ReplayFault {
     if (typeof repairs === 'string')
-      return this.silenced(node, 'omission') ?? this.onNode(node, { kind: 'omit' }, repairs === 'soon' ? this.brief : null);
+      return this.silenced(node, 'omission') ?? this.onNode(node, { kind: 'omission' }, repairs === 'soon' ? this.brief : null);
     const isFrozen = repairs.unreachable.get(node) !== Infinity && this.pauseOf(node) > 0;
     return isFrozen
       ? this.onNode(node, { kind: 'pause' }, this.pauseOf(node))
-      : (this.silenced(node, 'omission') ?? this.onNode(node, { kind: 'omit' }, null));
+      : (this.silenced(node, 'omission') ?? this.onNode(node, { kind: 'omission' }, null));
   }
 
   /** Searches let a crash or an omission stand for a freeze. Null if the fault model allows the fault itself. */
@@ -147,14 +147,13 @@ export class WitnessFaults {
   }
 
   private timingFaults(node: number): ReplayFault[] {
-    const [budget] = this.budgetsOn(node, 'timing');
-    if (budget === undefined || budget.kind === 'outage') return [];
-    const { pause, skew, slowdown, heals = null } = budget;
-    return [
-      ...(pause ? [this.onNode(node, { kind: 'pause' }, pause)] : []),
-      ...(skew ? [this.onNode(node, { kind: 'skew', amount: skew }, null)] : []),
-      ...(slowdown > 1 ? [this.onNode(node, { kind: 'slow', amount: slowdown }, heals)] : []),
-    ];
+    return this.budgetsOn(node, 'timing').flatMap((budget) => {
+      if (budget.kind === 'outage') return [];
+      const { pause, skew, factor, for: length = null } = budget;
+      if (pause) return this.onNode(node, { kind: 'pause' }, pause);
+      if (skew) return this.onNode(node, { kind: 'skew', amount: skew }, null);
+      return factor > 1 ? this.onNode(node, { kind: 'slow', amount: factor }, length) : [];
+    });
   }
 
   private pauseOf(node: number): number {
@@ -211,14 +210,14 @@ function joined(faults: readonly ReplayFault[]): ReplayFault[] {
 export function nodesHitBy(system: System, faults: readonly ReplayFault[]): string[] {
   const nodesOf = (fault: ReplayFault): readonly string[] => {
     if (fault.kind === 'outage') return nodeNames(system, system.zones.find(({ name }) => name === fault.zone)?.nodes ?? []);
-    return 'nodes' in fault && fault.kind !== 'disconnect' ? fault.nodes : [];
+    return 'nodes' in fault && fault.kind !== 'cut' ? fault.nodes : [];
   };
   return [...new Set(faults.flatMap(nodesOf))];
 }
 
 /** Cuts one link, and none that is parallel to it. */
-export function buildCutFault(system: System, link: LinkId): Extract<FaultKind, { readonly kind: 'disconnect' }> {
+export function buildCutFault(system: System, link: LinkId): Extract<FaultKind, { readonly kind: 'cut' }> {
   const copy = findCopy(system.network, link);
   const name = findOwnName(system.network, link);
-  return { kind: 'disconnect', nodes: nodeNames(system, endsOf(link)), ...(copy !== null && { copy }), ...(name && { name }) };
+  return { kind: 'cut', nodes: nodeNames(system, endsOf(link)), ...(copy !== null && { copy }), ...(name && { name }) };
 }

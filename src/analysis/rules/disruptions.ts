@@ -28,7 +28,7 @@ export function disruptionsOf(model: FaultModel): Disruption[] {
     const causes = model.budgets.filter((budget) => lengthOf(budget) >= length);
     const budgets = model.budgets.map((budget): Budget => {
       if (!causes.includes(budget)) return budget;
-      if (budget.kind === 'partition') return { ...budget, heals: null };
+      if (budget.kind === 'partition') return { ...budget, for: null };
       return budget.kind === 'timing' ? { ...budget, kind: 'crash' } : budget;
     });
     return { model, frozen: { ...model, budgets }, causes, length: Number.isFinite(length) ? length : null };

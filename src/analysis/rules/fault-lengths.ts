@@ -9,7 +9,7 @@ import type { FaultSet } from '../../theory/quorums/fault-sets.ts';
 export function outlasting(system: System | null, model: FaultModel, limit: number): FaultModel {
   const isLong = (length: number | null): boolean => (length ?? Infinity) > limit;
   const budgets = model.budgets.flatMap((budget): Budget | [] => {
-    if (budget.kind === 'partition') return isLong(budget.heals) ? { ...budget, heals: null } : [];
+    if (budget.kind === 'partition') return isLong(budget.for) ? { ...budget, for: null } : [];
     if (budget.kind === 'timing') return budget.pause !== undefined && isLong(budget.pause) ? { ...budget, kind: 'omission' } : [];
     if (system === null || (budget.kind !== 'crash' && budget.kind !== 'outage')) return budget;
     const staysDown = (target: number): boolean => isLong(timeToRepair(budget, findMttr(system, budget.kind, target)));

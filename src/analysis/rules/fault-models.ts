@@ -28,7 +28,7 @@ export function modelOf({ span }: Placed, budgets: readonly Budget[], name: stri
 
 /** Any `count` of these nodes, which must be ascending. */
 export function nodeBudget({ span }: Placed, kind: NodeFault, nodes: readonly number[], count: number, recovers: boolean = false): Budget {
-  return { kind, count, nodes, recovers, side: 'both', slowdown: 1, span, countSpan: span, countIsLiteral: false, targetsSpan: span };
+  return { kind, count, nodes, recovers, side: 'both', factor: 1, span, countSpan: span, countIsLiteral: false, targetsSpan: span };
 }
 
 export function outageBudget({ span }: Placed, zones: readonly number[], count: number): Budget {
@@ -58,6 +58,6 @@ export function freezesAsOmissions(model: FaultModel): FaultModel {
   return { ...model, budgets };
 }
 
-export function isFreeze(budget: Budget): budget is Extract<Budget, { readonly slowdown: number }> & { readonly pause: number } {
+export function isFreeze(budget: Budget): budget is Extract<Budget, { readonly factor: number }> & { readonly pause: number } {
   return budget.kind === 'timing' && budget.count > 0 && (budget.pause ?? 0) > 0;
 }

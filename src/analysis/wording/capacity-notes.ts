@@ -15,12 +15,12 @@ export function loadNotes(used: ReadonlySet<GivenName>, facts: Facts): string[] 
   }
   if (used.has('handling_time') && Number(facts.given('handling_time')) > 0)
     notes.push('`handling_time` is the `cpu` of the slowest member, plus the mean time in its queue.');
-  const slow = (facts.family.model?.budgets ?? []).find((budget) => budget.kind === 'timing' && budget.slowdown > 1);
+  const slow = (facts.family.model?.budgets ?? []).find((budget) => budget.kind === 'timing' && budget.factor > 1);
   if (slow?.kind === 'timing' && [...used].some((name) => name.startsWith('slow_'))) {
     const isMeant = slow.pause === undefined && slow.skew === undefined;
     const [meant, verb] = slow.skew === undefined ? ['pauses', 'pause'] : ['clocks that are wrong', 'skew'];
     const hint = isMeant ? '' : ` If you only mean ${meant}, write a \`${verb}\` budget instead.`;
-    notes.push(`A slow member takes ${formatNumber(slow.slowdown)} times as long for everything (\`factor\`).${hint}`);
+    notes.push(`A slow member takes ${formatNumber(slow.factor)} times as long for everything (\`factor\`).${hint}`);
   }
   const scaling = used.has('peak_members') ? scalingOf(facts.system, facts.deployment) : null;
   if (scaling !== null) {

@@ -239,10 +239,11 @@ const ownCommands: Commands = {
   },
 
   fmt(command, terminal) {
-    fromInput(command.alias('format'))
+    fromInput(command)
       .description('format files')
       .argument('[path...]', specifications)
       .option('--check', "change nothing, and fail if a file isn't formatted", false)
+      .option('--upgrade', 'also replace the syntax of earlier releases', false)
       .action(async (paths: string[], options: FmtOptions) => (await import('./commands/fmt.ts')).fmt(terminal, paths, options));
   },
 

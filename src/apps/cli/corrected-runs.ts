@@ -64,12 +64,12 @@ export function findCorrectionOfRoutes(code: SystemCode, scenarioName: string): 
   const cutsLinks =
     cuts !== undefined ||
     budgets.some(({ kind }) => kind === 'partition') ||
-    actions.some((action) => action.kind === 'disconnect' || (action.kind === 'churn' && action.to));
+    actions.some((action) => action.kind === 'cut' || (action.kind === 'churn' && action.to));
   if (deployments.some(({ carriers }) => carriers?.hasRouters === false) && (cutsLinks || hasOneWayLink(system))) {
     return 'its runs routed messages that only cross one link';
   }
   const mayRelay = cutsLinks || hasRelays(system);
-  const omitting = [...actions, ...budgets].flatMap((each) => (each.kind === 'omit' || each.kind === 'omission' ? each.nodes : []));
+  const omitting = [...actions, ...budgets].flatMap((each) => (each.kind === 'omission' ? each.nodes : []));
   const usesRouters =
     system.workloads.length + scenario.calls.length > 0 || deployments.some(({ carriers }) => carriers?.hasRouters !== false);
   if (mayRelay && usesRouters && omitting.some((node) => canRelay(system, node)))
@@ -115,18 +115,18 @@ function findCorrectionOfModels(code: SystemCode, system: System, scenario: Scen
   const injects = (...kinds: readonly string[]): boolean => scenario.actions.some(({ action }) => kinds.includes(action.kind));
   const [isRunning, hasRequests] = [listRunning(system).length > 0, sendsRequests(code, scenario.name)];
   if (isRunning && hasRequests) return "its requests didn't follow the probes of their deployments";
-  const splits = system.network.complete && injects('partition', 'isolate', 'disconnect', 'chaos');
+  const splits = system.network.complete && injects('partition', 'isolate', 'cut', 'chaos');
   if (splits && hasRequests && system.workloads.some(({ clients }) => clients.length > 0)) return 'its requests crossed partitions';
-  if (hasRequests && !system.network.complete && injects('omit', 'chaos')) return 'its requests avoided omitting relays';
+  if (hasRequests && !system.network.complete && injects('omission', 'chaos')) return 'its requests avoided omitting relays';
   const mayCongest = injects('slow', 'chaos') || system.groups.some(({ attributes }) => attributes.queue);
   if (hasRequests && mayCongest && metrics.some(({ kind }) => kind === 'downtime')) return 'its `downtime` dated jams and timeouts roughly';
   if (
     metrics.some(isNetworkMetric) &&
-    (system.network.classes.some(({ reroute }) => reroute) || injects('delay', 'hold', 'slow', 'omit', 'chaos'))
+    (system.network.classes.some(({ reroute }) => reroute) || injects('delay', 'hold', 'slow', 'omission', 'chaos'))
   )
     return "its network figures didn't follow the routes";
   const mayRelay = system.network.complete && isRunning && (measuresService(scenario) || hasSurroundings(system));
-  return mayRelay && injects('disconnect', 'churn', 'chaos') ? 'it let other nodes connect the members of a deployment' : null;
+  return mayRelay && injects('cut', 'churn', 'chaos') ? 'it let other nodes connect the members of a deployment' : null;
 }
 
 /** A clause that says how `chaos` drew other faults up to 0.7. Null if it draws the same ones today. */
@@ -134,7 +134,7 @@ export function findCorrectionOfChaos(code: SystemCode, scenarioName: string): s
   const { system, scenario } = expandScenario(code, scenarioName);
   if (!scenario?.actions.some(({ action }) => action.kind === 'chaos')) return null;
   const budgets = system?.faultModels[scenario.faults ?? -1]?.budgets ?? [];
-  const differs = budgets.some((each) => each.kind === 'timing' && each.slowdown === 1 && (each.pause ?? each.skew) !== undefined);
+  const differs = budgets.some((each) => each.kind === 'timing' && each.factor === 1 && (each.pause ?? each.skew) !== undefined);
   return differs ? 'its `chaos` drew slowdowns without any effect in place of some pauses or clock jumps' : null;
 }
 

@@ -53,6 +53,7 @@ export interface DiffOptions extends Pick<CommonOptions, 'verbose' | 'color'> {
 
 export interface FmtOptions {
   readonly check: boolean;
+  readonly upgrade: boolean;
   readonly stdinFilename?: string;
 }
 

@@ -17,7 +17,6 @@ import {
 } from 'langium/lsp';
 import { NodeFileSystem } from 'langium/node';
 import { languageModule, sharedLanguageModule } from '../../../language-server/services/language.ts';
-import { Goal, isGoal } from '../../language/frontend/generated/ast.ts';
 import { DsysGrammar } from '../../language/frontend/generated/grammar.ts';
 import { DsysDocumentBuilder } from './document-builder.ts';
 import { DsysLinker } from './linker.ts';
@@ -27,16 +26,6 @@ import { createServer } from './server.ts';
 import { registerChecker } from './validator.ts';
 
 export * from '../../language/frontend/generated/ast.ts';
-
-/** @deprecated The `requires` lines of systems and services are one type, `Goal`. */
-export type NetworkGoal = Goal;
-/** @deprecated Use `Goal`. */
-export const NetworkGoal: typeof Goal = Goal;
-
-/** @deprecated Use `isGoal`. */
-export function isNetworkGoal(item: unknown): item is Goal {
-  return isGoal(item) && item.$container.$type === 'System';
-}
 
 /** Replacements for services of the language server, and further ones. */
 export interface DsysServerModules {

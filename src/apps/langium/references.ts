@@ -16,7 +16,6 @@ import { type DsysLinker, nodeAt } from './linker.ts';
 const referring: ReadonlySet<string> = new Set<keyof DsysAstType>([
   'Argument',
   'Attribute',
-  'FormerParameter',
   'ImportedName',
   'NameUse',
   'OutcomeUse',

@@ -1,8 +1,8 @@
 import type { Finding, Fix, Label } from '../../base/finding.ts';
 import { type Span, spanBefore, spanNear } from '../../base/source.ts';
-import { faultActions } from '../model/builtins/fault-actions.ts';
-import { actionsByVerb } from '../model/builtins/faults.ts';
-import { respellAction } from './old-spellings.ts';
+import { faultActions, isFaultAction } from '../model/builtins/fault-actions.ts';
+import { isFaultVerb } from '../model/builtins/faults.ts';
+import { matchFormerOrder, oldWords } from './old-words.ts';
 import { didYouMean } from './suggestions.ts';
 import type { Brackets, UnclosedBrace } from './syntax/brackets.ts';
 import { type Correction, foreignSyntaxAt } from './syntax/corrections.ts';
@@ -192,6 +192,8 @@ export function syntaxFinding(uri: string, tokens: Tokens, brackets: Brackets, e
       help: 'Name parts of it with `let`, or move them into a function.',
     };
   }
+  const old = oldKeyword(stop, tokens);
+  if (old) return { code: 'DS0002', severity: 'error', ...old };
   const correction =
     foreignSyntaxAt(tokens.text, stop.span.start, error.expected) ??
     (stop.lineEnds ? foreignSyntaxAt(tokens.text, tokens.start[stop.token] as number, error.expected) : null);
@@ -242,6 +244,25 @@ export function strayFinding(span: Span, bracket: string): Finding {
   return { code: 'DS0002', severity: 'error', span, message: `this \`${bracket}\` closes nothing`, fixes };
 }
 
+/** Explains a line that begins with a keyword of an earlier release. */
+function oldKeyword({ token, items, span: { uri } }: Stop, tokens: Tokens): (Explanation & { readonly span: Span }) | null {
+  const [word, start] = [image(tokens, token), tokens.start[token] as number];
+  const verb = items.includes('Budget') && oldWords.get(word);
+  if (verb && isFaultVerb(verb)) {
+    const span = { uri, start, end: start + word.length };
+    return { span, message: `write \`${verb}\` instead of \`${word}\``, fixes: [change(span, verb)] };
+  }
+  const line = items.includes('ProtocolMember') && matchFormerOrder(tokens.text, start)?.line;
+  if (!line) return null;
+  const span = { uri, start, end: start + line.length };
+  return {
+    span,
+    message: `a protocol has no \`${word}\` line: positional arguments follow the declared order`,
+    help: 'Run `dsys fmt --upgrade` on your files. It removes this line, and names the arguments that rely on it.',
+    fixes: [change(span, line.replace(/[^\r\n]/g, ''), 'Remove the line')],
+  };
+}
+
 /** Explains a word that can't start an item of the list being parsed. */
 function wrongWord({ found, before, startsLine, items, span }: Stop, plain: Explanation): Explanation | null {
   const item = items[items.length - 1];
@@ -272,9 +293,8 @@ function withoutBraces({ found, span }: Stop, { expected, within }: ParseError):
 
 /** Explains a fault action without parentheses, as in `loss 10%`. */
 function withoutParentheses({ before, startsLine, span }: Stop, { expected }: ParseError): Explanation | null {
-  const action = actionsByVerb.get(respellAction(before));
-  if (!action || startsLine || !expected.includes('Arguments')) return null;
-  return { span, message: `the arguments of \`${before}\` go in parentheses`, help: `Write it as in \`${faultActions[action].example}\`.` };
+  if (!isFaultAction(before) || startsLine || !expected.includes('Arguments')) return null;
+  return { span, message: `the arguments of \`${before}\` go in parentheses`, help: `Write it as in \`${faultActions[before].example}\`.` };
 }
 
 function expectation({ found, before, startsLine, atEnd, lineEnds, items }: Stop, expected: readonly string[]): Explanation {

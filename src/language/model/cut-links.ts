@@ -46,7 +46,7 @@ export function canCutBetween(system: System, model: FaultModel | null, nodes: r
 
 /** The links on which an action drops messages. Null if it is another kind of action. */
 export function linksCutBy(system: System, action: PlainAction): LinkId[] | null {
-  const ends = action.kind === 'disconnect' || action.kind === 'lose' ? targetedLinks(action) : null;
+  const ends = action.kind === 'cut' || action.kind === 'loss' ? targetedLinks(action) : null;
   const all = [...system.nodes.keys()];
   if (ends !== null) {
     const [from, to] = [new Set(ends.from), new Set(ends.to)];
@@ -69,7 +69,7 @@ export function isWithinCuts(system: System, { cuts }: FaultModel, actions: read
   const earlier = actions.slice(0, Math.max(0, actions.indexOf(timed)));
   const healed = earlier.findLastIndex(({ action, when }) => action.kind === 'heal' && !when);
   const active = earlier.filter(({ action, at, when, choices }, index) => {
-    const isOver = ('for' in action && action.for !== null && at + action.for <= timed.at) || (index < healed && action.kind !== 'lose');
+    const isOver = ('for' in action && action.for !== null && at + action.for <= timed.at) || (index < healed && action.kind !== 'loss');
     return !isOver && !when && !choices;
   });
   return canCover(cuts, distinctLinks([...active, timed].flatMap(({ action }) => linksCutBy(system, action) ?? [])));

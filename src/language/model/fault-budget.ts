@@ -157,7 +157,7 @@ function withoutPaid({ zones }: System, budgets: readonly Budget[], payers: read
     if (budget.kind !== 'outage' || !budget.coversCrashes) return budget;
     const nodes = [...new Set(budget.zones.flatMap((zone) => zones[zone]?.nodes ?? []))];
     const whole = { count: budget.count - (payers[index]?.length ?? 0), zones: budget.zones };
-    return { ...budget, kind: 'crash', nodes, count: nodes.length, whole, side: 'both', slowdown: 1 };
+    return { ...budget, kind: 'crash', nodes, count: nodes.length, whole, side: 'both', factor: 1 };
   });
 }
 

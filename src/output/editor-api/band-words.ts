@@ -18,7 +18,7 @@ const conditions: Readonly<Record<BandKind, string>> = {
 };
 
 /** The other actions are verbs for what links do to messages. */
-const linkConditions: Readonly<Record<string, string>> = { disconnect: 'cut', slow: 'slow' };
+const linkConditions: Readonly<Record<string, string>> = { cut: 'cut', slow: 'slow' };
 
 /** The bands that begin and end together, and differ only in their nodes. */
 export function groupBands(bands: readonly BandView[]): BandView[][] {

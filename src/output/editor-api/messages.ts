@@ -263,14 +263,6 @@ export interface DetailsParams {
 /** The target of the link in a deployment's hover. Its argument is a `DetailsParams`. */
 export const showDetailsCommand: string = 'dsys.showDetails';
 
-/** @deprecated Hovers no longer link to code actions. */
-export interface ActionParams {
-  readonly uri: string;
-  readonly line: number;
-  readonly character: number;
-  readonly title: string;
-}
-
 /** `dsys/libraryText`: the text of a built-in file. */
 export interface LibraryTextParams {
   readonly uri: string;

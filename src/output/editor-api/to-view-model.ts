@@ -11,7 +11,6 @@ import type { Cause } from '../../execution/simulator/cause/cause.ts';
 import { isOpen, type ScenarioResult, type Verdict } from '../../execution/simulator/result.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
 import { notCheckedIn } from '../../execution/simulator/verdicts/not-checked.ts';
-import { nameAction } from '../../language/model/builtins/faults.ts';
 import type { System } from '../../language/model/system.ts';
 import { writesOfAll } from '../../pipeline/replay/write-calls.ts';
 import { splitCause } from '../../words/cause.ts';
@@ -301,8 +300,7 @@ function eventsOf(trace: Trace, texts: Texts): { table: EventTable; omitted: num
 const ended: ReadonlySet<number> = new Set([EventKind.byzantine, EventKind.slow, EventKind.omit, EventKind.pause, EventKind.drift]);
 
 function eventText(trace: Trace, row: number): string {
-  const stored = trace.names[trace.name[row] as number] ?? '';
-  const name = trace.kind[row] === EventKind.links || trace.kind[row] === EventKind.linksEnd ? nameAction(stored) : stored;
+  const name = trace.names[trace.name[row] as number] ?? '';
   const detail = trace.details[trace.detail[row] as number] ?? '';
   if (ended.has(trace.kind[row] as number) && !name && !detail) return 'ends';
   const peer = trace.nodes[trace.peer[row] as number];

@@ -4,7 +4,6 @@ import type { FaultReach } from '../../execution/simulator/trace/annex.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
 import type { Slowdown } from '../../execution/simulator/traffic/slowdowns.ts';
 import { type BandKind, type FaultActionName, faultActionWords, isFaultAction } from '../../language/model/builtins/fault-actions.ts';
-import { nameAction } from '../../language/model/builtins/faults.ts';
 import type { BandView, TopologyView } from './view-model.ts';
 
 interface OpenBand extends Omit<BandView, 'toMs'> {
@@ -24,7 +23,7 @@ const ofNodes = new Map<number, readonly [FaultActionName, (text: string) => str
   [EventKind.byzantine, ['byzantine', (behavior) => `Byzantine: ${behavior}`]],
   [EventKind.pause, ['pause', () => 'paused']],
   [EventKind.drift, ['drift', (rate) => `clock ${rate}`]],
-  [EventKind.omit, ['omit', (share) => `loses ${share}`]],
+  [EventKind.omit, ['omission', (share) => `loses ${share}`]],
   [EventKind.slow, ['slow', (factor) => `slow ${factor}`]],
 ]);
 
@@ -90,14 +89,14 @@ export function bandsOf(
         const reach = reaches.get(link);
         const band = {
           kind: bandOf(name),
-          label: `${nameAction(name)} ${detail}`,
+          label: `${name} ${detail}`,
           fromMs,
           nodes: nodesReached(reach),
           link,
           reach,
           action: name,
         };
-        begun.push({ ...band, heals: name === 'disconnect' });
+        begun.push({ ...band, heals: name === 'cut' });
         break;
       }
       case EventKind.linksEnd:

@@ -2,7 +2,6 @@ import { printable } from '../../base/printable.ts';
 import { counted, formatCount } from '../../base/units.ts';
 import type { CoverageItem, CoverageReport } from '../../execution/simulator/result.ts';
 import { neverExercised } from '../../execution/simulator/verdicts/coverage-report.ts';
-import { nameAction } from '../../language/model/builtins/faults.ts';
 import type { SourceLocator } from './sources.ts';
 import type { Style } from './style.ts';
 
@@ -32,9 +31,7 @@ export function coverageLines(coverage: CoverageReport, places: SourceLocator, s
   ];
   const often = faults.toSorted((a, b) => b.runs - a.runs);
   if (faults.length > 0) {
-    const listed = often
-      .slice(0, combinationsShown)
-      .map(({ kinds, runs: seen }) => `${kinds.map(nameAction).join(' + ')} (${counted(seen, 'run')})`);
+    const listed = often.slice(0, combinationsShown).map(({ kinds, runs: seen }) => `${kinds.join(' + ')} (${counted(seen, 'run')})`);
     const more = often.length > combinationsShown ? `, and ${often.length - combinationsShown} more` : '';
     lines.push(`    faults at the same time: ${printable(listed.join(', '))}${more}`);
   }

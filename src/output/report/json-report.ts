@@ -1,5 +1,5 @@
 import type { RecoveryRow } from '../../base/recovery-row.ts';
-import type { Replay } from '../../base/replay.ts';
+import type { StoredReplay } from '../../stored/fault-words.ts';
 
 /*
  * The types of `--format json`, as docs/reference/formats.md describes them. `json.ts` is checked against them, and the npm package
@@ -131,10 +131,10 @@ export interface Finding extends Location {
   readonly labels: readonly (Location & { readonly message: string })[];
   readonly witness: Witness | null;
   /** Only for a finding about a harm. */
-  readonly replay?: Replay;
+  readonly replay?: StoredReplay;
   /** Infinite numbers are null. */
   readonly numbers: Readonly<Record<string, number | null>>;
-  readonly tags: readonly ('unnecessary' | 'deprecated')[];
+  readonly tags: readonly 'unnecessary'[];
   readonly fixes: readonly {
     readonly title: string;
     readonly preferred: boolean;

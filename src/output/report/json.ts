@@ -5,6 +5,7 @@ import type { Span } from '../../base/source.ts';
 import type { Statement } from '../../base/statement.ts';
 import type { LoadSearchReport, ScenarioResult } from '../../execution/simulator/result.ts';
 import { resultOfScenario, resultOfVerdict } from '../../execution/simulator/verdicts/not-checked.ts';
+import { toStoredCombination, toStoredReplay } from '../../stored/fault-words.ts';
 import { writeCause } from '../../words/cause.ts';
 import { describeFact } from '../../words/facts.ts';
 import { headlineOf, listNotes, writeWhy } from '../../words/findings.ts';
@@ -107,7 +108,7 @@ function findingOf(finding: Finding, scenario: ScenarioResult | null, places: So
     notes: listNotes(finding),
     labels: (finding.labels ?? []).map((label: Label) => ({ message: label.message, ...locationOf(label.span, places) })),
     witness: finding.witness ?? null,
-    ...(finding.replay && { replay: finding.replay }),
+    ...(finding.replay && { replay: toStoredReplay(finding.replay) }),
     numbers: finding.numbers ?? {},
     tags: finding.tags ?? [],
     fixes: (finding.fixes ?? []).map((fix) => fixJson(fix, places)),
@@ -150,6 +151,7 @@ function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scen
     coverage: result.coverage
       ? {
           ...result.coverage,
+          faults: result.coverage.faults.map(({ kinds, runs }) => ({ kinds: toStoredCombination(kinds), runs })),
           items: result.coverage.items.map(({ span, never: _, ...item }) => ({ ...item, ...locationOf(span, places) })),
         }
       : null,

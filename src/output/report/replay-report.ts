@@ -7,6 +7,7 @@ import type { Replayed } from '../../base/replayed.ts';
 import { counted, formatCount, formatTime, listed } from '../../base/units.ts';
 import type { Offer } from '../../pipeline/replay/replays.ts';
 import type { WrittenScenario } from '../../pipeline/replay/scenario-text.ts';
+import { toStoredReplay } from '../../stored/fault-words.ts';
 import { phraseFacts } from '../../words/facts.ts';
 import { headlineOf } from '../../words/findings.ts';
 import { agree, quote, toSentence } from '../../words/grammar.ts';
@@ -161,7 +162,7 @@ export function replayJson(reports: readonly ReplayReport[], places: SourceLocat
   const replays = reports.map(({ system, finding, replay, scenario, outcome, measured, detail, explanation: { facts } }) => ({
     system,
     finding: finding && { code: finding.code, message: finding.message, ...locationOf(finding.span, places) },
-    ...replay,
+    ...toStoredReplay(replay),
     scenario: scenario && {
       name: scenario.name,
       text: scenario.lines.join('\n'),

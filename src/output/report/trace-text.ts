@@ -1,6 +1,5 @@
 import { formatSeconds } from '../../base/units.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
-import { nameAction } from '../../language/model/builtins/faults.ts';
 import { nodeName } from '../../stored/trace/trace-names.ts';
 
 /** A human-readable description of one event of a run. */
@@ -84,9 +83,9 @@ function textOf(trace: Trace, row: number): string {
     case EventKind.omit:
       return detail === '' ? 'stops losing messages' : `loses ${detail}`;
     case EventKind.links:
-      return `fault: ${nameAction(name)} ${detail}`;
+      return `fault: ${name} ${detail}`;
     case EventKind.linksEnd:
-      return `fault over: ${nameAction(name)}`;
+      return `fault over: ${name}`;
     case EventKind.local:
       return `handles ${content}`;
     case EventKind.skew:

@@ -121,7 +121,7 @@ function listSlowExternals(line: Line): readonly string[] {
 
 /** The attributes of a line, as numbers of which more allows more. */
 function strengthsOf(line: Line, isByShare: boolean): readonly number[] {
-  if (line.kind === 'partition') return [line.heals ?? Infinity, Number(!line.delays)];
+  if (line.kind === 'partition') return [line.for ?? Infinity, Number(!line.delays)];
   if (!('count' in line)) return [line.probability];
   const count = isByShare && 'share' in line ? line.share! : line.count;
   const certainty = 'risk' in line ? 1 - line.risk! : 1;
@@ -132,8 +132,8 @@ function strengthsOf(line: Line, isByShare: boolean): readonly number[] {
     ...common,
     (line.whole ?? line.externals)?.count ?? count,
     certainty,
-    line.slowdown,
-    line.heals ?? Infinity,
+    line.factor,
+    line.for ?? Infinity,
     line.skew ?? 0,
     line.pause ?? 0,
     Number(line.colludes === true),

@@ -143,7 +143,7 @@ function adaptReplay(system: System, replay: Replay): Replay {
   const rename = (nodes: readonly string[]): string[] => nodes.map((name) => (grown.has(name) ? `${name}[0]` : name));
   const faults = replay.faults.map((fault): ReplayFault => {
     if (fault.kind === 'partition') return { ...fault, sides: fault.sides.map(rename) };
-    if (fault.kind === 'disconnect' && fault.copy === undefined && system.network.copy) {
+    if (fault.kind === 'cut' && fault.copy === undefined && system.network.copy) {
       const [a = -1, b = -1] = rename(fault.nodes).map((end) => all.findIndex(({ name }) => name === end));
       if (a >= 0 && b >= 0) return { ...fault, ...buildCutFault(system, identifyLink(a, b)) };
     }

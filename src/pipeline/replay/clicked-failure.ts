@@ -162,8 +162,11 @@ function modelWithOutage({ faultModels, zones }: System, failure: ConcreteFailur
 function faultsOfClick(system: System, failure: ConcreteFailure): ReplayFault[] {
   const { zones, crashed, byzantine, omitting, slow, sides, cut, loses, loss, duplicate } = failure;
   const budgets = system.faultModels.find(({ name }) => name === failure.faultModel)?.budgets ?? [];
-  const heals = budgets.flatMap((budget) => (budget.kind === 'partition' ? (budget.heals ?? []) : []))[0];
-  const timing = budgets.flatMap((budget) => (budget.kind === 'timing' ? [budget] : []))[0];
+  const heals = budgets.flatMap((budget) => (budget.kind === 'partition' ? (budget.for ?? []) : []))[0];
+  const timing = budgets.flatMap((budget) => (budget.kind === 'timing' ? [budget] : []));
+  const pause = timing.find((budget) => budget.pause)?.pause;
+  const skew = timing.find((budget) => budget.skew)?.skew;
+  const factor = timing.find((budget) => budget.factor > 1)?.factor;
   const fault = (kind: FaultKind, lasts: number | null = null): ReplayFault => ({ ...kind, at: 0, lasts });
   // Lost data only shows after a restart.
   const restart = loses === null ? null : briefFault;
@@ -173,13 +176,13 @@ function faultsOfClick(system: System, failure: ConcreteFailure): ReplayFault[] 
     ...outages.map((outage) => fault(outage, outage.kind === 'corrupt' ? null : restart)),
     fault({ kind: 'crash', nodes: crashed, loses }, restart),
     fault({ kind: 'byzantine', nodes: byzantine, attack: 'lie' }),
-    fault({ kind: 'omit', nodes: omitting }),
-    ...(timing?.pause ? [fault({ kind: 'pause', nodes: slow }, timing.pause)] : []),
-    ...(timing?.skew ? [fault({ kind: 'skew', nodes: slow, amount: timing.skew })] : []),
-    ...(timing && timing.slowdown > 1 ? [fault({ kind: 'slow', nodes: slow, amount: timing.slowdown })] : []),
+    fault({ kind: 'omission', nodes: omitting }),
+    ...(pause ? [fault({ kind: 'pause', nodes: slow }, pause)] : []),
+    ...(skew ? [fault({ kind: 'skew', nodes: slow, amount: skew })] : []),
+    ...(factor ? [fault({ kind: 'slow', nodes: slow, amount: factor })] : []),
     ...(parts.length > 0 ? [fault({ kind: 'partition', sides: parts }, heals)] : []),
     ...cut.map((link) => fault(readCut(system, link))),
-    ...(loss > 0 ? [fault({ kind: 'lose', probability: loss })] : []),
+    ...(loss > 0 ? [fault({ kind: 'loss', probability: loss })] : []),
     ...(duplicate > 0 ? [fault({ kind: 'duplicate', probability: duplicate })] : []),
   ];
   return all.filter((each) => !('nodes' in each) || each.nodes.length > 0);
@@ -187,7 +190,7 @@ function faultsOfClick(system: System, failure: ConcreteFailure): ReplayFault[] 
 
 function readCut(system: System, [a = '', b = '', copy]: readonly string[]): FaultKind {
   const find = (end: string): number => system.nodes.findIndex(({ name }) => name === end);
-  return copy === undefined ? { kind: 'disconnect', nodes: [a, b] } : buildCutFault(system, identifyLink(find(a), find(b), Number(copy)));
+  return copy === undefined ? { kind: 'cut', nodes: [a, b] } : buildCutFault(system, identifyLink(find(a), find(b), Number(copy)));
 }
 
 /** `ZoneAFails`, `Replica0Crashes`, `SeveralFaults` */

@@ -1,7 +1,6 @@
 import type { ReplayFault } from '../../base/replay.ts';
 import { setText } from '../../base/set-text.ts';
 import { durationLiteral, formatRatio } from '../../base/units.ts';
-import { nameAction } from '../../language/model/builtins/faults.ts';
 
 /** A repair without a stated time comes later than any goal. */
 const lateRepair = '365d';
@@ -9,7 +8,7 @@ const lateRepair = '365d';
 /** The action of a scenario that injects a fault. */
 export function faultText(fault: ReplayFault): string {
   const lasts = fault.lasts === null ? [] : [`for: ${fault.lasts === 'unknown' ? lateRepair : durationLiteral(fault.lasts)}`];
-  return `${nameAction(fault.kind)}(${[...argumentsOf(fault), ...lasts].join(', ')})`;
+  return `${fault.kind}(${[...argumentsOf(fault), ...lasts].join(', ')})`;
 }
 
 function argumentsOf(fault: ReplayFault): readonly string[] {
@@ -26,7 +25,7 @@ function argumentsOf(fault: ReplayFault): readonly string[] {
       const sides = fault.deceives ? [`deceives: ${setText(fault.deceives)}`] : [];
       return [setText(fault.nodes), fault.adversary ?? (fault.attack === 'silence' ? 'silent' : 'collude'), ...sides];
     }
-    case 'omit':
+    case 'omission':
       return [setText(fault.nodes), 'share: 100%'];
     case 'skew':
       return [setText(fault.nodes), `offset: ${durationLiteral(fault.amount)}`];
@@ -35,10 +34,10 @@ function argumentsOf(fault: ReplayFault): readonly string[] {
     case 'partition':
     case 'hold':
       return fault.sides.map(setText);
-    case 'disconnect':
+    case 'cut':
       if (fault.name) return [fault.name];
       return fault.copy === undefined ? fault.nodes : [...fault.nodes, `copy: ${fault.copy}`];
-    case 'lose':
+    case 'loss':
     case 'duplicate':
       return [`probability: ${formatRatio(fault.probability)}`];
   }

@@ -116,13 +116,13 @@ function toFaults({ zones }: System, fault: ReplayFault): Fault[] {
     case 'byzantine':
     case 'pause':
       return [{ kind: fault.kind, names: fault.nodes }];
-    case 'omit':
+    case 'omission':
       return [{ kind: 'omission', names: fault.nodes }];
     case 'slow':
       return [{ kind: 'slow', names: fault.nodes, factor: fault.amount }];
     case 'partition':
       return fault.sides.map((names) => ({ kind: 'isolation', names }));
-    case 'disconnect':
+    case 'cut':
       return [
         {
           kind: 'cut',

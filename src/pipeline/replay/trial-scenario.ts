@@ -52,7 +52,7 @@ function expectSuccess(system: System, { index, called }: Deployment, { faults }
     all.filter(({ deployment }) => deployment === index).map((call) => ({ ...call, ends: [...clients, ...call.targets] })),
   );
   const areSteady = calls.every(({ rate, limit, start }) => (rate ?? 0) * pace >= second && limit === null && start <= pace);
-  const isCut = lasting.some(({ kind }) => kind === 'partition' || kind === 'disconnect');
+  const isCut = lasting.some(({ kind }) => kind === 'partition' || kind === 'cut');
   if (!areSteady || isCut || calls.some(({ ends }) => nodeNames(system, ends).some((name) => hit.includes(name)))) return [];
   const judged = calls.filter(({ timeout }) => (timeout ?? 0) <= 3 * pace);
   return [...new Set(judged.map(({ operation }) => `success(${called}.${operation}) >= 50%`))];

@@ -32,7 +32,7 @@ export function lastWrites(
   const write = findWrite(system, deployment);
   if (write === null) return null;
   const hit = nodesHitBy(system, faults);
-  const isCutOff = faults.some(({ kind }) => kind === 'partition' || kind === 'omit');
+  const isCutOff = faults.some(({ kind }) => kind === 'partition' || kind === 'omission');
   const servers = deployment.roles.find(({ name }) => name === write.role)?.nodes ?? deployment.members;
   const members = nodeNames(system, servers).filter((name) => isCutOff || hit.includes(name));
   if (members.length === 0) return null;

@@ -2,7 +2,8 @@ import { Digest } from '../../execution/simulator/digest.ts';
 import type { RunResult, ScenarioResult } from '../../execution/simulator/result.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import type { OperationAnswers } from '../../language/model/answers.ts';
-import { kindName, nodeName } from './trace-names.ts';
+import { toStoredWord } from '../fault-words.ts';
+import { kindName, namesAction, nodeName } from './trace-names.ts';
 import { listTables } from './trace-tables.ts';
 
 /** Columns of a row, in their order in the file. */
@@ -160,12 +161,14 @@ export class TraceWriter {
 
 function rowText(trace: Trace, row: number): string {
   const link = trace.link[row] as number;
+  const kind = trace.kind[row] as number;
+  const name = trace.names[trace.name[row] as number] ?? null;
   return JSON.stringify([
     trace.time[row],
-    kindName(trace.kind[row] as number),
+    kindName(kind),
     nodeName(trace, trace.node[row] as number) || null,
     nodeName(trace, trace.peer[row] as number) || null,
-    trace.names[trace.name[row] as number] ?? null,
+    name !== null && namesAction(kind) ? toStoredWord(name) : name,
     link < 0 ? null : link,
     trace.details[trace.detail[row] as number] ?? null,
   ]);

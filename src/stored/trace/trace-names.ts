@@ -15,3 +15,8 @@ export function kindNumber(name: string): number | undefined {
 export function nodeName(trace: Trace, node: number): string {
   return node < 0 ? '' : (trace.nodes[node] ?? String(node));
 }
+
+/** Whether the name in a row of this kind is that of a fault action. */
+export function namesAction(kind: number): boolean {
+  return kind === EventKind.links || kind === EventKind.linksEnd;
+}

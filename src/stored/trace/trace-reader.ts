@@ -3,9 +3,10 @@ import { Digest } from '../../execution/simulator/digest.ts';
 import { type RequestSource, requestOutcomes, type TraceAnnex } from '../../execution/simulator/trace/annex.ts';
 import { AnnexBuilder } from '../../execution/simulator/trace/annex-builder.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
+import { fromStoredWord } from '../fault-words.ts';
 import { RequestTableBuilder } from './request-table-builder.ts';
 import { type TraceHeader, traceColumns, traceFormat, traceVersion } from './trace-file.ts';
-import { kindNumber } from './trace-names.ts';
+import { kindNumber, namesAction } from './trace-names.ts';
 
 /** Explains why a file can't be read as a trace. The message follows the file's name in a sentence. */
 export class TraceFileError extends Error {}
@@ -117,7 +118,7 @@ export class TraceReader {
       known,
       this.nodeOf(node),
       this.nodeOf(peer),
-      this.names.indexOf(name as string | null),
+      this.names.indexOf(typeof name === 'string' && namesAction(known) ? fromStoredWord(name) : (name as string | null)),
       (link as number | null) ?? -1,
       this.details.indexOf(detail as string | null),
     ];

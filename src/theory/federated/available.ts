@@ -110,7 +110,7 @@ function pickFrom(federation: Federation, work: Work): PickQuorum {
  * be broken. This repeats until a proposal works or the clauses are unsatisfiable.
  */
 function findPartition({ family, federation, members, classes, work }: Question): Availability | null {
-  if (!family.model?.budgets.some((budget) => budget.kind === 'partition' && budget.heals === null)) return null;
+  if (!family.model?.budgets.some((budget) => budget.kind === 'partition' && budget.for === null)) return null;
   const graph = graphOf(family.system.network, family.nodeCount);
   const everybody = Array.from({ length: family.nodeCount }, (_, node) => node);
   // In a full mesh, only quorum members matter and equivalent nodes are interchangeable.

@@ -48,7 +48,7 @@ export function isAvailable(family: FaultFamily, system: QuorumSystem, work: Wor
   if (!holds(formula, everyone)) return { verdict: 'no-quorum' };
   // A threshold of zero needs no responses.
   if (holds(formula, new Uint8Array(family.nodeCount))) return { verdict: 'holds' };
-  const isSplit = family.model?.budgets.some((budget) => budget.kind === 'partition' && budget.heals === null);
+  const isSplit = family.model?.budgets.some((budget) => budget.kind === 'partition' && budget.for === null);
   const heaviest = formula.kind === 'weighted' && family.system.network.complete && !isSplit && family.heaviestCase(unresponsive, formula);
   if (heaviest) return isAvailable(heaviest, system, work);
   const places = interchangeable([formula], family.nodeCount);

@@ -126,7 +126,7 @@ function harsherModels({ nodes, zones, groups }: System, model: FaultModel): { c
     { ...onZones, recovers: false },
     { ...onZones, recovers: true, loses: 'all' },
     { kind: 'partition', for: 3600e9, span },
-    { kind: 'partition', heals: null, span },
+    { kind: 'partition', for: null, span },
     { kind: 'loss', probability: 0.1, nodes: null, span },
     { kind: 'duplicate', probability: 0.1, nodes: null, span },
   ];

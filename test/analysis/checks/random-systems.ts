@@ -84,10 +84,7 @@ function budget(nodes: number, zoneCount: number): fc.Arbitrary<Budget> {
     )
     .map(([kind, count, of]) => strike(kind, count, of));
   const outages = fc.tuple(fc.integer({ min: 0, max: 2 }), subset(range(zoneCount))).map(([count, of]) => outage(count, of));
-  const partition = fc.constantFrom<Budget>(
-    { kind: 'partition', heals: null, span: nowhere },
-    { kind: 'partition', for: 5, span: nowhere },
-  );
+  const partition = fc.constantFrom<Budget>({ kind: 'partition', for: null, span: nowhere }, { kind: 'partition', for: 5, span: nowhere });
   return fc.oneof({ weight: 4, arbitrary: strikes }, { weight: 2, arbitrary: outages }, { weight: 1, arbitrary: partition });
 }
 

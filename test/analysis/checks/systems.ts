@@ -130,7 +130,7 @@ export function strike(kind: NodeFault, count: number, nodes: readonly number[])
     nodes,
     recovers: false,
     side: 'both',
-    slowdown: 1,
+    factor: 1,
     span: nowhere,
     countSpan: nowhere,
     countIsLiteral: true,

@@ -159,7 +159,7 @@ system S {
     for (const seed of seedsOf(50, 10)) {
       let free = 0;
       for (const { at, action } of runWithSample(system, programs, system.scenarios[0] as never, seed, { trace: false }).applied) {
-        if (action.kind !== 'disconnect') throw new Error(action.kind);
+        if (action.kind !== 'cut') throw new Error(action.kind);
         expect(at).toBeGreaterThan(free);
         free = at + (action.for ?? Number.POSITIVE_INFINITY);
         links.add(`${action.from} ${action.to}`);

@@ -202,7 +202,8 @@ protocol Main {
       this.when('budget omission', `omission 1 of ${of('omission')} with (side: ${this.side})`),
       this.when('budget loss', `loss 30% on ${of('links')}`),
       this.when('budget duplicate', `duplicate 30% on ${of('links')}`),
-      this.when('budget timing', `slow 1 of ${of('timing')} with (${this.when('timing pause', 'pause: 2ms, ')}slowdown: 2)`),
+      this.when('budget timing', `slow 1 of ${of('timing')} with (factor: 2)`),
+      this.when('timing pause', `pause 1 of ${of('timing')} with (for: 2ms)`),
       this.when('budget byzantine', `byzantine 1 of ${of('byzantine')}`),
     ];
   }

@@ -194,7 +194,7 @@ export function featuresIn(system: System): ReadonlySet<string> {
   for (const budget of system.faultModels[exploration.faults ?? -1]?.budgets ?? []) {
     add(`budget ${budget.kind}`);
     add(`${budget.kind} recovers`, 'recovers' in budget && budget.recovers);
-    add('partition heals', 'heals' in budget && budget.heals !== null);
+    add('partition heals', budget.kind === 'partition' && budget.for !== null);
     add('timing pause', 'pause' in budget && budget.pause !== undefined);
     if ('loses' in budget) add(`crash loses ${budget.loses}`);
   }

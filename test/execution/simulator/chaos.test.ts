@@ -71,7 +71,7 @@ const anyBudgets: fc.Arbitrary<Budget[]> = fc
     fc.option(fc.tuple(count, someNodes).map(([k, of]) => nodeBudget('timing', k, of, true))),
     fc.option(fc.tuple(count, someNodes).map(([k, of]) => nodeBudget('byzantine', k, of, false))),
     fc.option(fc.tuple(count, someZones, fc.boolean()).map(([k, of, recovers]) => outageBudget(k, of, recovers))),
-    fc.option(lasts.map((heals): Budget => ({ kind: 'partition', heals, span }))),
+    fc.option(lasts.map((heals): Budget => ({ kind: 'partition', for: heals, span }))),
   )
   .map((budgets) => budgets.filter((budget) => budget !== null));
 
@@ -91,7 +91,7 @@ const anyAction: fc.Arbitrary<GivenAction> = fc.oneof(
   fc.constant({ kind: 'heal' as const }),
   fc.record({ kind: fc.constant('slow' as const), nodes: oneNode, factor: fc.constant(3), for: lasts }),
   fc.record({
-    kind: fc.constant('omit' as const),
+    kind: fc.constant('omission' as const),
     nodes: oneNode,
     side: fc.constantFrom('send' as const, 'both' as const),
     share: fc.constant(0.5),
@@ -162,10 +162,10 @@ function peaks({ result, applied }: RunOutcome, budgets: readonly Budget[]): Rec
         open += 1;
         break;
       case EventKind.links:
-        if (name === 'disconnect') open += 1;
+        if (name === 'cut') open += 1;
         break;
       case EventKind.linksEnd:
-        if (name === 'disconnect') open -= 1;
+        if (name === 'cut') open -= 1;
         break;
       case EventKind.heal:
         open = (trace.link[row] as number) < 0 ? 0 : open - 1;
@@ -222,7 +222,7 @@ describe('chaos', () => {
       (_, seed) => new Set(run([storm(40)], seed).applied.map(({ action }) => (isGray(action) ? 'slow links' : action.kind))),
     );
     expect(new Set(seen.flatMap((kinds) => [...kinds]))).toEqual(
-      new Set(['crash', 'omit', 'slow', 'slow links', 'byzantine', 'outage', 'partition', 'disconnect']),
+      new Set(['crash', 'omission', 'slow', 'slow links', 'byzantine', 'outage', 'partition', 'cut']),
     );
     expect(seen.every((kinds) => kinds.has('byzantine'))).toBe(true);
     expect(seen.some((kinds) => kinds.size === 8)).toBe(true);
@@ -242,7 +242,7 @@ describe('milder forms of what a budget admits', () => {
   it('cut in one direction only, or between one node and some, and heal as the budget says', () => {
     const { run } = makeRun([{ kind: 'partition', for: 50 * ms, span }]);
     const outcomes = seeds.map((seed) => run([storm(20)], seed));
-    const cuts = ofKind(outcomes, 'disconnect');
+    const cuts = ofKind(outcomes, 'cut');
     expect(cuts.every((cut) => cut.for !== null && cut.for <= 50 * ms)).toBe(true);
     // In one direction: between all nodes; in both: around one of them.
     const oneWay = cuts.filter((cut) => cut.one_way);

@@ -193,7 +193,7 @@ describe('nodes chosen by state', () => {
     expect(outcome.applied.map(({ at, action }) => [at / 1e6, action])).toMatchObject([
       [15, { kind: 'partition', sides: [[1, 4]] }],
       [25, { kind: 'partition', sides: [[0, 4], [2]] }],
-      [35, { kind: 'disconnect', from: [2], to: [4] }],
+      [35, { kind: 'cut', from: [2], to: [4] }],
       [38, { kind: 'delay', from: [0, 1, 2], to: [4] }],
     ]);
   });

@@ -113,7 +113,7 @@ describe('crashes of chaos', () => {
       nodes: [0, 1, 2, 3, 4],
       recovers: true,
       side: 'both',
-      slowdown: 1,
+      factor: 1,
       span,
       countSpan: span,
       countIsLiteral: true,

@@ -33,8 +33,8 @@ function heard(options: SystemOptions, actions: FaultAction[], duration = 65 * m
 }
 
 const always = [10, 20, 30, 40, 50, 60];
-const cut = (from: number[], to: number[], more: Partial<Extract<Action, { kind: 'disconnect' }>> = {}): Action => ({
-  kind: 'disconnect',
+const cut = (from: number[], to: number[], more: Partial<Extract<Action, { kind: 'cut' }>> = {}): Action => ({
+  kind: 'cut',
   from,
   to,
   one_way: false,
@@ -201,7 +201,7 @@ describe('messages selected by type and endpoints', () => {
   };
 
   it('are lost', () => {
-    const { 'Pong at 1': pongs, ...others } = arrivals({ kind: 'lose', ...ends, probability: 1, message: 'Pong', for: 3 * ms });
+    const { 'Pong at 1': pongs, ...others } = arrivals({ kind: 'loss', ...ends, probability: 1, message: 'Pong', for: 3 * ms });
     expect(pongs).toEqual(['6@7']);
     expect({ ...others, 'Pong at 1': untouched['Pong at 1'] }).toEqual(untouched);
   });
@@ -320,7 +320,7 @@ describe('churn', () => {
     const short = { up: { kind: 'exponential', mean: 300 * ms }, down: { kind: 'exponential', mean: 100 * ms }, until: 2 * s } as const;
     const actions = [at(0, { kind: 'churn', nodes: [0, 1], ...short }), at(0, { kind: 'churn', nodes: [0], to: [1, 2], ...short })];
     const drawn = runWithSample(system, [program()], makeScenario({ duration: 3 * s, actions }), 4, { trace: false });
-    expect(new Set(drawn.applied.map(({ action }) => action.kind))).toEqual(new Set(['leave', 'join', 'disconnect']));
+    expect(new Set(drawn.applied.map(({ action }) => action.kind))).toEqual(new Set(['leave', 'join', 'cut']));
     const again = runWithSample(system, [program()], makeScenario({ duration: 3 * s, actions: drawn.applied }), 4, { trace: false });
     expect(again.result.digest).toBe(drawn.result.digest);
   });
@@ -333,7 +333,7 @@ describe('churn', () => {
         .filter((row) => trace.kind[row] === EventKind.crash)
         .map((row) => `${trace.time[row]} ${trace.node[row]}`);
     };
-    const lose = at(0, { kind: 'lose', from: [0], to: [1], probability: 0.5, message: null, for: null });
+    const lose = at(0, { kind: 'loss', from: [0], to: [1], probability: 0.5, message: null, for: null });
     expect(schedule([lose, churn])).toEqual(schedule([churn]));
     expect(schedule([churn]).length).toBeGreaterThan(20);
   });

@@ -80,7 +80,7 @@ describe('loss in bursts', () => {
   });
 
   it('comes with the losses of rules', () => {
-    const lose: GivenAction = { kind: 'lose', from: [0], to: [1], probability: 0.5, message: null, for: null };
+    const lose: GivenAction = { kind: 'loss', from: [0], to: [1], probability: 0.5, message: null, for: null };
     const values = received({ loss: 0.2, burst: 2 }, count, [at(0, lose)]);
     expect(values.length / count).toBeCloseTo(0.8 * 0.5, 2);
   });
@@ -179,14 +179,14 @@ describe('what is not used', () => {
   const ends = { from: all, to: all };
 
   const unused: readonly GivenAction[] = [
-    { kind: 'lose', ...ends, probability: 1, message: 'Pong', for: null },
+    { kind: 'loss', ...ends, probability: 1, message: 'Pong', for: null },
     { kind: 'duplicate', ...ends, probability: 0.5, message: 'Pong', for: 20 * ms },
     { kind: 'reorder', ...ends, probability: 0.5, message: 'Pong', for: null },
     { kind: 'delay', ...ends, by: ms, message: 'Pong', for: null },
     { kind: 'hold', ...ends, message: 'Pong', for: 10 * ms },
-    { kind: 'lose', ...ends, probability: 0, message: null, for: null },
+    { kind: 'loss', ...ends, probability: 0, message: null, for: null },
     { kind: 'slow', nodes: [0], to: [0], factor: 10, one_way: false, for: null },
-    { kind: 'disconnect', from: [0], to: [0], one_way: false, for: null },
+    { kind: 'cut', from: [0], to: [0], one_way: false, for: null },
     { kind: 'churn', nodes: [0], up: constant(2 * s), down: constant(s), until: null },
     { kind: 'churn', nodes: all, to: all, up: constant(2 * s), down: constant(s), until: null },
   ];

@@ -3,7 +3,6 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { criteria } from '../../../src/language/model/builtins/criteria.ts';
 import { faultActionWords } from '../../../src/language/model/builtins/fault-actions.ts';
-import { actionsByVerb } from '../../../src/language/model/builtins/faults.ts';
 import { givenNames } from '../../../src/language/model/builtins/names.ts';
 
 /* The colours that the editor shows before the language server answers: the grammar in `syntaxes/` knows the words that the tables know. */
@@ -29,8 +28,7 @@ function scopeOf(line: string, word: string): string | undefined {
   return undefined;
 }
 
-test.each([...actionsByVerb])('the fault action %s, behind a time and where it begins a line', (name, action) => {
-  const { example } = faultActionWords[action];
+test.each(Object.entries(faultActionWords))('the fault action %s, behind a time and where it begins a line', (name, { example }) => {
   expect(scopeOf(`    at 5s ${example}`, name)).toBe('support.function.fault.dsys');
   expect(scopeOf(`    when n > 2 after 10ms ${example}`, name)).toBe('support.function.fault.dsys');
   expect(scopeOf(`    ${example}`, name)).toBe('support.function.fault.dsys');

@@ -206,7 +206,7 @@ describe('faults', () => {
           budgets: [
             { kind: 'crash', count, targets: group('a'), zones: [], attributes: attributes({ recovers: true }), span: span() },
             { kind: 'outage', count: literal(1), targets: zone('eu'), zones: ['us', 'eu'], attributes: [], span: span() },
-            { kind: 'partition', attributes: attributes({ heals: 5 }), span: span() },
+            { kind: 'partition', attributes: attributes({ for: 5 }), span: span() },
             { kind: 'loss', probability: literal(0.1), targets: null, span: span() },
           ],
         },

@@ -141,7 +141,7 @@ const chosen = fc.oneof(
 const choosing: fc.Arbitrary<FaultAction> = fc
   .constantFrom(
     { action: withDefaultArguments({ kind: 'crash', nodes: members }), argument: 'nodes', index: 0 },
-    { action: withDefaultArguments({ kind: 'disconnect', from: [0], to: members }), argument: 'to', index: 0 },
+    { action: withDefaultArguments({ kind: 'cut', from: [0], to: members }), argument: 'to', index: 0 },
     { action: withDefaultArguments({ kind: 'partition', sides: [[0], members] }), argument: 'sides', index: 1 },
   )
   .chain(({ action: struck, ...place }) =>

@@ -60,9 +60,9 @@ describe('faults', () => {
       madeUpResult({
         ...trace()
           .add(1, EventKind.links, { name: 'slow', link: 1, detail: '{a[0]} – {a[1]}, ×10' })
-          .add(2, EventKind.links, { name: 'disconnect', link: 2, detail: '{a[0]} – {a[1], a[2]}' })
+          .add(2, EventKind.links, { name: 'cut', link: 2, detail: '{a[0]} – {a[1], a[2]}' })
           .add(3, EventKind.slow, { node: 0 })
-          .add(4, EventKind.links, { name: 'lose', link: 3, detail: '{a[1]} → {a[2]}, Vote, 30%' })
+          .add(4, EventKind.links, { name: 'loss', link: 3, detail: '{a[1]} → {a[2]}, Vote, 30%' })
           .add(5, EventKind.heal)
           .add(6, EventKind.linksEnd, { name: 'slow', link: 1 })
           .add(9, EventKind.start, { node: 0 })

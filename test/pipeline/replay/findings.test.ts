@@ -113,7 +113,7 @@ test.each(['cut 1 of pg', 'cut 1 of nodes', 'cut 1 of pg  crash 1 of web'])(
   (budgets) => {
     const { system, run } = replaysOf(ledger(budgets));
     const harmful = worstCases(system).filter((replay) => run(replay, true).outcome === 'harm');
-    expect(harmful.map(({ faults }) => faults.at(-1))).toMatchObject([{ kind: 'disconnect', nodes: ['pg[0]', 'pg[1]'] }]);
+    expect(harmful.map(({ faults }) => faults.at(-1))).toMatchObject([{ kind: 'cut', nodes: ['pg[0]', 'pg[1]'] }]);
     expect(predictionText(harmful[0]!)).toBe('nothing, because the checks leave open whether `Writes` stays up; its goal is 1min');
   },
 );

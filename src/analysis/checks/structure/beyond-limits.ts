@@ -30,7 +30,7 @@ export function uncoveredFault(system: System, scenario: Scenario, model: FaultM
   );
   // A Byzantine node may do anything.
   if (action.kind !== 'byzantine' && reaching.some(({ kind }) => kind === 'byzantine')) return null;
-  const most = (limit: 'pause' | 'skew' | 'slowdown'): number =>
+  const most = (limit: 'pause' | 'skew' | 'factor'): number =>
     Math.max(0, ...reaching.map((budget) => (budget.kind === 'timing' ? (budget[limit] ?? 0) : 0)));
   const give = (attribute: string): string => `Give \`${model.name}\` a \`${action.kind}\` budget for these nodes \`with (${attribute})\``;
   if (action.kind === 'pause' && action.for > most('pause')) {
@@ -50,16 +50,16 @@ export function uncoveredFault(system: System, scenario: Scenario, model: FaultM
     const total = skew > Math.abs(action.offset) ? `, and the jumps add up to ${formatDuration(skew)}` : '';
     if (skew > most('skew')) return { reason: `it allows ${allowed}${total}`, change: give(`offset: ${formatDuration(skew)}`) };
   }
-  if (action.kind === 'slow' && !targetedLinks(action) && most('slowdown') > 0) {
+  if (action.kind === 'slow' && !targetedLinks(action) && most('factor') > 0) {
     const factors = nodes.map((node) => earlierOn(node).reduce((product, each) => product * (each.kind === 'slow' ? each.factor : 1), 1));
     const factor = action.factor * Math.max(1, ...factors);
     const overlap = factor > action.factor ? ', and overlapping slowdowns multiply' : '';
-    const limit = `a slowdown of at most ${formatNumber(most('slowdown'))}×${overlap}`;
-    const reason = `it allows ${most('slowdown') === 1 ? 'no slowdown of these nodes' : limit}`;
-    if (factor > most('slowdown')) return { reason, change: give(`factor: ${formatNumber(factor)}`) };
+    const limit = `a slowdown of at most ${formatNumber(most('factor'))}×${overlap}`;
+    const reason = `it allows ${most('factor') === 1 ? 'no slowdown of these nodes' : limit}`;
+    if (factor > most('factor')) return { reason, change: give(`factor: ${formatNumber(factor)}`) };
   }
   const sides = new Set(reaching.flatMap((budget) => (budget.kind === 'omission' ? [budget.side] : [])));
-  if (action.kind === 'omit' && sides.size === 1 && !sides.has('both') && !sides.has(action.side)) {
+  if (action.kind === 'omission' && sides.size === 1 && !sides.has('both') && !sides.has(action.side)) {
     return {
       reason: `these nodes only lose messages that they ${[...sides][0]}`,
       change: `Remove \`side\` from the budget in \`${model.name}\``,
@@ -138,8 +138,8 @@ function longPartition(
   { name, budgets }: FaultModel,
   { action, at, when }: FaultAction,
 ): UncoveredFault | null {
-  if (action.kind !== 'partition' && action.kind !== 'isolate' && action.kind !== 'disconnect') return null;
-  const limits = budgets.flatMap((budget) => (budget.kind === 'partition' ? [budget.heals ?? Number.POSITIVE_INFINITY] : []));
+  if (action.kind !== 'partition' && action.kind !== 'isolate' && action.kind !== 'cut') return null;
+  const limits = budgets.flatMap((budget) => (budget.kind === 'partition' ? [budget.for ?? Number.POSITIVE_INFINITY] : []));
   const heals = actions.filter((other) => other.action.kind === 'heal' && (other.when || other.at >= at));
   // Only a run can tell how long it lasts if a condition starts or heals it.
   if (limits.length === 0 || heals.some((other) => other.when) || (when && (action.for === null || heals.length > 0))) return null;
@@ -152,7 +152,7 @@ function longPartition(
 }
 
 export function missingBudgetText(system: System, { action }: FaultAction, kind: BudgetKind): string {
-  return linksCutBy(system, action) && action.kind === 'disconnect'
+  return linksCutBy(system, action) && action.kind === 'cut'
     ? 'a cut link needs a `cut` or `partition` budget, and it has neither'
     : `it has no \`${nameBudget({ kind })}\` budget`;
 }

@@ -21,7 +21,7 @@ import { listedNodes } from './names.ts';
 /** One direction of a link. Links of the same `group` have the same class, faults and budgets. */
 type Link = readonly [from: number, to: number, linkClass: number, group?: string];
 
-const nodeActions = { omission: 'omit', timing: 'slow', byzantine: 'byzantine' } as const;
+const nodeActions = { omission: 'omission', timing: 'slow', byzantine: 'byzantine' } as const;
 
 interface FaultyNode {
   readonly kind: keyof typeof nodeActions;
@@ -87,7 +87,7 @@ function faultyLinks(
 ): FaultyLink[] {
   const { action } = timed;
   const isLate = ['delay', 'hold', 'slow'].includes(action.kind) && system.timing.delay !== null;
-  const effect = isLate ? 'late' : action.kind === 'lose' ? 'lost' : action.kind === 'duplicate' ? 'duplicated' : null;
+  const effect = isLate ? 'late' : action.kind === 'loss' ? 'lost' : action.kind === 'duplicate' ? 'duplicated' : null;
   if (!effect || endOf(timed) <= now || missingBudget(timed, model) || isWithinCuts(system, model, scenario.actions, timed)) return [];
   const bound = system.timing.delay ?? 0;
   const budgets = model.budgets.filter((budget) => !missingBudget(timed, { ...model, budgets: [budget] }));
@@ -116,8 +116,8 @@ function faultyLinks(
 
 /** How long a message can take under a budget, in ns. A slow node delays only the messages that it sends. */
 function longestWait(budget: Budget, bound: number, isSender: boolean): number {
-  if (budget.kind === 'partition') return bound + (budget.heals ?? Number.POSITIVE_INFINITY);
-  if (budget.kind === 'timing') return bound * (isSender ? budget.slowdown : 1) + (budget.pause ?? 0);
+  if (budget.kind === 'partition') return bound + (budget.for ?? Number.POSITIVE_INFINITY);
+  if (budget.kind === 'timing') return bound * (isSender ? budget.factor : 1) + (budget.pause ?? 0);
   return budget.kind === 'byzantine' ? Number.POSITIVE_INFINITY : bound;
 }
 

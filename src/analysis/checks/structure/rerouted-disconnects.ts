@@ -14,7 +14,7 @@ import { listedNodes } from './names.ts';
  * network. If all members and clients are linked directly, nothing is relayed otherwise, so the author probably didn't expect it.
  */
 export function reroutedDisconnects(system: System): Finding[] {
-  const isCutting = system.scenarios.some(({ actions }) => actions.some(({ action }) => action.kind === 'disconnect'));
+  const isCutting = system.scenarios.some(({ actions }) => actions.some(({ action }) => action.kind === 'cut'));
   if (system.network.complete || !isCutting) return [];
   const graph = graphOf(system.network, system.nodes.length);
   if (!system.deployments.every(({ members }) => areLinked(system, NodeSubset.of(members)))) return [];
@@ -26,7 +26,7 @@ export function reroutedDisconnects(system: System): Finding[] {
   if (system.workloads.some(isRelayed)) return [];
   return system.scenarios.flatMap(({ actions }) =>
     uniqueBy(actions, ({ span }) => spanKey(span)).flatMap(({ action, choices, span }): Finding[] => {
-      if (action.kind !== 'disconnect' || action.copy !== null || choices !== undefined) return [];
+      if (action.kind !== 'cut' || action.copy !== null || choices !== undefined) return [];
       const path = wayAround(system, action.from, action.to, action.one_way === true);
       if (path === null) return [];
       const [from, ...between] = path;

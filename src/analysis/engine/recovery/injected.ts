@@ -79,9 +79,7 @@ export class InjectedDisaster {
     const { system, model, pauses } = operators;
     const alike = [...groupBy(faults, ({ kind, lasts, loses }) => `${kind} ${lasts} ${loses}`).values()];
     const spending = alike.map((same) => spendingOn(system, same));
-    const partition: Budget[] = split
-      ? [{ kind: 'partition', heals: split.heals === Infinity ? null : split.heals, span: system.span }]
-      : [];
+    const partition: Budget[] = split ? [{ kind: 'partition', for: split.heals === Infinity ? null : split.heals, span: system.span }] : [];
     const exact = modelOf(system, [...spending.map(({ budget }) => budget), ...partition], model?.name);
     const engine = new Engine(system);
     const clusters = operators.clustersFor(split !== null);

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts';
 import type { Slowness } from '../../../base/traffic.ts';
-import { type Budget, slowsRequests } from '../../../language/model/budget.ts';
+import { type Budget, isSlowdown } from '../../../language/model/budget.ts';
 import { domainChoices } from '../../../language/model/domains.ts';
 import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
 import { componentAt } from '../../services/graph.ts';
@@ -18,7 +18,7 @@ export function* addSlowness(
   disasters: Iterable<Disaster>,
 ): Generator<Disaster> {
   const { graph } = scope;
-  const slowing = graph.traffic ? model.budgets.filter(slowsRequests) : [];
+  const slowing = graph.traffic ? model.budgets.filter(isSlowdown) : [];
   if (slowing.length === 0) return yield* disasters;
   const plain: Disaster[] = [];
   for (const disaster of disasters) {
@@ -48,7 +48,7 @@ function* listSlowness(
   const first = graph.nodes.length;
   const externals = components.flatMap((each) => (componentAt(graph, each).kind === 'external' ? first + each : []));
   const findName = (target: number): string => componentAt(graph, target - first).name;
-  const drawn = budgets.filter(slowsRequests).map((budget) => {
+  const drawn = budgets.filter(isSlowdown).map((budget) => {
     if (!budget.externals) return budget;
     const { count, names } = budget.externals;
     return { ...budget, count, nodes: externals.filter((target) => names.includes(findName(target))) };
@@ -60,7 +60,7 @@ function* listSlowness(
   for (let size = 1; size <= most; size++) {
     for (const spending of spendingsOf(drawn, [...classes, ...externals.map((target) => [target])], size)) {
       yield spending.map(({ budget, targets }) => {
-        const { slowdown: factor, heals = null, externals: named } = budget as (typeof drawn)[number];
+        const { factor, for: heals = null, externals: named } = budget as (typeof drawn)[number];
         return { nodes: named ? [] : targets, externals: named ? targets.map(findName) : [], factor, heals };
       });
     }

@@ -61,7 +61,7 @@ function reportUncheckedSafety({ card, notChecked }: Sheet, service: Service, be
   const { system, engine, acceptances } = card;
   if (system.faultModels.some(({ budgets }) => budgets.some(({ kind }) => kind === 'partition'))) return;
   // Under an endless partition, a requirement that reads `longest_partition` can fail, even if it holds for any length.
-  const model: FaultModel = { ...service, budgets: [{ kind: 'partition', heals: yearNs, span: service.span }] };
+  const model: FaultModel = { ...service, budgets: [{ kind: 'partition', for: yearNs, span: service.span }] };
   for (const deployment of listRunning(system)) {
     const { members, called } = deployment;
     if (members.every((node) => beyond.has(node)) || !members.some((node) => beyond.has(node))) continue;

@@ -49,7 +49,7 @@ export function findWorstOutage(card: Scorecard, component: number, model: Fault
     ...(isOpen && { isOpen }),
   });
   // The checks find the cuts that stop a quorum, but not what the others do to a protocol.
-  const needsCuts = !isHarm && !list.some(({ kind }) => kind === 'disconnect') && (isOpen || found.length === 0);
+  const needsCuts = !isHarm && !list.some(({ kind }) => kind === 'cut') && (isOpen || found.length === 0);
   const [first, ...others] = needsCuts ? cutsBehind(engine, component, model).map(replayWith) : [];
   const rank = { topic: 'outage', size: time, isExempt };
   if (!first) return { ...rank, replay: replayWith([]) };

@@ -29,7 +29,7 @@ const kinds: Readonly<Record<BudgetKind, { readonly noun: string; readonly words
 /** The names of the faults that a budget allows, apart from clock skew. */
 export function faultNouns(budget: Budget): string[] {
   if (budget.kind !== 'timing') return [kinds[budget.kind].noun];
-  return [...(budget.slowdown > 1 ? [kinds.timing.noun] : []), ...(budget.pause === undefined ? [] : ['pauses'])];
+  return [...(budget.factor > 1 ? [kinds.timing.noun] : []), ...(budget.pause === undefined ? [] : ['pauses'])];
 }
 
 /** The nodes that a budget can affect; null for a fault of the whole network. */

@@ -43,16 +43,16 @@ export function faultsOf(budget: Budget): Fault[] {
       noun,
       budget,
       inAction: (action) => (budgetOf(action) === budget.kind ? strengthOf(action) : null),
-      inBudget: inBudget((other) => ('probability' in other ? other.probability : other.kind === 'timing' ? other.slowdown : 1)),
+      inBudget: inBudget((other) => ('probability' in other ? other.probability : other.kind === 'timing' ? other.factor : 1)),
       format: budget.kind === 'timing' ? (factor) => `${factor}×` : formatRatio,
     };
   });
 }
 
 function strengthOf(action: PlainAction): number | null {
-  if (action.kind === 'omit') return action.share;
+  if (action.kind === 'omission') return action.share;
   if (action.kind === 'slow') return action.factor;
-  if (action.kind === 'lose' || action.kind === 'duplicate') return action.message === null ? action.probability : null;
+  if (action.kind === 'loss' || action.kind === 'duplicate') return action.message === null ? action.probability : null;
   return action.kind === 'pause' || action.kind === 'skew' ? null : 1;
 }
 
@@ -71,7 +71,7 @@ export function deafness(budget: Budget): Fault {
   return {
     noun: 'deafness',
     budget,
-    inAction: (action) => (action.kind === 'omit' && action.side === 'receive' ? action.share : null),
+    inAction: (action) => (action.kind === 'omission' && action.side === 'receive' ? action.share : null),
     inBudget: (other) => (other.kind === 'omission' && other.side !== 'send' ? 1 : null),
     format: formatRatio,
   };
@@ -233,7 +233,7 @@ function lengthOf({ actions, duration }: Scenario, { at, action }: FaultAction):
 
 /** The limit of the budget, or else long enough for the protocol to notice the fault and to react to it. */
 function neededLength(system: System, deployment: Deployment, { noun, budget }: Fault): number {
-  if (budget.kind === 'partition' && budget.heals !== null) return budget.heals;
+  if (budget.kind === 'partition' && budget.for !== null) return budget.for;
   return (noun === 'pauses' && 'pause' in budget && budget.pause) || 2 * reactionTime(system, deployment);
 }
 

@@ -53,8 +53,8 @@ export function injectedBy(system: System, scenario: Scenario): FaultModel | nul
 
 function budgetsOf(injected: FaultAction): Budget[] {
   const { action, choices, span } = injected;
-  if (action.kind === 'partition' || action.kind === 'isolate' || action.kind === 'disconnect')
-    return [{ kind: 'partition', heals: action.for, span }];
+  if (action.kind === 'partition' || action.kind === 'isolate' || action.kind === 'cut')
+    return [{ kind: 'partition', for: action.for, span }];
   if (action.kind !== 'crash' && action.kind !== 'outage') return [];
   const budget =
     action.kind === 'outage'

@@ -376,16 +376,16 @@ function lostQuorum({ system, deployment }: CardSubject, down: readonly number[]
 /** The utilization of the busiest member that the fault model may slow down, while it is slow. */
 function slowRows({ system, model }: CardSubject, nodes: readonly NodeLoad[]): CardRow[] {
   return (model?.budgets ?? []).flatMap((budget) => {
-    if (budget.kind !== 'timing' || budget.count < 1 || budget.slowdown <= 1) return [];
+    if (budget.kind !== 'timing' || budget.count < 1 || budget.factor <= 1) return [];
     const slow = nodes.find(({ node }) => budget.nodes.includes(node));
     if (slow === undefined) return [];
-    const utilisation = slow.utilisation * budget.slowdown;
+    const utilisation = slow.utilisation * budget.factor;
     return {
-      label: `if ${nodeName(system, slow.node)} is ${rounded(budget.slowdown)}× slower`,
+      label: `if ${nodeName(system, slow.node)} is ${rounded(budget.factor)}× slower`,
       value: Number.isFinite(utilisation)
         ? `its load is ${formatWholeShare(utilisation)} of its capacity`
         : "it can't keep up with any rate",
-      data: { node: system.nodes[slow.node]?.name ?? '', slowdown: budget.slowdown, utilisation: finite(utilisation) },
+      data: { node: system.nodes[slow.node]?.name ?? '', slowdown: budget.factor, utilisation: finite(utilisation) },
     };
   });
 }

@@ -126,7 +126,7 @@ function lossOf({ loses }: Pick<Outage, 'loses'>): string {
 
 /** Null if the columns for single zones and nodes already show everything that the budget allows. */
 function budgetTitle(system: System, budget: Budget, nodes: readonly number[]): string | null {
-  if (budget.kind === 'partition') return budget.heals === null ? 'a lasting partition' : 'a partition';
+  if (budget.kind === 'partition') return budget.for === null ? 'a lasting partition' : 'a partition';
   if (budget.kind === 'outage') {
     const count = Math.min(budget.count, budget.zones.length);
     return count === 1 ? null : `any ${count} ${pluralOf(sharedNoun(system, budget.zones))}${lossOf(budget)}`;
@@ -137,7 +137,7 @@ function budgetTitle(system: System, budget: Budget, nodes: readonly number[]): 
     const where = nodes.every((node) => inside.has(node)) ? '' : ` in ${groupsAndNodes(system, budget.nodes)}`;
     return `${counted(budget.count, 'crash', 'crashes')}${where}${lossOf(budget)}`;
   }
-  return budgetPhrase(system, budget, nodes, true, true);
+  return budgetPhrase(system, budget, nodes, true);
 }
 
 /** The witness by name. Without one, it is a typical failure of `members`. */

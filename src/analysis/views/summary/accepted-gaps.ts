@@ -2,7 +2,7 @@ import type { GapId, GapName } from '../../../base/gap-names.ts';
 import { stringLiteral } from '../../../base/source-text.ts';
 import type { Statement } from '../../../base/statement.ts';
 import { formatBinarySize } from '../../../base/units.ts';
-import { nameAction } from '../../../language/model/builtins/faults.ts';
+import { oldWords } from '../../../language/frontend/old-words.ts';
 import type { AcceptedGap } from '../../../language/model/system-code.ts';
 import { nameBudget } from '../../../language/model/text/fault-verbs.ts';
 import { onOneLine } from '../../../words/grammar.ts';
@@ -40,7 +40,7 @@ export function quotedBy({ item }: Pick<AcceptedGap, 'item'>, sentences: readonl
 function unifyVerbs(sentence: string): string {
   return normalized(sentence)
     .replace(/\b(?:timing|pause|skew)(?= faults)/g, 'slow')
-    .replace(/\w+(?=\(| faults)/g, nameAction);
+    .replace(/\w+(?=\(| faults)/g, (word) => oldWords.get(word) ?? word);
 }
 
 type Item = Pick<Statement, 'text' | 'briefText' | 'gap'>;

@@ -52,7 +52,7 @@ export function attributeAssumptions(system: System): string[] {
 function slowdownsWithoutCpu(system: System, members: readonly number[]): string[] {
   const budgets = system.faultModels.flatMap((model) => model.budgets);
   const slow = new Set(
-    budgets.flatMap((budget) => (budget.kind === 'timing' && budget.count > 0 && budget.slowdown > 1 ? budget.nodes : [])),
+    budgets.flatMap((budget) => (budget.kind === 'timing' && budget.count > 0 && budget.factor > 1 ? budget.nodes : [])),
   );
   const instant = members.filter((node) => slow.has(node) && !system.groups[system.nodes[node]?.group ?? -1]?.attributes.cpu);
   return instant.length === 0

@@ -165,7 +165,7 @@ function faultsPhrase(system: System, model: FaultModel, deployments: readonly D
     if (reached.some(({ deployment }) => isDeafnessOpen(system, deployment, model, budget))) return false;
     if (budget.kind === 'omission' && deployments.some((each) => new Engine(system).rulesOf(each, model).losesRelayedMessages()))
       return false;
-    const isOnlySkew = budget.kind === 'timing' && budget.slowdown === 1 && budget.pause === undefined;
+    const isOnlySkew = budget.kind === 'timing' && budget.factor === 1 && budget.pause === undefined;
     if (isOnlySkew && (budget.skew === undefined || !isSkewCovered)) return false;
     return reached.length > 0 && reached.every(({ deployment }) => isBudgetCovered(system, deployment, budget));
   });
@@ -173,26 +173,20 @@ function faultsPhrase(system: System, model: FaultModel, deployments: readonly D
   const syncs = sets.some(({ protocols }) => protocols.some(usesSync));
   return covered
     .map((budget) =>
-      budgetPhrase(
-        system,
-        budget,
-        'countSpan' in budget && budget.kind !== 'outage' ? [...members, ...needed] : members,
-        isSkewCovered,
-        syncs,
-      ),
+      budgetPhrase(system, budget, 'countSpan' in budget && budget.kind !== 'outage' ? [...members, ...needed] : members, syncs),
     )
     .join(' plus ');
 }
 
 export function phraseRiskTrigger(system: System, { deployment, isTriggered, findBudgets }: TakenRisk): string {
   if (!isTriggered) return 'a fault that no fault model allows';
-  const phrases = findBudgets().map((budget) => budgetPhrase(system, budget, deployment.members, true, true));
+  const phrases = findBudgets().map((budget) => budgetPhrase(system, budget, deployment.members, true));
   return phrases.join(' plus ');
 }
 
-export function budgetPhrase(system: System, budget: Budget, members: readonly number[], isSkewCovered: boolean, syncs: boolean): string {
+export function budgetPhrase(system: System, budget: Budget, members: readonly number[], syncs: boolean): string {
   if (budget.kind === 'partition') {
-    return budget.heals === null ? 'a partition that never heals' : `a partition that heals within ${formatDuration(budget.heals)}`;
+    return budget.for === null ? 'a partition that never heals' : `a partition that heals within ${formatDuration(budget.for)}`;
   }
   const targets = targetsOf(system, budget);
   const inside = new Set(targets ?? members);
@@ -209,7 +203,7 @@ export function budgetPhrase(system: System, budget: Budget, members: readonly n
         ? zonesPhrase(system, zones)
         : `any ${count} of ${reachesAll ? allOf(zones) : `the ${zonesPhrase(system, zones)}`}`;
     if (budget.kind === 'byzantine') return `the compromise of ${which}`;
-    return budget.kind === 'omission' ? `${which} dropping messages` : `${which} with ${timingPhrase(budget, isSkewCovered)}`;
+    return budget.kind === 'omission' ? `${which} dropping messages` : `${which} with ${timingPhrase(budget)}`;
   }
   switch (budget.kind) {
     case 'outage': {
@@ -226,7 +220,7 @@ export function budgetPhrase(system: System, budget: Budget, members: readonly n
     case 'omission':
       return `${counted(budget.count, 'node')}${where('in')} dropping messages`;
     case 'timing':
-      return `${counted(budget.count, 'node')}${where('in')} with ${timingPhrase(budget, isSkewCovered)}`;
+      return `${counted(budget.count, 'node')}${where('in')} with ${timingPhrase(budget)}`;
     case 'loss':
       return `${formatRatio(budget.probability)} message loss${where('at')}`;
     case 'duplicate':
@@ -234,12 +228,7 @@ export function budgetPhrase(system: System, budget: Budget, members: readonly n
   }
 }
 
-/** "a 10× slowdown and process freezes of up to 30s" */
-function timingPhrase({ slowdown, pause, skew }: Extract<Budget, { readonly slowdown: number }>, isSkewCovered: boolean): string {
-  const parts = [
-    ...(slowdown > 1 ? [`a ${formatNumber(slowdown)}× slowdown`] : []),
-    ...(pause === undefined ? [] : [`process freezes of up to ${formatDuration(pause)}`]),
-    ...(skew === undefined || !isSkewCovered ? [] : [`a clock skew of up to ${formatDuration(skew)}`]),
-  ];
-  return parts.join(' and ');
+function timingPhrase({ factor, pause, skew }: Extract<Budget, { readonly factor: number }>): string {
+  if (pause !== undefined) return `process freezes of up to ${formatDuration(pause)}`;
+  return skew === undefined ? `a ${formatNumber(factor)}× slowdown` : `a clock skew of up to ${formatDuration(skew)}`;
 }

@@ -13,15 +13,20 @@ import { rewrite } from '../rewrite.ts';
 import type { Terminal } from '../terminal.ts';
 
 /** `dsys fmt PATH…` prints the names of the files that it changes. For standard input, it prints the formatted text. */
-export async function fmt(terminal: Terminal, paths: readonly string[], { check, stdinFilename }: FmtOptions): Promise<void> {
+export async function fmt(terminal: Terminal, paths: readonly string[], { check, upgrade, stdinFilename }: FmtOptions): Promise<void> {
   const texts = new Map(collectFiles(paths, stdinFilename).map((uri) => [uri, readNamed(uri)]));
-  const places = new SourceLocator({ textOf: (uri) => texts.get(uri), pathOf: displayPath, repositoryPathOf: repositoryPath });
+  const upgraded = upgrade ? (await import('../upgrade.ts')).upgradeFiles(texts) : undefined;
+  const textOf = (uri: string): string | undefined => upgraded?.get(uri)?.text ?? texts.get(uri);
+  const places = new SourceLocator({ textOf, pathOf: displayPath, repositoryPathOf: repositoryPath });
   let changed = 0;
   let broken = 0;
   for (const [uri, text] of texts) {
-    const formatted = formatText(uri, text);
+    const source = textOf(uri) ?? text;
+    const formatted = formatText(uri, source);
+    const notes = upgraded?.get(uri)?.notes;
+    if (notes && 'text' in formatted) terminal.complain(notes);
     if ('findings' in formatted) {
-      for (const finding of await tryFixes(uri, text, formatted.findings)) terminal.complain(renderFinding(finding, places, plain));
+      for (const finding of await tryFixes(uri, source, formatted.findings)) terminal.complain(renderFinding(finding, places, plain));
       broken++;
     } else if (isInput(uri) && !check) terminal.print(formatted.text);
     else if (formatted.text !== text) {

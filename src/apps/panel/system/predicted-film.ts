@@ -96,7 +96,7 @@ function listFaults(failure: ConcreteFailure, paused: readonly string[], topolog
   const cuts = failure.cut.map(
     ([a = '', b = '', copy], id): Fault => ({
       kind: 'partition',
-      action: 'disconnect',
+      action: 'cut',
       nodes: find([a, b]),
       reach: { id, kind: 'links', from: find([a]), to: find([b]), isOneWay: false, ...(copy && { copy: Number(copy) }) },
     }),

@@ -18,7 +18,7 @@ export function listCuts({ trace, last }: CausalHistory): Cut[] {
   for (let row = 0; row <= last; row += 1) {
     const kind = trace.kind[row];
     const id = trace.link[row] as number;
-    const begins = kind === EventKind.partition || (kind === EventKind.links && nameAt(trace, row) === 'disconnect');
+    const begins = kind === EventKind.partition || (kind === EventKind.links && nameAt(trace, row) === 'cut');
     const reach = begins && reaches.get(id);
     if (reach) cuts.push({ reach, start: row, end: null });
     if (kind !== EventKind.heal && kind !== EventKind.linksEnd) continue;

@@ -41,13 +41,13 @@ export function actionEffectsIn(kernel: Kernel, downs: NodeCrashes, network: Net
     slow: (action) => (action.to ? last(action, network.rule(action, action.factor)) : degraded.slow(action)),
     pause: ({ nodes, for: length }) => pauses.begin(nodes, length),
     drift: ({ nodes, rate, for: length }) => clocks.drift(nodes, rate, length),
-    omit: (action) => degraded.omit(action),
-    lose: (action) => last(action, network.rule(action, action.probability)),
+    omission: (action) => degraded.omit(action),
+    loss: (action) => last(action, network.rule(action, action.probability)),
     duplicate: (action) => last(action, network.rule(action, action.probability)),
     reorder: (action) => last(action, network.rule(action, action.probability)),
     delay: (action) => last(action, network.rule(action, action.by)),
     hold: (action) => last(action, network.rule(action, 1)),
-    disconnect: (action) => network.disconnect(action),
+    cut: (action) => network.disconnect(action),
     skew: ({ nodes, offset }) => clocks.skew(nodes, offset),
     byzantine: (action) => {
       const victims = deceived.after(action);

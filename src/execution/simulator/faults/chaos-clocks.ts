@@ -35,11 +35,6 @@ export class ChaosClocks {
     if (this.drifting.length > 0 && this.random.chance(0.5)) this.next();
   }
 
-  /** Whether the next timing fault is a clock that jumps. */
-  jumps(): boolean {
-    return this.random.chance(0.5);
-  }
-
   /**
    * Offsets a clock for `length` ns, by exactly `most` ns half of the time and otherwise by less. The fault counts
    * against the budget until the clock is corrected.

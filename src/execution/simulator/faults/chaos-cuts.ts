@@ -51,7 +51,7 @@ export class ChaosCuts {
       const link = links[this.random.nextInt(links.length)] as LinkId;
       const length = Math.min(this.random.chance(lastingShare) ? this.until : this.draw(meanLength), this.until - at);
       const copy = findCopy(this.kernel.system.network, link);
-      this.faults.inject({ kind: 'disconnect', from: [link[0]], to: [link[1]], for: length, copy }, this.cause, budget);
+      this.faults.inject({ kind: 'cut', from: [link[0]], to: [link[1]], for: length, copy }, this.cause, budget);
       this.next(links, budget, at + length);
     };
     this.kernel.at(at, { run });

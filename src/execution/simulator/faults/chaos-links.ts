@@ -32,10 +32,10 @@ export class ChaosLinks {
       const inSide = new Set(side);
       const rest = this.kernel.system.nodes.map(({ index }) => index).filter((node) => !inSide.has(node));
       const [from, to] = this.random.chance(0.5) ? [side, rest] : [rest, side];
-      return { kind: 'disconnect', from, to, one_way: true, for: length };
+      return { kind: 'cut', from, to, one_way: true, for: length };
     }
     const to = this.someNeighbors(first);
-    return to.length === 0 ? whole : { kind: 'disconnect', from: [first], to, for: length };
+    return to.length === 0 ? whole : { kind: 'cut', from: [first], to, for: length };
   }
 
   /** Slows a node by `factor` for `length` ns, either entirely or on some of its outgoing links. */

@@ -75,7 +75,7 @@ export class Churn {
 
   private linkDown(a: number, b: number): number {
     const back = this.comesBack();
-    this.inject({ kind: 'disconnect', from: [a], to: [b], for: back - this.kernel.now });
+    this.inject({ kind: 'cut', from: [a], to: [b], for: back - this.kernel.now });
     return back;
   }
 

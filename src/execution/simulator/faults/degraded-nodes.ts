@@ -19,7 +19,7 @@ export class DegradedNodes {
   }
 
   /** Drops a share of the messages that the nodes send or receive. Several omission faults on one node are independent. */
-  omit({ nodes, side, share, for: length }: ActionOf<'omit'>): void {
+  omit({ nodes, side, share, for: length }: ActionOf<'omission'>): void {
     const omission = { side, share };
     for (const node of nodes) this.setOmissions(node, [...(this.omissions.get(node) ?? []), omission]);
     faultsChanged(this.kernel);

@@ -60,5 +60,5 @@ function mattersBeyondProtocols({ system, scenario, services, links }: Kernel, n
 /** Whether a fault changes only the messages that it meets. Such a fault adds itself to `Kernel.effective` when it meets one. */
 function actsOnMessages(action: PlainAction): boolean {
   if (action.kind === 'slow') return targetedLinks(action) !== null;
-  return ['byzantine', 'partition', 'isolate', 'disconnect', 'lose', 'duplicate', 'reorder', 'delay', 'hold'].includes(action.kind);
+  return ['byzantine', 'partition', 'isolate', 'cut', 'loss', 'duplicate', 'reorder', 'delay', 'hold'].includes(action.kind);
 }

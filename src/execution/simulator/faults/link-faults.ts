@@ -18,7 +18,7 @@ export interface LinkTransit {
 /** An active fault of links, from an action of the scenario or from a fault budget. */
 export interface LinkRule {
   /** `hold` keeps messages until the rule is removed. */
-  readonly kind: 'lose' | 'duplicate' | 'reorder' | 'slow' | 'delay' | 'hold';
+  readonly kind: 'loss' | 'duplicate' | 'reorder' | 'slow' | 'delay' | 'hold';
   /** Masks by node. */
   readonly from: Uint8Array;
   readonly to: Uint8Array;
@@ -120,7 +120,7 @@ export class LinkFaults {
 
   /** Whether a rule drops every message on some links. */
   get losesAll(): boolean {
-    return this.rules.some(({ kind, amount, messages }) => kind === 'lose' && amount >= 1 && messages === null);
+    return this.rules.some(({ kind, amount, messages }) => kind === 'loss' && amount >= 1 && messages === null);
   }
 
   /** The rules that make all messages on their links late. */
@@ -159,7 +159,7 @@ export class LinkFaults {
     for (const rule of this.rules) {
       if (!this.affects(rule, slot)) continue;
       const { kind, amount } = rule;
-      if (kind === 'lose') effect.survives *= 1 - amount;
+      if (kind === 'loss') effect.survives *= 1 - amount;
       else if (kind === 'duplicate') effect.single *= 1 - amount;
       else if (kind === 'reorder') effect.inOrder *= 1 - amount;
       else if (kind === 'slow') effect.factor *= amount;

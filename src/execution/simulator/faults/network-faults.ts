@@ -30,15 +30,15 @@ export class NetworkFaults {
     this.rerouted();
   }
 
-  disconnect(action: ActionOf<'disconnect'>): void {
+  disconnect(action: ActionOf<'cut'>): void {
     const { cut, recorder, system } = this.kernel;
     const id = this.newId();
     cut.disconnect(id, action.from, action.to, action.one_way, action.copy ?? undefined);
     this.watch(id, action);
     recorder?.noteTargets(id, action);
-    recorder?.note(EventKind.links, -1, 'disconnect', actionDetail(action, system), id);
+    recorder?.note(EventKind.links, -1, 'cut', actionDetail(action, system), id);
     this.rerouted();
-    this.reconnectAfter(action.for, id, () => recorder?.note(EventKind.linksEnd, -1, 'disconnect', '', id));
+    this.reconnectAfter(action.for, id, () => recorder?.note(EventKind.linksEnd, -1, 'cut', '', id));
   }
 
   /** Notes when a cut first has an effect. Churn can cut too many links to watch them all. */

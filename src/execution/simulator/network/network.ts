@@ -82,7 +82,7 @@ export class Network {
       if (budget.kind !== 'loss' && budget.kind !== 'duplicate') continue;
       const ends = new Uint8Array(nodes);
       for (const node of budget.nodes ?? ends.keys()) ends[node] = 1;
-      const kind = budget.kind === 'loss' ? 'lose' : 'duplicate';
+      const kind = budget.kind === 'loss' ? 'loss' : 'duplicate';
       this.linkFaults.add({ kind, from: ends, to: ends, where: 'either-end', amount: budget.probability, messages: null });
     }
   }

@@ -6,7 +6,6 @@ import { nameOf } from '../../../analysis/wording/service-words.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { once } from '../../../base/once.ts';
 import { formatCount } from '../../../base/units.ts';
-import { nameAction } from '../../../language/model/builtins/faults.ts';
 import type { Metric, RequestMetric, ServiceMetric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { Deployment } from '../../../language/model/system.ts';
@@ -166,9 +165,9 @@ export class ServiceMonitor {
     const { graph } = operators.scope;
     if (!graph.traffic || scenario.workloads !== 'all') return 'no workload calls a service in this run';
     const unknown = this.applied.find(({ action }) =>
-      action.kind === 'slow' ? action.to : ['lose', 'delay', 'hold'].includes(action.kind),
+      action.kind === 'slow' ? action.to : ['loss', 'delay', 'hold'].includes(action.kind),
     );
-    if (unknown) return `requests to services don't follow \`${nameAction(unknown.action.kind)}\` faults of links`;
+    if (unknown) return `requests to services don't follow \`${unknown.action.kind}\` faults of links`;
     const isFew = requestRateOf(graph) * (end / 1e9) <= mostRequests;
     const log = new RequestLog(graph, recorder instanceof Recorder, { from: this.calls.kernel.measureFrom, to: end });
     const routes = this.calls.kernel.links.complete ? null : new RequestRoutes(this.calls.kernel, situations.all);

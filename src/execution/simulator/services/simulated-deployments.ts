@@ -94,5 +94,5 @@ function isHit(system: System, scenario: Scenario, index: number): boolean {
 function targetsOf({ zones, dependencies }: System, action: PlainAction): readonly number[] | null {
   if (action.kind === 'outage') return zones[action.zone]?.nodes ?? [];
   if (action.kind === 'byzantine') return dependencies.length > 0 ? null : action.nodes;
-  return ['crash', 'recover', 'pause', 'omit', 'skew', 'drift'].includes(action.kind) && 'nodes' in action ? action.nodes : null;
+  return ['crash', 'recover', 'pause', 'omission', 'skew', 'drift'].includes(action.kind) && 'nodes' in action ? action.nodes : null;
 }

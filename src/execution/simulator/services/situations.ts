@@ -72,8 +72,7 @@ export class Situations {
     const state = nodeStatesOf(kernel, this.operators.scope.graph);
     const cuts = this.lasting.filter(
       ({ action }) =>
-        ['partition', 'isolate', 'disconnect'].includes(action.kind) ||
-        (action.kind === 'outage' && kernel.system.zones[action.zone]?.links),
+        ['partition', 'isolate', 'cut'].includes(action.kind) || (action.kind === 'outage' && kernel.system.zones[action.zone]?.links),
     );
     const begun = [...earlier, ...added.map(({ action }) => action)];
     this.seen.push({ ...state, faults: this.faultsIn(state), heals: this.timeLeft(cuts), begun });
@@ -86,7 +85,7 @@ export class Situations {
     if (action.for !== null) return at + action.for;
     const ends = ({ action: other }: FaultAction): boolean => {
       if (action.kind === 'crash') return other.kind === 'recover' && other.nodes.some((node) => action.nodes.includes(node));
-      return other.kind === 'heal' && ['partition', 'isolate', 'disconnect'].includes(action.kind);
+      return other.kind === 'heal' && ['partition', 'isolate', 'cut'].includes(action.kind);
     };
     const next = this.kernel.scenario.actions.find((other) => ends(other) && (other.at >= at || other.when));
     if (next === undefined) return Infinity;
@@ -114,7 +113,7 @@ export class Situations {
       const crashes = status.isDown(node) && status.downFor[node] !== 0 ? [stop('crash', node, by('crash', 'leave'))] : [];
       if (!isSilent(status, node)) return crashes;
       // As in the checks, a silent node is unreachable, and one that is repaired has to start again.
-      const causes = by('omit', 'byzantine');
+      const causes = by('omission', 'byzantine');
       const isRepaired = causes.length > 0 && causes.every(({ end }) => end < Infinity);
       if (isRepaired) return [stop('crash', node, crashes.length > 0 ? [...by('crash', 'leave'), ...causes] : causes)];
       const kind = by('byzantine').length > 0 ? 'byzantine' : 'omission';

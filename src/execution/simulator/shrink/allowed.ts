@@ -29,9 +29,9 @@ function partitionsBeyond({ budgets }: FaultModel, actions: readonly FaultAction
   let until = 0;
   for (const { at, action } of actions) {
     if (action.kind === 'heal') until = at;
-    if (action.kind !== 'partition' && action.kind !== 'disconnect' && action.kind !== 'isolate') continue;
+    if (action.kind !== 'partition' && action.kind !== 'cut' && action.kind !== 'isolate') continue;
     const length = action.for ?? Number.POSITIVE_INFINITY;
-    if (at < until || length > (budget.heals ?? Number.POSITIVE_INFINITY)) beyond += 1;
+    if (at < until || length > (budget.for ?? Number.POSITIVE_INFINITY)) beyond += 1;
     until = Math.max(until, at + length);
   }
   return beyond;

@@ -44,7 +44,7 @@ export function simpler(timed: FaultAction, isAsynchronous: boolean): FaultActio
   }
   if (action.kind === 'byzantine') found.push(...plainerAttacks(action).map(with_));
   // A node with omission faults may lose all messages, whereas a link may only lose its declared share.
-  if (action.kind === 'omit' && action.share < 1) found.push(with_({ ...action, share: 1 }));
+  if (action.kind === 'omission' && action.share < 1) found.push(with_({ ...action, share: 1 }));
   if ('nodes' in action && !targetedLinks(action) && action.nodes.length > 1) {
     for (const node of action.nodes) found.push(with_({ ...action, nodes: action.nodes.filter((other) => other !== node) }));
   }

@@ -96,7 +96,7 @@ function describeAction(system: System, action: PlainAction, left: number): Effe
       if (rest.length === 0) return hit(side, 'isolation', 'cut off', findZone(system, side));
       return other('the network is split', describePartition(system, action.sides));
     }
-    case 'disconnect': {
+    case 'cut': {
       const names = nameCutLinks(system, action);
       if (names.length > 0) return hit([], 'cut', 'cut', { noun: 'link', names });
       return other(`no link from ${name(action.from)} to ${name(action.to)}`, describeCut(system, action.from, action.to));
@@ -110,7 +110,7 @@ function describeAction(system: System, action: PlainAction, left: number): Effe
         ...hit(action.nodes, 'byzantine', 'Byzantine'),
         mayWork: action.behavior.kind !== 'built-in' || action.behavior.name !== 'silent',
       };
-    case 'omit':
+    case 'omission':
       return hit(action.nodes, 'omission', 'dropping messages');
     case 'drift':
       return other(`clock drift at ${name(action.nodes)}`, { kind: 'drift', names: nodeNames(system, action.nodes) });

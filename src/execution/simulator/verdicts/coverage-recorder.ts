@@ -116,7 +116,7 @@ export class CoverageRecorder implements RunObserver {
     else if (kind === EventKind.heal && link >= 0) this.set('partition', link, false);
     else if (kind === EventKind.heal) {
       this.inForce.delete('partition');
-      this.inForce.delete('disconnect');
+      this.inForce.delete('cut');
     } else return;
     const kinds = [...this.inForce].filter(([, on]) => on.size > 0).map(([name]) => name);
     if (kinds.length > 0) this.data.faults[kinds.sort().join(' + ')] = 1;

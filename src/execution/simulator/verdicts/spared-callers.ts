@@ -12,7 +12,7 @@ import { faultPeriods, type InjectedFault } from '../summary/fault-periods.ts';
  */
 export function createSparing({ system, end }: Kernel, applied: readonly FaultAction[], record: CallRecord, metric: Metric): RowFilter {
   const namesCalls = 'operation' in metric || callersOf(metric) !== undefined;
-  const cuts = applied.flatMap(({ action, at }) => (action.kind === 'disconnect' ? { at, ends: [...action.from, ...action.to] } : []));
+  const cuts = applied.flatMap(({ action, at }) => (action.kind === 'cut' ? { at, ends: [...action.from, ...action.to] } : []));
   const spares = ({ fault, nodes, from }: InjectedFault, caller: number): boolean => {
     if (fault.kind === 'partition' || fault.kind === 'isolation') return !namesCalls;
     if (nodes.includes(caller)) return true;

@@ -38,7 +38,7 @@ export function readCalculatedGoal(clause: GoalClause, system: SystemContext): C
   if (namesIn(comparison.right).some((name) => metricTable.has(name) && !system.scope.find(name))) return null;
   const { left } = comparison;
   const statistic = Object.hasOwn(statistics, left.name) && left.name !== 'max' ? left : null;
-  const metric = statistic ? findOnlyArgument(statistic) : respell(left);
+  const metric = statistic ? findOnlyArgument(statistic) : left;
   if (!metric || !metricTable.get(metric.name)?.limit || (metric.name === 'latency') !== (statistic !== null)) return null;
   const isCalculated = ofOutages.includes(metric.name)
     ? !namesExternal(metric, system)
@@ -53,10 +53,6 @@ function namesExternal(metric: NameUse, { externals }: SystemContext): boolean {
 function findOnlyArgument({ arguments: given }: NameUse): NameUse | null {
   const [first, other] = given?.items ?? [];
   return first?.value?.$type === 'NameUse' && !other ? first.value : null;
-}
-
-function respell(metric: NameUse): NameUse {
-  return metric.name === 'utilisation' ? { ...metric, name: 'utilization' } : metric;
 }
 
 /** Adds a goal to the earlier ones of its service or deployment. That of some calls belongs to what they call. */

@@ -13,7 +13,6 @@ import { BOOL, typeToString } from '../types/type.ts';
 import { elaborateExpression } from './expressions.ts';
 import { elaborateCondition, namesIn } from './fault-states.ts';
 import { expectationScope, expectationWord, isOfNodes, type MetricDefaults } from './metrics.ts';
-import { preferEarlier } from './precedence.ts';
 import type { NamedSymbol } from './scope.ts';
 import { runMember, type SystemContext } from './system-context.ts';
 import { reportAmbiguous } from './workload.ts';
@@ -137,10 +136,9 @@ function violated(node: NameUse, system: SystemContext): ExpectationCode['expect
   const { name, span, of } = found;
   const runs = of ? system.runsCalled(of) : system.deployments;
   if (of && runs.length === 0) return null;
-  const declaring = runs.filter(
+  const deployed = runs.filter(
     ({ protocol }) => protocol.environment.properties.has(name) || protocol.code.functions.some((each) => each.name === name),
   );
-  const deployed = preferEarlier(declaring, ({ protocol }) => protocol.environment.properties.get(name));
   const [first, second] = deployed;
   if (!first) {
     if (system.incomplete) return null;

@@ -68,7 +68,7 @@ export class RulesElaborator {
     this.protocols = protocols;
   }
 
-  /** Undefined if the exploration has no rules, so that its code stays that of earlier releases. */
+  /** Undefined if the exploration has no rules. */
   get code(): ExplorationRules<Expression> | undefined {
     return Object.values(this.rules).some(({ length }) => length > 0) ? this.rules : undefined;
   }

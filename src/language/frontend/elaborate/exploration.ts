@@ -23,7 +23,7 @@ export function elaborateExploration(node: Exploration, system: SystemContext): 
   // Expectations are elaborated after the calls, because consistency criteria need to know all of them.
   const expectations = node.members.flatMap((member) => {
     if (member.$type !== 'Expect') return [];
-    // In other explorations, `in_flight` can be a name of the protocol, as in earlier releases.
+    // In other explorations, `in_flight` can be a name of the protocol.
     const usesRules = node.members.some(isRule) || (member.condition && namesIn(member.condition).includes('in_flight'));
     const expectation = rules.violation(member) ?? elaborateExpectation(member, system, usesRules ? rules.inFlight : undefined);
     if (expectation?.expect.kind !== 'metric') return expectation ? [expectation] : [];

@@ -1,9 +1,10 @@
 import type { Finding } from '../../../base/finding.ts';
 import { isReferenceWord } from '../../model/builtins/fault-actions.ts';
-import { attributeOfField, type FaultVerb, faultWords, isFaultVerb } from '../../model/builtins/faults.ts';
+import { type FaultVerb, faultWords, isFaultVerb } from '../../model/builtins/faults.ts';
 import type { AttributeCode } from '../../model/system-code.ts';
+import { amountAttributes, isAmountVerb, splitSlowBudget } from '../budget-edits.ts';
 import type { Argument, Attribute, Budget } from '../generated/ast.ts';
-import { findCurrentWord, respellAttributes } from '../old-spellings.ts';
+import { oldWords } from '../old-words.ts';
 import { nameSpanOf, spanOf, spanOfProperty } from '../syntax.ts';
 import { elaborateNamedValues } from './attributes.ts';
 import type { SystemContext } from './system-context.ts';
@@ -12,9 +13,8 @@ import type { SystemContext } from './system-context.ts';
 
 type Advice = Pick<Finding, 'why' | 'help' | 'fixes'>;
 
-/** The attributes of a budget, named like the fields of the model. */
 export function elaborateBudgetAttributes(node: Budget, verb: FaultVerb, { scope, context }: SystemContext): AttributeCode[] {
-  const { attributes: words, fields } = faultWords[verb];
+  const { attributes: words } = faultWords[verb];
   const what = `${/^[aeiou]/.test(verb) ? 'an' : 'a'} \`${verb}\` budget`;
   const verbSpan = spanOfProperty(node, 'kind');
   const [required, word] = Object.entries(words).find(([, each]) => each.required) ?? [];
@@ -23,25 +23,37 @@ export function elaborateBudgetAttributes(node: Budget, verb: FaultVerb, { scope
     context.error('DS1214', verbSpan, `${what} needs \`${required}\``, { why: word.summary, help });
     return [];
   }
-  const items = respellAttributes(node).flatMap((item): Attribute[] => {
+  const items = (node.attributes?.items ?? []).flatMap((item): Attribute[] => {
     if (Object.hasOwn(words, item.name)) return [item];
-    const meant = [findCurrentWord(item.name), attributeOfField(verb, item.name)].find((name) => name && Object.hasOwn(words, name));
-    const advice = meant ? adviseRenaming(item, meant) : adviseOnBudget(item.name, verb);
+    const meant = findMeant(item.name, verb, words);
+    const advice = meant ? adviseRenaming(item, meant) : adviseOnBudget(item.name, node);
     if (!advice) return [item];
     context.error('DS1212', nameSpanOf(item), `${what} has no \`${item.name}\``, advice);
     return meant ? [{ ...item, name: meant }] : [];
   });
-  const elaborated = elaborateNamedValues(items, words, what, verbSpan, scope, context);
-  return elaborated.map((each) => ({ ...each, name: fields?.[each.name] ?? each.name }));
+  return elaborateNamedValues(items, words, what, verbSpan, scope, context);
 }
 
-function adviseOnBudget(name: string, verb: FaultVerb): Advice | null {
-  const { arguments: words, withoutLength, action = verb } = faultWords[verb];
+/** The word for an old one, or for the verb repeated, as in `pause 1 of db with (pause: 2s)`. */
+function findMeant(name: string, verb: string, words: object): string | undefined {
+  const meant = name === verb && isAmountVerb(verb) ? amountAttributes[verb] : oldWords.get(name);
+  return meant !== undefined && Object.hasOwn(words, meant) ? meant : undefined;
+}
+
+function adviseOnBudget(name: string, node: Budget): Advice | null {
+  const { kind: verb } = node;
+  if (verb === 'slow' && isAmountVerb(name)) {
+    return {
+      help: `Give it a budget of its own: \`${faultWords[name].example}\`.`,
+      fixes: [{ title: `Write a \`${name}\` budget`, edits: splitSlowBudget(node), preferred: true }],
+    };
+  }
+  const { arguments: words, withoutLength } = faultWords[verb];
   const word = Object.hasOwn(words, name) ? words[name] : undefined;
-  const isLength = (findCurrentWord(name) ?? name) === 'for';
+  const isLength = (oldWords.get(name) ?? name) === 'for';
   if (isLength && withoutLength) {
     const inScenario = Object.hasOwn(words, 'for') ? ` A scenario can end the fault: \`${verb}(…, for: 5s)\`.` : '';
-    const instead = action === 'disconnect' ? ' To bound a failure of links, write `partition with (for: 5s)`.' : '';
+    const instead = verb === 'cut' ? ' To bound a failure of links, write `partition with (for: 5s)`.' : '';
     return { why: withoutLength, help: `Remove \`${name}\`.${inScenario}${instead}` };
   }
   if (!word || isReferenceWord(word)) return null;
@@ -53,8 +65,7 @@ export function withoutBudgetWords(items: readonly Argument[], verb: string, wor
   return items.flatMap((item): Argument[] => {
     const { name } = item;
     if (name === undefined || Object.hasOwn(words, name)) return [item];
-    const current = findCurrentWord(name) ?? (isFaultVerb(verb) ? attributeOfField(verb, name) : name);
-    const meant = Object.hasOwn(words, current) ? current : undefined;
+    const meant = findMeant(name, verb, words);
     const advice = meant ? adviseRenaming(item, meant) : adviseOnAction(item, name, verb, words);
     if (!advice) return [item];
     context.error('DS1212', nameSpanOf(item), `\`${verb}\` has no \`${name}\``, advice);

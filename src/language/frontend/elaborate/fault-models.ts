@@ -2,8 +2,8 @@ import { type Span, spanAfter } from '../../../base/source.ts';
 import { type FaultVerb, faultVerbs } from '../../model/builtins/faults.ts';
 import type { Expression } from '../../model/code.ts';
 import type { AttributeCode, BudgetCode, CutCode, SystemCode } from '../../model/system-code.ts';
+import { rewriteAsOutage } from '../budget-edits.ts';
 import type { Budget, Expression as ExpressionNode, FaultModel, NameUse } from '../generated/ast.ts';
-import { respellBudget } from '../old-spellings.ts';
 import { didYouMean } from '../suggestions.ts';
 import { nameSpanOf, spanOf, spanOfProperty, textOf } from '../syntax.ts';
 import { BOOL, INT, NODES, REAL } from '../types/type.ts';
@@ -21,7 +21,9 @@ import { checkZone } from './system-nodes.ts';
 
 export function elaborateFaultModel(node: FaultModel, system: SystemContext): SystemCode['faultModels'][number] | null {
   const declaration = system.declare('fault-model', 'fault model', node, system.faultModels, `faults ${node.name}`);
-  const lines = node.budgets.filter((budget) => checkNoLeader(budget, system) && checkNoStake(budget, system));
+  const lines = node.budgets.filter(
+    (budget) => checkNoLeader(budget, system) && checkNoStake(budget, system) && checkNoCrashOfPlaces(budget, system),
+  );
   const budgets = lines.flatMap((budget) => elaborateBudget(budget, system) ?? []);
   const cuts = lines.filter(({ kind }) => kind === 'cut').flatMap((budget) => elaborateCut(budget, system) ?? []);
   return declaration && { name: node.name, budgets, ...(cuts.length > 0 && { cuts }), span: spanOf(node), nameSpan: nameSpanOf(node) };
@@ -31,7 +33,7 @@ export function elaborateFaultModel(node: FaultModel, system: SystemContext): Sy
 function checkNoLeader({ kind, targets }: Budget, system: SystemContext): boolean {
   const isDeclared = system.scope.find('leader') || system.links.has('leader') || system.externals.has('leader');
   if (!targets || kind === 'corrupt' || isDeclared || !namesIn(targets).includes('leader')) return true;
-  reportLeaderInBlock(spanOf(targets), respellBudget(kind), system);
+  reportLeaderInBlock(spanOf(targets), kind, system);
   return false;
 }
 
@@ -40,7 +42,17 @@ function checkNoStake({ kind, targets }: Budget, { scope, context, groups }: Sys
   if (!targets || scope.find('stake') || !namesIn(targets).includes('stake')) return true;
   const [first = 'nodes'] = groups.keys();
   context.error('DS1216', spanOf(targets), 'a budget counts nodes, zones or domains, not stake', {
-    help: `Write \`${respellBudget(kind)} 2 of ${first}\`: \`check\` takes the heaviest. For an owner's stake, declare a \`domain operator\` and write \`${respellBudget(kind)} any operator\`.`,
+    help: `Write \`${kind} 2 of ${first}\`: \`check\` takes the heaviest. For an owner's stake, declare a \`domain operator\` and write \`${kind} any operator\`.`,
+  });
+  return false;
+}
+
+/** Returns false after reporting a budget such as `crash 1 domain of [a, b]`. */
+function checkNoCrashOfPlaces(node: Budget, { context }: SystemContext): boolean {
+  const edits = rewriteAsOutage(node);
+  if (edits.length === 0) return true;
+  context.error('DS1216', spanOfProperty(node, 'kind'), 'the failure of a listed zone or domain is an `outage`, not a `crash`', {
+    fixes: [{ title: 'Change to `outage`', edits, preferred: true }],
   });
   return false;
 }
@@ -57,7 +69,7 @@ function elaborateCut(node: Budget, system: SystemContext): CutCode | null {
 
 function elaborateBudget(node: Budget, system: SystemContext): BudgetCode | null {
   const span = spanOf(node);
-  const verb = respellBudget(node.kind);
+  const verb = node.kind;
   if (verb === 'cut') return null;
   if (verb === 'corrupt') return node.targets ? corruptBudget(node.targets, span, system) : null;
   if (verb === 'rolling') return rollingBudget(node, system);
@@ -165,7 +177,7 @@ function zonesOf({ kind, unit }: Budget, node: ExpressionNode, system: SystemCon
   if (!parts) {
     const message = unit ? 'this budget needs the names of zones or domains' : 'an outage needs the names of zones';
     system.context.error('DS1216', spanOf(node), message, {
-      help: `Write \`${respellBudget(kind)} 1 ${unit ? 'zone ' : ''}of [eu, us]\`.`,
+      help: `Write \`${kind} 1 ${unit ? 'zone ' : ''}of [eu, us]\`.`,
     });
     return null;
   }

@@ -27,7 +27,6 @@ import type { Declaration, Elaboration } from './context.ts';
 import { errorExpression } from './context.ts';
 import { elaborateExpression, elaborateValue } from './expressions.ts';
 import { checkExternalOperations, isAllowedInExternal } from './external-protocol.ts';
-import { elaborateFormerOrder } from './former-order.ts';
 import { FunctionInfo, functionSymbol } from './functions.ts';
 import { elaborateHandler, type HandledTriggers } from './handlers.ts';
 import {
@@ -45,7 +44,6 @@ import {
   takeName,
 } from './members.ts';
 import { elaboratePauses } from './pauses.ts';
-import { formerName, isLeftOutOfDigests } from './precedence.ts';
 import { elaborateProblems } from './problems.ts';
 import type { ElaboratedProduct } from './product.ts';
 import { elaborateProperties } from './properties.ts';
@@ -134,8 +132,6 @@ class ProtocolElaborator {
     const records = open.map((each) => finishRecord(each, this.scope, context));
     reportRecursiveRecords(open, environment, context);
     const parameters = node.parameters.filter(isNamed).map((each) => this.parameter(each));
-    const formerOrders = this.of('FormerOrder').map(({ node: each }) => each);
-    environment.formerOrder.push(...elaborateFormerOrder(formerOrders, environment, context));
     const { messages, operations, events, timers } = this.signatures();
     if (node.external) checkExternalOperations(operations, context);
     for (const { node: each, role, scope } of this.of('StateVariable')) this.declareState(each, role, scope);
@@ -259,7 +255,6 @@ class ProtocolElaborator {
         member.$type === 'CarriedBy' ||
         member.$type === 'Spreads' ||
         member.$type === 'Shards' ||
-        member.$type === 'FormerOrder' ||
         member.$type === 'Handler' ||
         isNamed(member)
       ) {
@@ -333,7 +328,7 @@ class ProtocolElaborator {
         const symbol = declareSignature('event', node, role, this.scope, context);
         if (!takeName(emitted, symbol.declaration, context)) continue;
         environment.events.set(node.name, symbol);
-        events.push({ ...signatureCode(symbol), ...(isLeftOutOfDigests(symbol.declaration) && { isUndigested: true }) });
+        events.push(signatureCode(symbol));
       }
     }
     return { messages, operations, events, timers };
@@ -374,8 +369,6 @@ class ProtocolElaborator {
     this.functions.set(node.name, info);
     scope.declare(functionSymbol(info));
     this.everything.declare(functionSymbol(info));
-    const former = formerName(info.declaration);
-    if (former) this.everything.declare({ ...functionSymbol(info), name: former });
   }
 
   private constant(node: Const): ProtocolCode['constants'][number] {

@@ -10,7 +10,6 @@ import { elaborateArguments } from './arguments.ts';
 import type { Declaration } from './context.ts';
 import { inferExpression } from './expressions.ts';
 import { namesIn } from './fault-states.ts';
-import { parametersInOrderMeant } from './former-order.ts';
 import type { ElaboratedProtocol } from './protocol.ts';
 import { checkRoles, isBraced } from './roles.ts';
 import { calledAs, type SystemContext } from './system-context.ts';
@@ -37,7 +36,7 @@ export function elaborateRun(node: Run, index: number, system: SystemContext): R
   const on = [node, ...node.roles].flatMap(({ nodes }) => (nodes ? namesIn(nodes) : []));
   system.deployments.push({ run: index, declaration, local: chosen.protocol, on, protocol });
   const { product } = protocol.code;
-  const parameters = protocol.product?.settings ?? parametersInOrderMeant(chosen, protocol.environment, scope, context);
+  const parameters = protocol.product?.settings ?? [...protocol.environment.parameters.values()];
   const values = elaborateArguments(
     parameters,
     chosen.arguments,

@@ -9,7 +9,6 @@ import type { Declaration, Elaboration } from './context.ts';
 import { errorExpression } from './context.ts';
 import { elaborateExpression, elaborateValue } from './expressions.ts';
 import { narrowed } from './narrowing.ts';
-import { isLaterAddition, isLeftOutOfDigests } from './precedence.ts';
 import type { NamedSymbol, Scope, UseSite } from './scope.ts';
 import { reportOpenType } from './statements.ts';
 import { noteEffect, refuseArguments } from './symbols.ts';
@@ -82,8 +81,6 @@ export class StateInfo implements NamedSymbol {
       name: this.name,
       type,
       durable: this.node.storage === 'durable',
-      ...(isLaterAddition(this.declaration) && { isLater: true }),
-      ...(isLeftOutOfDigests(this.declaration) && { isUndigested: true }),
       role: this.role,
       initial,
       span: this.declaration.span,

@@ -14,7 +14,6 @@ import { DURATION, INT, NODE, REAL, rangeOf, SIZE, STRING, typeToString } from '
 import { elaborateAttributes } from './attributes.ts';
 import { builtinDeclaration, type Declaration, withExample } from './context.ts';
 import { elaborateExpression, inferExpression } from './expressions.ts';
-import { preferEarlier } from './precedence.ts';
 import { callsService, elaborateServiceCall } from './service-calls.ts';
 import { orderArguments } from './signature.ts';
 import { checkFailure } from './signature-attributes.ts';
@@ -129,7 +128,7 @@ export function resolveOffered(
   const one = oneOffered[kind];
   const runs = of ? system.runsCalled(of) : system.deployments;
   if (of && runs.length === 0) return null;
-  const offering = preferEarlier(system.offered(kind, name, runs), ({ protocol }) => protocol.environment[kind].get(name)?.declaration);
+  const offering = system.offered(kind, name, runs);
   const [first, second] = offering;
   if (first) {
     const declaration = first.protocol.environment[kind].get(name)?.declaration;
@@ -343,12 +342,8 @@ function elaborateCarriedGenerator(node: NameUse, system: SystemContext): Genera
 }
 
 function elaboratePayload(node: NameUse, { scope, context }: SystemContext): GeneratorCode | null {
-  const [first, second] = node.arguments?.items ?? [];
-  // Released files can give the size any name.
-  const isOnlySize = !second && first?.name !== 'cpu';
-  const [size, cpu] = isOnlySize
-    ? [first?.value]
-    : (orderArguments('payload', signaturePattern(generators.payload.signature), node.arguments, spanOf(node), context) ?? []);
+  const [size, cpu] =
+    orderArguments('payload', signaturePattern(generators.payload.signature), node.arguments, spanOf(node), context) ?? [];
   if (!size) return null;
   return {
     kind: 'payload',

@@ -5,7 +5,7 @@ import './system'
 
 Protocol: (external?='external')? 'protocol' name=ID ('(' (parameters+=Parameter (',' parameters+=Parameter)* ','?)? ')')? '{' members+=ProtocolMember* '}';
 
-ProtocolMember: Quorum | Requires | Risks | Pause | ToleratedPauses | Solves | Scaling | Serves | CarriedBy | Spreads | Shards | FormerOrder | Stores | Show | Uses | Const | Enum | Record | StateVariable | Message | Timer | Operation | Event | Handler | FunctionDeclaration | Invariant | Eventually | Always | Role;
+ProtocolMember: Quorum | Requires | Risks | Pause | ToleratedPauses | Solves | Scaling | Serves | CarriedBy | Spreads | Shards | Stores | Show | Uses | Const | Enum | Record | StateVariable | Message | Timer | Operation | Event | Handler | FunctionDeclaration | Invariant | Eventually | Always | Role;
 
 Role: 'role' name=ID '{' members+=ProtocolMember* '}';
 Uses: 'uses' name=ID ':' protocol=ID;
@@ -26,9 +26,6 @@ Serves: 'serves' 'on' (any?='any' | parts=Expression) 'of' nodes=Expression;
 CarriedBy: 'carried' 'by' nodes=Expression;
 // How a value travels from member to member until all have emitted the event, for estimates without a run.
 Spreads: 'spreads' event=ID ('with' attributes=Attributes)?;
-// The order that the parameters had in an earlier version, which `run` lines with positional arguments may still follow.
-FormerOrder: 'formerly' '(' parameters+=FormerParameter (',' parameters+=FormerParameter)* ','? ')';
-FormerParameter: name=ID;
 // Where the members keep the writes of an operation, for the metric `lost_writes`.
 Stores: 'stores' operation=StoredName '.' field=StoredName 'for' variable=BoundVariable 'in' domain=Interval 'with' attributes=Attributes;
 StoredName: name=ID;

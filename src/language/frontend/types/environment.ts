@@ -88,8 +88,6 @@ export interface TimerSymbol {
 export class Environment {
   readonly types = new TypeTable();
   readonly parameters = new Map<string, ParameterSymbol>();
-  /** The parameter names that `formerly` lists; empty if their order has never changed. */
-  readonly formerOrder: string[] = [];
   readonly messages = new Map<string, SignatureSymbol>();
   readonly events = new Map<string, SignatureSymbol>();
   readonly operations = new Map<string, SignatureSymbol>();

@@ -1,5 +1,4 @@
 import { type ArgumentWord, type FaultActionName, faultActionNames, faultActionWords } from './fault-actions.ts';
-import { nameAction } from './faults.ts';
 import { valuesText } from './value-word.ts';
 import type { WordEntry } from './word.ts';
 
@@ -7,7 +6,7 @@ import type { WordEntry } from './word.ts';
 export const faultActionEntries = Object.fromEntries(
   faultActionNames.map((name): [string, WordEntry] => {
     const { summary, example, arguments: words } = faultActionWords[name];
-    const signature = `${nameAction(name)}(${Object.entries(words).map(argumentText).join(', ')})`;
+    const signature = `${name}(${Object.entries(words).map(argumentText).join(', ')})`;
     return [name, { signature, summary, example: `at 5s ${example}` }];
   }),
 ) as Readonly<Record<FaultActionName, WordEntry>>;

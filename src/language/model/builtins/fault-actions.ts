@@ -95,7 +95,6 @@ const until = {
   example: '20s',
 } as const;
 
-/** The actions by their names in the model and in stored files. `actionsByVerb` has the words that users write. */
 export const faultActions = {
   crash: {
     summary: 'Nodes crash and lose their `var` variables and timers. With `for`, they restart and run `on recover`.',
@@ -209,7 +208,7 @@ export const faultActions = {
     },
     band: 'clock',
   },
-  omit: {
+  omission: {
     summary: 'Nodes lose some of the messages that they send or receive, as a broken network card does.',
     example: 'omission(replica[0], side: send, share: 30%, for: 5s)',
     arguments: {
@@ -228,7 +227,7 @@ export const faultActions = {
     budget: 'omission',
     band: 'omission',
   },
-  lose: {
+  loss: {
     summary: 'Links lose messages.',
     example: 'loss(client, replica, probability: 10%, for: 5s)',
     arguments: { from, to, probability, message, for: lasts },
@@ -280,7 +279,7 @@ export const faultActions = {
     arguments: { from, to, message, for: { ...lasts, required: true, example: '2s' } },
     band: 'omission',
   },
-  disconnect: {
+  cut: {
     summary: 'The links between two sets of nodes fail, while both sets still reach all other nodes (a partial partition).',
     example: 'cut(replica[0], replica[1], for: 5s)',
     arguments: {

@@ -57,7 +57,7 @@ export function buildFallibleGraph(family: FaultFamily, work: Work): FallibleGra
   const crashes = cuts.map((cut, at): Budget => {
     const nodes = links.flatMap((link, index) => (tests[at]!(link) ? nodeCount + index : []));
     const place = { countSpan: cut.span, targetsSpan: cut.span, countIsLiteral: false };
-    return { ...cut, ...place, kind: 'crash', nodes, recovers: true, side: 'both', slowdown: 1 };
+    return { ...cut, ...place, kind: 'crash', nodes, recovers: true, side: 'both', factor: 1 };
   });
   const findMiddle = (link: LinkId): number => middles[arcsOf(plain, nodeCount).listDirections(link)[0]!] ?? -1;
   const zones = system.zones.map(({ links: held = [], ...zone }) => {

@@ -73,12 +73,10 @@ export class AllowedFaults {
     this.pauseCases = budgetCases(system.zones, this.pauseBudgets);
     const timing = budgets.filter((budget): budget is NodeBudget => duration !== null && budget.kind === 'timing');
     this.limitsSlowNodes = timing.some(
-      (budget) => budget.slowdown > 1 && budget.count > 0 && (budget.count < budget.nodes.length || isDomainBudget(budget)),
+      (budget) => budget.factor > 1 && budget.count > 0 && (budget.count < budget.nodes.length || isDomainBudget(budget)),
     );
     this.timingCases = this.limitsSlowNodes || timing.some(({ skew }) => skew !== undefined) ? budgetCases(system.zones, timing) : [];
-    this.slowBudgets = budgets.filter(
-      (budget): budget is NodeBudget => budget.kind === 'timing' && budget.count > 0 && budget.slowdown > 1,
-    );
+    this.slowBudgets = budgets.filter((budget): budget is NodeBudget => budget.kind === 'timing' && budget.count > 0 && budget.factor > 1);
     this.silenced = tracksLosses(exploration) ? [] : budgets.flatMap(silencedBy);
     this.duplicated = budgets.flatMap((budget) => (budget.kind === 'duplicate' && budget.probability > 0 ? [budget.nodes] : []));
     this.duplicates = this.duplicated.length > 0 || links.duplicate.some((shard) => shard > 0) ? duplicates : 0;
@@ -180,9 +178,8 @@ export class AllowedFaults {
     const assign = (budgets: readonly NodeBudget[], at: number, charged: readonly (readonly number[])[]): boolean => {
       const fault = faults[at];
       if (!fault) return true;
-      const choices = budgets.flatMap(({ count, nodes, pause, skew = 0, slowdown }, budget) => {
-        const isCovered =
-          fault.kind === 'skew' ? Math.abs(fault.offset) <= skew : fault.kind === 'slow' ? slowdown > 1 : pause !== undefined;
+      const choices = budgets.flatMap(({ count, nodes, pause, skew = 0, factor }, budget) => {
+        const isCovered = fault.kind === 'skew' ? Math.abs(fault.offset) <= skew : fault.kind === 'slow' ? factor > 1 : pause !== undefined;
         return fault.nodes.flatMap((node) =>
           isCovered && nodes.includes(node) ? [{ budget, count, node, used: charged[budget] ?? [] }] : [],
         );
@@ -275,7 +272,7 @@ export class AllowedFaults {
   /** The factor by which a slow sender or relay can delay a message. `late-messages.ts` limits how many nodes do so at the same time. */
   slowdown({ from, relays }: Way): number {
     const isOnRoute = (node: number): boolean => node === from || relays.includes(node);
-    return this.slowBudgets.reduce((most, { nodes, slowdown }) => (nodes.some(isOnRoute) ? Math.max(most, slowdown) : most), 1);
+    return this.slowBudgets.reduce((most, { nodes, factor }) => (nodes.some(isOnRoute) ? Math.max(most, factor) : most), 1);
   }
 
   /** The number of nodes that can be slow at the same time. */

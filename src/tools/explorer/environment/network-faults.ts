@@ -107,7 +107,7 @@ export class NetworkFaults {
     const retrying = calls.filter(({ timeout, retries }) => duration !== null && timeout !== null && retries > 0);
     const outside = [...new Set(retrying.flatMap(({ clients }) => clients))].filter((client) => !nodes.includes(client));
     this.partitions = splitting.length > 0 && nodes.length + outside.length > 1 ? partitions : 0;
-    this.heals = splitting.some(({ heals }) => heals === null) ? null : Math.max(0, ...splitting.map(({ heals }) => heals ?? 0));
+    this.heals = splitting.some((budget) => budget.for === null) ? null : Math.max(0, ...splitting.map((budget) => budget.for ?? 0));
     // A partition is named by the side that doesn't contain the first node.
     const sides = this.partitions === 0 ? [] : [...subsetsOf(nodes.slice(1), 'the network can split'), outside];
     this.sides = sides.filter(({ length }) => length > 0);

@@ -1,6 +1,5 @@
 import type { Finding } from '../../../base/finding.ts';
 import { isScripted } from '../../../execution/simulator/network/scripted-order.ts';
-import { nameAction } from '../../../language/model/builtins/faults.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
@@ -32,9 +31,7 @@ export function refusedStart({ workloads }: System, { from, duration, waypoints,
       const help =
         'Use only `deliver`, `fire`, `decide`, `crash`, `recover` and `byzantine` with an `adversary`, on fixed nodes and without ' +
         '`when`, `for`, `after_sends` or `after_syncs`. A partition needs no action: just leave its messages undelivered.';
-      return isSingleStep(timed)
-        ? []
-        : refusal(`this \`${nameAction(timed.action.kind)}\` can't be replayed by the explorer`, help, timed.span);
+      return isSingleStep(timed) ? [] : refusal(`this \`${timed.action.kind}\` can't be replayed by the explorer`, help, timed.span);
     }),
     ...from.calls.flatMap(({ span, when, targets, retries }) =>
       when || targets.length !== 1 || retries > 0

@@ -44,7 +44,7 @@ export function boundsAssumed(system: System, exploration: Exploration, explored
   const hasTemporary =
     limits.pauses > 0 ||
     budgets.some((budget) =>
-      budget.kind === 'partition' ? budget.heals !== null : (budget.kind === 'crash' || budget.kind === 'outage') && budget.recovers,
+      budget.kind === 'partition' ? budget.for !== null : (budget.kind === 'crash' || budget.kind === 'outage') && budget.recovers,
     );
   // These faults are possible throughout a run, so they have no beginning or end that would restart a liveness property.
   const lastingKinds = ['loss', 'duplicate', 'omission', 'timing'];

@@ -134,7 +134,7 @@ export function scenarioOf(
       } else if (kind === 'skew') inject({ kind, nodes: [event.node], offset: event.offset });
       else if (kind === 'byzantine') inject({ kind, nodes: [event.node], behavior: { kind: 'built-in', name: 'silent' } });
       else if (splits === 'members' && kind === 'partition') {
-        inject({ kind: 'disconnect', from: event.side, to: cache.nodes.filter((other) => !event.side.includes(other)) });
+        inject({ kind: 'cut', from: event.side, to: cache.nodes.filter((other) => !event.side.includes(other)) });
       } else if (splits && (kind === 'heal' || kind === 'partition')) inject(kind === 'heal' ? { kind } : { kind, sides: [event.side] });
       continue;
     }
@@ -153,7 +153,7 @@ export function scenarioOf(
     const hidden = [...crashed].filter((other) => other !== node && !outcomes.refusing.get(outcome)?.includes(other));
     if (cache.readsRefusing && hidden.length > 0 && !(isStart && cache.nodeStates.isUnstarted[outcomes.nextOf(outcome)])) {
       // A one-way cut is enough, and it lets through the crashed nodes' messages that are still in flight.
-      inject({ kind: 'disconnect', from: [node], to: hidden, one_way: true, for: 1 });
+      inject({ kind: 'cut', from: [node], to: hidden, one_way: true, for: 1 });
     }
     if (midStepCrash || actions.isCrash(action)) crashed.add(node);
     else if (action === actions.recover) crashed.delete(node);
@@ -236,7 +236,7 @@ export function scenarioOf(
           at = next.at + wait * next.retries;
           // The answer to the previous attempt is lost.
           const unheard = { from: [before.targets.at(-1) as number], to: [handle.client], one_way: true, for: wait };
-          injected.push({ at: at - wait, span, action: withDefaultArguments({ kind: 'disconnect', ...unheard }) });
+          injected.push({ at: at - wait, span, action: withDefaultArguments({ kind: 'cut', ...unheard }) });
         }
       }
     }

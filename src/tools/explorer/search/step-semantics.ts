@@ -105,7 +105,7 @@ export const stepChanges: readonly StepChange[] = [
     reason: 'slow nodes count against the `slow` budget',
     affects: (system, exploration) =>
       exploration.duration !== null &&
-      budgetsOf(system, exploration).some((budget) => budget.kind === 'timing' && (budget.slowdown > 1 || budget.skew !== undefined)),
+      budgetsOf(system, exploration).some((budget) => budget.kind === 'timing' && (budget.factor > 1 || budget.skew !== undefined)),
   },
   {
     reason: 'Byzantine nodes also receive messages that the protocol has no handler for',

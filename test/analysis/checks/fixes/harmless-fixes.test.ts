@@ -52,10 +52,10 @@ function errorsOf({ findings }: CheckedSystem) {
 
 /** Numbers that grow with what a budget allows. */
 function amountsOf(budget: Budget): number[] {
-  if (budget.kind === 'partition') return [budget.heals ?? Infinity];
+  if (budget.kind === 'partition') return [budget.for ?? Infinity];
   if ('probability' in budget) return [budget.probability];
   const shared = [Math.min(budget.count, targetsOf(budget)), budget.recovers ? 0 : 1];
-  return budget.kind === 'outage' ? [...shared, budget.zones.length] : [...shared, budget.slowdown, budget.pause ?? 0, budget.skew ?? 0];
+  return budget.kind === 'outage' ? [...shared, budget.zones.length] : [...shared, budget.factor, budget.pause ?? 0, budget.skew ?? 0];
 }
 
 /** Whether a budget of `system` allows all that `old` did. An outage covers the crashes of the nodes in its zones. */

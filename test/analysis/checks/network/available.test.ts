@@ -10,7 +10,7 @@ import { admissible, available, components, maskOf, met } from '../../../theory/
 import { atleast, faults, nowhere, range, sketch, strike, weighted } from '../systems.ts';
 import { randomFaults } from './random-systems.ts';
 
-const forever: Budget = { kind: 'partition', heals: null, span: nowhere };
+const forever: Budget = { kind: 'partition', for: null, span: nowhere };
 
 function quorumsOf(n: number): fc.Arbitrary<QuorumSystem> {
   const some = fc.subarray(range(n), { minLength: 1 });
