@@ -147,8 +147,6 @@ export interface RunLimits {
   readonly traceEvents: number;
   /** Whether a trace also keeps the whole values of variables, as the panel and trace files need them. */
   readonly keepsValues?: boolean;
-  /** Whether digests leave out the requests to services, as those in the campaigns of 0.5 do. */
-  readonly hasOldDigests?: boolean;
 }
 
 export const defaultLimits: RunLimits = {

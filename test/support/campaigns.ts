@@ -1,7 +1,7 @@
-import type { EncodedOutcome } from '../../src/execution/simulator/verdicts/outcome-text.ts';
 import type { CampaignHeader } from '../../src/stored/campaign/campaign-file.ts';
 import { CampaignRecord } from '../../src/stored/campaign/campaign-record.ts';
 import { CampaignWriter, openBlock, readCampaignFile } from '../../src/stored/campaign/campaign-store.ts';
+import type { EncodedOutcome } from '../../src/stored/campaign/outcome-text.ts';
 import { SeedBlockBuilder } from '../../src/stored/campaign/seed-block.ts';
 
 /** What came of each seed of a campaign file or record, by variant and seed. */

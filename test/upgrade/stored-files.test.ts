@@ -1,8 +1,8 @@
 /* The files in test/released/stored still open. test/apps/cli has more tests for those of the first two releases. */
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseConfig } from '../../src/language/project/config.ts';
 import type { Report } from '../../src/output/report/json-report.ts';
 import { readCampaignFile } from '../../src/stored/campaign/campaign-store.ts';
@@ -55,38 +55,101 @@ it('merges the shards of b52c062c into the report that it gave', async () => {
   expect(resultsIn(stdout)).toEqual(resultsIn(read('b52c062c-merged.json')));
 });
 
+const bytesOf = (name: string): Buffer => readFileSync(join(folder, name));
+const runsIn = (json: string): unknown => (JSON.parse(json) as Report).scenarios.flatMap(({ runs }) => runs.map(({ digest }) => digest));
+
+describe.each([
+  ['b52c062c-tangle.campaign', 'old-tangle.dsys Calm', '0.3 or earlier', 0],
+  ['5fc7739b-const-downtime.campaign', 'const-downtime.dsys Calm', '0.3 or earlier', 0],
+  ['5fc7739b-old-retry.campaign', 'old-retry.dsys Calm', '0.3 or earlier', 0],
+  ['b52c062c-shard1.campaign', 'shop.dsys Outage --coverage --shard 1/2', '0.3 or earlier', 3],
+  ['3e75416b-program.campaign', 'office.dsys Asks --program echo.js', '0.4.0', 0],
+  ['995135c7-standby.campaign', 'standby.dsys Outage', '0.5.0', 0],
+  ['995135c7-requests.campaign', 'requests.dsys Outage --runs 200', '0.5.0', 3],
+  ['eee2fa1e-requests.campaign', 'requests.dsys Outage', '0.6.0', 0],
+  ['eee2fa1e-map.campaign', 'mapped.dsys Calm', '0.6.0', 0],
+  ['c85255be-parallel.campaign', 'parallel.dsys Cut', '0.7.0', 0],
+  ['2d15481c-callers.campaign', 'callers.dsys Crash', '0.8.0', 0],
+])('%s', (campaign, scenario, otherRelease, exitCode) => {
+  const expectStoredSeeds = ({ stdout }: Outcome): void => {
+    expect(JSON.parse(stdout).scenarios).toMatchObject([{ result: 'not-checked', otherRelease }]);
+    expect(runsIn(stdout)).toEqual(outcomesIn(join(folder, campaign)).map(({ digest }) => digest));
+  };
+
+  it('is reported as the result of its release', async () => {
+    const merged = await run(`merge ${campaign} --format json`);
+    expect(merged.code).toBe(exitCode);
+    expectStoredSeeds(merged);
+  });
+
+  it('gets no further seeds', async () => {
+    const before = bytesOf(campaign);
+    const continued = await run(`run ${scenario} --campaign ${campaign} --jobs 1 --format json`);
+    expect(continued.code).toBe(3);
+    expectStoredSeeds(continued);
+    expect(bytesOf(campaign)).toEqual(before);
+  });
+});
+
+it('keeps a failure of an earlier release a failure, and adds no shrunk run', async () => {
+  const { code, stdout } = await run('merge 2d15481c-old-budgets.campaign --format json');
+  expect(code).toBe(1);
+  expect(JSON.parse(stdout).scenarios).toMatchObject([{ result: 'breaks', otherRelease: '0.8.0', shrunk: [] }]);
+});
+
+describe('the shards of an earlier release', () => {
+  const shards = ['b52c062c-shard1.campaign', 'b52c062c-shard2.campaign'] as const;
+
+  it('merge into a new file of that release, which has their text', async () => {
+    mkdirSync(join(folder, 'merged'));
+    await run(`merge ${shards.join(' ')} --out merged/all.campaign`);
+    const [before, after] = [shards[0], 'merged/all.campaign'].map((name) => readCampaignFile(join(folder, name)).header);
+    expect(after).toMatchObject({ tool: before!.tool, file: '../shop.dsys', sources: before!.sources!.map(({ text }) => ({ text })) });
+    const { stdout } = await run('merge merged/all.campaign --format json');
+    expect(resultsIn(stdout)).toEqual(resultsIn(read('b52c062c-merged.json')));
+  });
+
+  it('are never overwritten, and never mixed with those of this release', async () => {
+    await run('run shop.dsys Outage --coverage --jobs 1 --shard 2/2 --campaign today2.campaign');
+    await run('run shop.dsys Outage --coverage --jobs 1 --campaign today.campaign');
+    const files = [...shards, 'today2.campaign'];
+    const before = files.map(bytesOf);
+    const refused = [
+      `${shards[0]} today2.campaign`,
+      `${shards[0]} --out ${shards[0]}`,
+      `${shards.join(' ')} --out ${shards[0]}`,
+      `${shards.join(' ')} --out today2.campaign`,
+      `today.campaign --out ${shards[0]}`,
+    ];
+    for (const each of refused) expect((await run(`merge ${each}`)).code, each).toBe(2);
+    expect(files.map(bytesOf)).toEqual(before);
+  });
+
+  it("don't merge if a later release has continued only one", async () => {
+    cpSync(join(folder, shards[1]), join(folder, 'continued.campaign'));
+    editCampaign(join(folder, 'continued.campaign'), { correctedCalls: true } as object);
+    expect((await run(`merge ${shards[0]} continued.campaign`)).code).toBe(2);
+  });
+});
+
+it.each(['995135c7-standby.campaign', '2d15481c-callers.campaign'])(
+  'has a verdict for each expectation and goal that the seeds of %s judged',
+  async (campaign) => {
+    const { stdout } = await run(`merge ${campaign} --format json`);
+    const expectations = (JSON.parse(stdout) as Report).scenarios[0]!.verdicts.filter(({ kind }) => kind === 'expectation');
+    expect(expectations).toHaveLength(JSON.parse(outcomesIn(join(folder, campaign))[0]!.kind).held.length);
+  },
+);
+
 it.each([
-  'shop.dsys Outage --coverage --shard 1/2 --campaign b52c062c-shard1.campaign',
-  'old-tangle.dsys Calm --campaign b52c062c-tangle.campaign',
-  'const-downtime.dsys Calm --campaign 5fc7739b-const-downtime.campaign',
-  'requests.dsys Outage --campaign eee2fa1e-requests.campaign',
-  'mapped.dsys Calm --campaign eee2fa1e-map.campaign',
-  'parallel.dsys Cut --campaign c85255be-parallel.campaign',
-  'callers.dsys Crash --campaign 2d15481c-callers.campaign',
-])('continues %s', async (campaign) => {
-  expect(await run(`run ${campaign} --jobs 1`)).toMatchObject({ code: 0, stdout: expect.stringContaining('2 seeds') });
-});
-
-it("shows a campaign of 995135c7 whose seeds weren't held to the goals, but adds none", async () => {
-  expect(await run('merge 995135c7-standby.campaign')).toMatchObject({ code: 0, stdout: expect.stringContaining('2 seeds') });
-  const continued = await run('run standby.dsys Outage --campaign 995135c7-standby.campaign --jobs 1');
-  expect(continued).toMatchObject({ code: 3, stderr: expect.stringContaining('its runs were not held to the goals of the system') });
-});
-
-it('marks a campaign of 5fc7739b without failed calls when it goes on, so that later ones leave it open', async () => {
-  cpSync(join(import.meta.dirname, '../released/stored/5fc7739b-const-downtime.campaign'), join(folder, 'served.campaign'));
-  await run('run const-downtime.dsys Calm --campaign served.campaign --jobs 1');
-  expect(readCampaignFile(join(folder, 'served.campaign')).header.correctedCalls).toBe(true);
-});
-
-it('finds all trials of a load search in a campaign of c85255be', async () => {
-  const before = read('c85255be-search.campaign');
-  for (const command of ['merge', 'run search.dsys Limit --jobs 1 --campaign']) {
-    const { code, stdout } = await run(`${command} c85255be-search.campaign --format json`);
-    const { holdsUpTo, trials } = (JSON.parse(stdout) as Report).scenarios[0]!.search!;
-    expect([code, holdsUpTo, trials.map(({ rate }) => rate)]).toEqual([0, 220, [67, 170, 220, 250, 280, 450]]);
-  }
-  expect(read('c85255be-search.campaign')).toBe(before);
+  ['merge', 0],
+  ['run search.dsys Limit --jobs 1 --campaign', 3],
+])('%s finds all trials of a load search in a campaign of c85255be', async (command, exitCode) => {
+  const before = bytesOf('c85255be-search.campaign');
+  const { code, stdout } = await run(`${command} c85255be-search.campaign --format json`);
+  const { holdsUpTo, trials } = (JSON.parse(stdout) as Report).scenarios[0]!.search!;
+  expect([code, holdsUpTo, trials.map(({ rate }) => rate)]).toEqual([exitCode, 220, [67, 170, 220, 250, 280, 450]]);
+  expect(bytesOf('c85255be-search.campaign')).toEqual(before);
 });
 
 it("blames the library, not the user's file, if a protocol has changed", async () => {
@@ -123,56 +186,15 @@ it('reads the partition and the shortened values in a trace of 995135c7', () => 
 });
 
 it.each([
-  ['995135c7-partition.trace', 'journal.dsys Split', null],
-  ['995135c7-requests.trace', 'requests.dsys Outage', 'bcac5fb9264403d6'],
-])('repeats the run of %s', async (name, scenario, newDigest) => {
+  ['995135c7-partition.trace', 'journal.dsys Split'],
+  ['995135c7-requests.trace', 'requests.dsys Outage'],
+])('repeats the run of %s', async (name, scenario) => {
   await run(`run ${scenario} --seed 1 --runs 1 --search 0 --jobs 1 --trace now-${name}`);
-  expect(readTrace(`now-${name}`).header.digest).toBe(newDigest ?? readTrace(name).header.digest);
   expect(rowsOf(`now-${name}`)).toEqual(rowsOf(name));
 });
 
-it('resumes an interrupted campaign of 995135c7 with requests to a service, and keeps its seeds', async () => {
-  const campaign = join(folder, '995135c7-requests.campaign');
-  const before = outcomesIn(campaign);
-  expect(before.map(({ seed }) => seed)).toEqual([1, 2]);
-  const { code, stdout, stderr } = await run('run requests.dsys Outage --runs 200 --jobs 1 --campaign 995135c7-requests.campaign');
-  expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringContaining('200 seeds') });
-  expect(outcomesIn(campaign).slice(0, 2)).toEqual(before);
-  expect(stderr).toContain('all its digests leave out the requests');
-  expect(new Set(outcomesIn(campaign).map(({ digest }) => digest))).toEqual(new Set([readTrace('995135c7-requests.trace').header.digest]));
-  expect(readCampaignFile(campaign).header.digestsRequests).toBeUndefined();
-  const merged = await run('merge 995135c7-requests.campaign');
-  expect(merged).toMatchObject({ code: 0, stdout: expect.stringContaining('requests to `Checkout` succeed') });
-});
-
-it("doesn't merge that campaign with one whose digests cover the requests", async () => {
-  await run('run requests.dsys Outage --runs 200 --jobs 1 --campaign new.campaign');
-  expect(new Set(outcomesIn(join(folder, 'new.campaign')).map(({ digest }) => digest)).size).toBe(200);
-  const merged = await run('merge new.campaign 995135c7-requests.campaign');
-  expect(merged).toMatchObject({ code: 2, stderr: expect.stringContaining('an earlier dsys started `995135c7-requests.campaign`') });
-});
-
-it("doesn't resume that campaign if its requests fare differently, although its digests are the same", async () => {
-  const campaign = join(folder, 'slower.campaign');
-  const text = read('requests.dsys').replace('10ms', '12ms');
-  cpSync(join(import.meta.dirname, '../released/stored/995135c7-requests.campaign'), campaign);
-  writeFileSync(join(folder, 'slower.dsys'), text);
-  editCampaign(campaign, { file: 'slower.dsys', sources: [{ path: 'slower.dsys', text }] });
-  const resumed = await run('run slower.dsys Outage --runs 200 --jobs 1 --campaign slower.campaign');
-  expect(resumed).toMatchObject({ code: 3, stderr: expect.stringContaining('differently, so no seed is added') });
-});
-
-it('reads the mark of corrected runs in a campaign of 995135c7', () => {
-  expect(readCampaignFile(join(folder, '995135c7-standby.campaign')).header.correctedRuns).toBe(true);
-});
-
-it("shows the campaign of a program of 3e75416b, but doesn't add seeds with today's clients", async () => {
-  const campaign = '3e75416b-program.campaign';
-  expect(readCampaignFile(join(folder, campaign)).header.programs).toEqual([expect.stringMatching(/^[0-9a-f]{64}$/)]);
-  const { scenarios }: Report = JSON.parse((await run(`merge ${campaign} --format json`)).stdout);
-  expect(scenarios).toMatchObject([{ result: 'not-checked', runs: [{ seed: 1, digest: '5b6b0d7efb9bc62d' }, { seed: 2 }] }]);
-  const continued = await run(`run office.dsys Asks --program echo.js --jobs 1 --campaign ${campaign}`);
-  expect(continued).toMatchObject({ code: 3, stderr: expect.stringContaining("didn't behave as Maelstrom's do") });
+it('reads the program in a campaign of 3e75416b', () => {
+  expect(readCampaignFile(join(folder, '3e75416b-program.campaign')).header.programs).toEqual([expect.stringMatching(/^[0-9a-f]{64}$/)]);
 });
 
 it('measures the same in the scenario of a replay report of 995135c7', async () => {
@@ -193,21 +215,9 @@ it('reads the table of requests in a trace of eee2fa1e', () => {
   expect(readTrace('eee2fa1e-requests.trace').trace.annex?.requests?.start).toHaveLength(61);
 });
 
-it('reads the mark of digests that cover requests in a campaign of eee2fa1e', () => {
-  expect(readCampaignFile(join(folder, 'eee2fa1e-requests.campaign')).header.digestsRequests).toBe(true);
-});
-
 it('reads the map in a campaign of eee2fa1e', () => {
   const { sources } = readCampaignFile(join(folder, 'eee2fa1e-map.campaign')).header;
   expect(sources).toContainEqual({ path: 'cities.csv', text: read('cities.csv') });
-});
-
-it('reads the mark of corrected loads in a campaign of c85255be', () => {
-  expect(readCampaignFile(join(folder, 'c85255be-parallel.campaign')).header.correctedLoad).toBe(true);
-});
-
-it('reads the mark of corrected calls in a campaign of 2d15481c', () => {
-  expect(readCampaignFile(join(folder, '2d15481c-callers.campaign')).header.correctedCalls).toBe(true);
 });
 
 it('reads the crash in a trace of 2d15481c', () => {

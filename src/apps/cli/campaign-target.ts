@@ -13,23 +13,14 @@ import {
 } from '../../stored/campaign/campaign-file.ts';
 import { CampaignRecord, DuplicateSeedError, type Shard } from '../../stored/campaign/campaign-record.ts';
 import { CampaignWriter, type ReadOptions, readCampaignFile, type StoredCampaign } from '../../stored/campaign/campaign-store.ts';
+import { releaseText } from '../../stored/campaign/releases.ts';
+import { hasSameMeaning } from '../../stored/same-code.ts';
 import type { Checker } from '../api/checker.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { toolVersion } from '../api/installation.ts';
 import { reason } from '../api/reason.ts';
-import { hasSameMeaning, pathFrom, sourcesOf, specificationOf } from './campaign-specification.ts';
-import {
-  correctionOfRuns,
-  findCorrectionOfCalls,
-  findCorrectionOfChaos,
-  findCorrectionOfLoad,
-  findCorrectionOfReading,
-  findCorrectionOfRounds,
-  findCorrectionOfRoutes,
-  sendsRequests,
-} from './corrected-runs.ts';
+import { isOfOtherRelease, pathFrom, sourcesOf, specificationOf } from './campaign-specification.ts';
 import { FileLock } from './file-lock.ts';
-import { misreadConstants } from './misread-constants.ts';
 
 /** The minimum interval between saves. It is stretched if saving would take more than a tenth of the time. */
 const saveEveryMs = 3_000;
@@ -57,13 +48,9 @@ export interface CampaignOptions {
  */
 export class CampaignTarget {
   readonly record: CampaignRecord;
-  /** The version of dsys that ran the recorded seeds. */
-  readonly tool: string;
   /** The reason why no more seeds may be added, as a sentence without a full stop. Null if the campaign can continue. */
   readonly closed: string | null;
-  /** Whether its runs send requests that its digests don't cover. */
-  readonly omitsRequests: boolean;
-  readonly header: CampaignHeader;
+  private readonly header: CampaignHeader;
   private readonly lock: FileLock;
   /** Null if the file is not being written. */
   private writer: CampaignWriter | null = null;
@@ -90,10 +77,8 @@ export class CampaignTarget {
         throw new UsageError(`\`${path}\` belongs to another campaign (${other}); name another file, or delete this one to start again`);
     }
     this.record = found?.record ?? new CampaignRecord();
-    this.tool = found?.header.tool ?? header.tool;
-    this.closed = found ? closedBecause(path, found, options.code) : null;
-    this.header = { ...header, tool: this.tool, digestsRequests: (found?.header ?? header).digestsRequests };
-    this.omitsRequests = header.digestsRequests === true && !this.header.digestsRequests;
+    this.closed = found ? closedBecause(path, found.header, options.code) : null;
+    this.header = header;
     if (this.closed !== null) {
       this.lock.release();
       return;
@@ -101,8 +86,7 @@ export class CampaignTarget {
     // Lost seeds are retried, because more memory may be available now.
     for (const part of this.record.parts.values()) part.lost = [];
     // Open the file now, so that an unwritable path is reported before anything runs.
-    if (found?.end != null && found.header.correctedCalls === header.correctedCalls)
-      this.writer = guarded(path, () => CampaignWriter.resume(path, found.end as number));
+    if (found?.end != null) this.writer = guarded(path, () => CampaignWriter.resume(path, found.end as number));
     else this.rewrite();
     this.isSorted = found?.isSorted ?? false;
   }
@@ -158,11 +142,9 @@ export class CampaignTarget {
   }
 }
 
-function closedBecause(path: string, found: CampaignContent, code: SystemCode): string | null {
-  if (!found.header.sources) return `\`${path}\` was started by an earlier dsys, which did not record the code that its seeds ran`;
-  const { code: ran, misread } = specificationOf(path, found);
-  if (misread) return misread;
-  return hasSameMeaning(ran, code) ? null : `the code has changed since the seeds in \`${path}\` ran`;
+function closedBecause(path: string, header: CampaignHeader, code: SystemCode): string | null {
+  if (isOfOtherRelease(header)) return `the seeds in \`${path}\` ran in another release (dsys ${releaseText(header.tool)})`;
+  return hasSameMeaning(specificationOf(path, header).code, code) ? null : `the code has changed since the seeds in \`${path}\` ran`;
 }
 
 /** Whether the path is not a regular file. Devices and pipes must be written directly, never replaced. */
@@ -232,15 +214,6 @@ function headerOf(
     system: code.name,
     scenario,
     settings: settings.map((setting) => setting.replace(/^\s*(\S+?)\s*=\s*/, '$1=').trim()),
-    ...(misreadConstants(code, checker.override([]), scenario) ? { correctedConstants: true } : {}),
-    ...(correctionOfRuns(code, scenario) ? { correctedRuns: true } : {}),
-    ...(findCorrectionOfRounds(code, scenario) ? { correctedRounds: true } : {}),
-    ...(findCorrectionOfRoutes(code, scenario) ? { correctedRoutes: true } : {}),
-    ...(findCorrectionOfChaos(code, scenario) ? { correctedChaos: true } : {}),
-    ...(findCorrectionOfLoad(code, scenario) ? { correctedLoad: true } : {}),
-    ...(findCorrectionOfReading(code, scenario) ? { correctedReading: true } : {}),
-    ...(findCorrectionOfCalls(code, scenario) ? { correctedCalls: true } : {}),
-    ...(sendsRequests(code, scenario) ? { digestsRequests: true } : {}),
     ...(programs.length > 0 ? { programs } : {}),
     ...(schedule ? { schedule: scheduleText(schedule) } : {}),
     coverage,

@@ -114,8 +114,7 @@ const emitters: MethodTable<Emitter> = {
     },
     reversed: (call) => markedElements(`reversed(${receiverText(call)},${call.c.host},${where(call)})`, call.type, call.c),
   },
-  // On a set, `first` and `last` cost as many steps as `min` and `max`. This must not change, because run digests
-  // include step counts.
+  // On a set, `first` and `last` cost as many steps as `min` and `max`.
   Set: { ...ofCollection, ...endsOf(paidItems) },
   Map: {
     ...loops,

@@ -1,6 +1,5 @@
 import type { Random } from '../../base/random.ts';
 import type { Span } from '../../base/source.ts';
-import { dirtyBit } from '../../compiler/emit/place.ts';
 import type { CallHandle, Host, Instance, Payload, Program } from '../../compiler/program.ts';
 import { answerBytes } from '../../language/model/network/message-size.ts';
 import { indexBelow, Sampler, timeBetween } from '../../language/model/random/sampler.ts';
@@ -70,9 +69,6 @@ export class DeploymentHost implements Host {
   /** The step of `CausalPaths` that set it. */
   private readonly settings: Int32Array;
   private readonly randoms: (Random | undefined)[];
-  private readonly undigestedEvents: readonly number[];
-  /** As dirty bits. */
-  private readonly undigestedState: number;
   private phases: Random | null = null;
   /** Only of empirical distributions, which are slow to prepare. Handlers may compute a new distribution for each draw. */
   private readonly samplers = new WeakMap<Distribution, Sampler>();
@@ -98,9 +94,6 @@ export class DeploymentHost implements Host {
     this.randoms = new Array<Random | undefined>(nodes);
     this.instances = kernel.system.nodes.map(() => undefined);
     this.tallies = program.events.map(() => ({ count: 0, firstAt: -1, reachedAt: -1, nodes: new Uint32Array(nodes), first: [] }));
-    const { events = [], state = [] } = kernel.system.protocols[deployment.protocol] ?? {};
-    this.undigestedEvents = events.flatMap(({ isUndigested }, at) => (isUndigested ? at : []));
-    this.undigestedState = state.reduce((mask, { isUndigested }, at) => (isUndigested ? mask | dirtyBit(at) : mask), 0);
     this.monitor = new PropertyMonitor(kernel, this);
   }
 
@@ -160,7 +153,7 @@ export class DeploymentHost implements Host {
   emit(node: number, event: number, payload: Payload): void {
     const { kernel } = this;
     if (kernel.recorder !== null) kernel.recorder.emitted(this.index, node, event, payload);
-    if (!this.undigestedEvents.includes(event)) kernel.digest.add(kernel.now, event, node);
+    kernel.digest.add(kernel.now, event, node);
     if (kernel.status.has(node, Flag.byzantine)) return;
     if (this.spreads !== null) this.spreads.emitted(node, event, payload, kernel.now, kernel.hops?.findCause(node));
     const tally = this.tallies[event] as EventTally;
@@ -277,7 +270,7 @@ export class DeploymentHost implements Host {
   stepped(node: number, instance: Instance): void {
     const { dirty } = instance;
     // The dirty mask and the fuel distinguish runs that differ only in the state of their nodes.
-    this.kernel.digest.addCount(this.fuel - this.waived, dirty === -1 ? dirty : dirty & ~this.undigestedState, node);
+    this.kernel.digest.addCount(this.fuel - this.waived, dirty, node);
     // Traces and metrics have one state for each node, which is that of its first copy.
     if (this.copy === 1) return;
     if (this.trackers !== null) for (const tracker of this.trackers) tracker.stepped(node);

@@ -17,8 +17,6 @@ export interface SimulatorLimits {
   readonly traceText: number;
   /** Whether a trace also keeps the whole values of variables, which takes time. */
   readonly keepsValues?: boolean;
-  /** Whether digests leave out the requests to services, as those in the campaigns of 0.5 do. */
-  readonly hasOldDigests?: boolean;
 }
 
 export const defaultSimulatorLimits: SimulatorLimits = {

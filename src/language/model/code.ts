@@ -18,7 +18,7 @@ import type { Value } from './values.ts';
 /*
  * The intermediate representation of checked code: plain, serializable trees that the language front end passes to the
  * static checks, the compiler and the explorer. Every name is resolved, every conversion is explicit, and every
- * expression carries its type and source span. Renaming a field invalidates saved campaigns and explorations, which hash the names.
+ * expression carries its type and source span. Stored runs name spans by their order here (see src/stored/running-code.ts).
  */
 
 export type { GivenName };
@@ -56,7 +56,7 @@ export interface ProtocolCode extends Declared {
   readonly records: readonly { readonly name: string; readonly fields: readonly FieldType[]; readonly span: Span }[];
   /** A free message takes no CPU time. In `payload`, the fields are locals. */
   readonly messages: readonly (Signature & { readonly isFree?: true; readonly cpu?: Expression; readonly payload?: Expression })[];
-  readonly events: readonly (Signature & { readonly isUndigested?: true })[];
+  readonly events: readonly Signature[];
   readonly operations: readonly OperationCode[];
   /** In declared order; empty for a protocol without roles. State, timers, handlers and functions each name their role. */
   readonly roles: readonly { readonly name: string; readonly span: Span; readonly documentation: string }[];
@@ -265,10 +265,6 @@ export interface StateVariable extends Declared {
   readonly durable: boolean;
   /** Set on the variables that lemmas add. No crash resets them. */
   readonly isGhost?: true;
-  /** Set on a variable that was added to a released protocol. Digests leave out its final value, so that they stay the same. */
-  readonly isLater?: true;
-  /** Set if they also leave out which steps assign it. */
-  readonly isUndigested?: true;
   readonly role: string | null;
   readonly initial: Expression;
 }

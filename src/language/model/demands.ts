@@ -26,8 +26,6 @@ export interface DemandTable {
   readonly hasUnit: readonly boolean[];
   /** Equal for the rows of one hour or other period. Absent if there is only one. */
   readonly times?: readonly number[];
-  /** Set if a column gives some rate its unit. Stored campaigns can predate that. */
-  readonly hasUnitColumn?: true;
 }
 
 export interface DemandPairs {

@@ -194,6 +194,8 @@ export interface Scenario extends Location {
   readonly faultModel: string | null;
   readonly schedule: string | null;
   readonly searched: number;
+  /** The release of dsys that ran the seeds of a campaign, unless it is the one that reports them. */
+  readonly otherRelease?: string;
   readonly result: Result;
   readonly passed: boolean;
   readonly stopped: Stopped;

@@ -133,6 +133,7 @@ function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scen
     passed: result.passed,
     result: resultOfScenario(result),
     stopped: result.stopped,
+    ...(result.otherRelease && { otherRelease: result.otherRelease }),
     verdicts: result.verdicts.map((verdict) => ({
       text: verdict.text,
       kind: verdict.kind,

@@ -51,7 +51,10 @@ export function renderScenario(report: ScenarioReport, places: SourceLocator, st
     return `${[`${head} ${style.dim(`${printable(place.path)}:${place.line}`)}`, ...told, ...lines].join('\n')}\n`;
   }
   const further = searched && !verbose ? `, plus ${searched} ${adversarial}` : '';
-  const lines = [`${head} ${style.dim(`${printable(place.path)}:${place.line}, ${seedsOf(result)}${further}`)}`, ...told];
+  const lines = [
+    `${head} ${style.dim(`${printable(place.path)}:${place.line}, ${seedsOf(result)}${further}${releaseOf(result)}`)}`,
+    ...told,
+  ];
   const steps = result.shown && !verbose ? lastSteps(result.shown, result, style) : [];
   if (!isRepeated) lines.push(...steps);
   if (result.seeds.count > 0 || kind === 'breaks') lines.push(...verdictLines(result, style, verbose));
@@ -204,6 +207,10 @@ function searchedText(runs: number, { searchedWith }: ScenarioReport): string {
 function seedsOf({ seeds: { count, first, last } }: ScenarioResult): string {
   if (count === 0) return 'no run finished';
   return count === 1 ? `seed ${first}` : `${counted(count, 'seed')} (${first} to ${last})`;
+}
+
+function releaseOf({ otherRelease }: ScenarioResult): string {
+  return otherRelease ? `, run by dsys ${printable(otherRelease)}` : '';
 }
 
 function shownRun(run: RunResult, cause: Cause | undefined, style: Style): string[] {

@@ -1,6 +1,6 @@
 import { Digest } from '../../execution/simulator/digest.ts';
-import { RunningCode } from '../../language/model/running-code.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
+import { RunningCode } from '../running-code.ts';
 import type { CampaignRecord, Shard } from './campaign-record.ts';
 
 /** A source file as it was when the seeds ran. */
@@ -12,7 +12,7 @@ export interface StoredSource {
 
 /** Identifies the code, scenario and options whose outcomes a campaign file holds. */
 export interface CampaignHeader {
-  /** Version of dsys that ran the first seed. */
+  /** Version of dsys that ran the seeds. */
   readonly tool: string;
   /** The specification's path, as in `StoredSource`. */
   readonly file: string;
@@ -26,24 +26,6 @@ export interface CampaignHeader {
   readonly settings: readonly string[];
   /** The programs of external protocols, each as `NAME=HASH` or `HASH`. */
   readonly programs?: readonly string[];
-  /** Set if 5fc7739b would have run these seeds with wrong values of constants; see `src/apps/cli/misread-constants.ts`. */
-  readonly correctedConstants?: true;
-  /** Set if 0.4 would have run these seeds with weaker Byzantine nodes, or without parts of the system; see `src/apps/cli/corrected-runs.ts`. */
-  readonly correctedRuns?: true;
-  /** Set if the scenario measures `rounds`, which 0.6 counted wrongly in pipelines. */
-  readonly correctedRounds?: true;
-  /** Set if messages or requests may take other routes than in 0.6. */
-  readonly correctedRoutes?: true;
-  /** Set if messages may wait at their nodes for other times than in 0.6. */
-  readonly correctedLoad?: true;
-  /** Set if `chaos` draws from a budget that allows pauses or clock jumps, but no slowdown. Up to 0.7, it drew other faults. */
-  readonly correctedChaos?: true;
-  /** Set if 0.7 read a map or a traffic file in a way that gave other runs. */
-  readonly correctedReading?: true;
-  /** Set if the runs judge goals or failed calls that 0.7 left out, or retries of `nearest` calls go elsewhere. */
-  readonly correctedCalls?: true;
-  /** Set if the runs may send requests to services, and the digests cover them. Those of 0.5 don't. */
-  readonly digestsRequests?: true;
   /** The `--schedule` option, formatted by `scheduleText`. If absent, the scenario's own schedule applies. */
   readonly schedule?: string;
   /** Whether coverage is measured. */
@@ -96,11 +78,6 @@ export function difference(a: CampaignHeader, b: CampaignHeader): string | null 
     say('different numbers of seeds', ({ runs }) => (runs === null ? 'the scenario’s' : String(runs))) ??
     say('different shards', ({ shard }) => (shard === null ? 'none' : `${shard.of} shards`))
   );
-}
-
-/** The release behind the version in a stored file. The first three releases all called themselves 0.1.0. */
-export function releaseText(tool: string): string {
-  return tool === '0.1.0' ? '0.3 or earlier' : tool;
 }
 
 export function shardText(shard: Shard | null): string {

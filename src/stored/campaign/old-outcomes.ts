@@ -1,13 +1,22 @@
 import type { Span } from '../../base/source.ts';
 import type { Violation } from '../../execution/simulator/result.ts';
 import type { SeedOutcome } from '../../execution/simulator/scenario-setup.ts';
+import { listAskedMetrics } from '../../execution/simulator/verdicts/asked-metrics.ts';
 import { spreadOf } from '../../execution/simulator/verdicts/judged-seed.ts';
-import type { EventSample, OperationSample, RunSample } from '../../execution/simulator/verdicts/metrics.ts';
-import type { EncodedOutcome } from '../../execution/simulator/verdicts/outcome-text.ts';
+import {
+  type Estimate,
+  type EventSample,
+  estimateKey,
+  type OperationSample,
+  type RunSample,
+  sampleKey,
+} from '../../execution/simulator/verdicts/metrics.ts';
+import { statistic } from '../../execution/simulator/verdicts/statistic.ts';
 import type { ProtocolCode } from '../../language/model/code.ts';
-import type { RunningCode } from '../../language/model/running-code.ts';
 import type { Scenario } from '../../language/model/scenario.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
+import type { RunningCode } from '../running-code.ts';
+import type { EncodedOutcome } from './outcome-text.ts';
 
 /** A seed from a campaign file of version 1 or 2. Its outcome is kept as it was written, and decoded only on demand. */
 export interface OldSeed {
@@ -48,7 +57,7 @@ export class OldOutcomes {
       SeedOutcome,
       'spread'
     > & { readonly sample: EncodedSample | null };
-    return { ...outcome, spread: sample ? spreadOf(scenario, decodeSample(sample)) : [] };
+    return { ...outcome, spread: sample ? spreadOf(scenario, decodeSample(sample, scenario)) : [] };
   }
 
   /** `{"$": …}` encodes a number that JSON can't represent, an array of numbers, or a source location by its index in the code. */
@@ -80,8 +89,20 @@ type EncodedSample = Omit<RunSample, 'events' | 'operations'> & {
   readonly operations: readonly (readonly [string, OperationSample])[];
 };
 
-function decodeSample(sample: EncodedSample): RunSample {
-  return { ...sample, events: new Map(sample.events), operations: new Map(sample.operations) };
+function decodeSample(sample: EncodedSample, scenario: Scenario): RunSample {
+  const operations = new Map(sample.operations);
+  return { ...sample, events: new Map(sample.events), operations, estimates: estimateLatencies(operations, scenario) };
+}
+
+/** These versions have only the latencies of good calls. */
+function estimateLatencies(operations: ReadonlyMap<string, OperationSample>, scenario: Scenario): Map<string, Estimate> {
+  const estimates = new Map<string, Estimate>();
+  for (const metric of listAskedMetrics(scenario)) {
+    if (metric.kind !== 'latency' || !('operation' in metric)) continue;
+    const calls = operations.get(sampleKey(metric.deployment, metric.operation));
+    if (calls) estimates.set(estimateKey(metric), { value: statistic(calls.latencies, metric.statistic, calls.weights), doubt: null });
+  }
+  return estimates;
 }
 
 /** The source files of a system, in the order in which version 1 numbers them. */

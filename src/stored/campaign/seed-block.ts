@@ -1,6 +1,6 @@
 import { NumberList } from '../../base/number-list.ts';
 import { type SeedKind, seedKind } from '../../execution/simulator/verdicts/judged-seed.ts';
-import type { EncodedOutcome } from '../../execution/simulator/verdicts/outcome-text.ts';
+import type { EncodedOutcome } from './outcome-text.ts';
 import { filledForm, formOf } from './text-templates.ts';
 
 /**

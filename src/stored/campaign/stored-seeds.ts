@@ -1,11 +1,11 @@
 import type { SeedOutcome } from '../../execution/simulator/scenario-setup.ts';
 import { type JudgedSeed, judgedSeed, type SeedKind } from '../../execution/simulator/verdicts/judged-seed.ts';
-import { decodeOutcome } from '../../execution/simulator/verdicts/outcome-text.ts';
-import type { RunningCode } from '../../language/model/running-code.ts';
 import type { Scenario } from '../../language/model/scenario.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
+import type { RunningCode } from '../running-code.ts';
 import type { StoredBlock } from './campaign-record.ts';
 import { isOld, OldOutcomes } from './old-outcomes.ts';
+import { decodeOutcome } from './outcome-text.ts';
 import type { SeedBlock } from './seed-block.ts';
 import { seedsInOrder } from './seeds-in-order.ts';
 

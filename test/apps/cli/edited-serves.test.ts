@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { hasSameMeaning } from '../../../src/apps/cli/campaign-specification.ts';
 import { contentOf } from '../../../src/stored/campaign/campaign-file.ts';
+import { hasSameMeaning } from '../../../src/stored/same-code.ts';
 import { checkedFile } from '../../support/library.ts';
 
 const calls = 'workload w { call Use with (rate: 1/s) }  service Use { needs serving(it) }';

@@ -1,16 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, assert, describe, expect, it } from 'vitest';
 import { Checker } from '../../../src/apps/api/checker.ts';
-import { isSameCode, specificationOf } from '../../../src/apps/cli/campaign-specification.ts';
-import { CampaignTarget, readCampaign } from '../../../src/apps/cli/campaign-target.ts';
 import { isSpan } from '../../../src/base/source.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { checkOrigin, originOf } from '../../../src/tools/explorer/cli/exploration-origin.ts';
 import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';
-import { editCampaign } from '../../support/campaigns.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
 
 /* `--set` and `vary` have the same effect as editing the `const`, wherever it is read. */
@@ -144,30 +141,5 @@ describe('files of 5fc7739b', () => {
     expect(() => checkOrigin(originOf(wanted), wanted)).not.toThrow();
     const edited = load(text.replace('m.x == most', 'm.x == 1'), ['most=5']);
     expect(() => checkOrigin(originOf(wanted), edited)).toThrow('has changed');
-  });
-
-  it.each([
-    [text, ['most=5'], misread],
-    [text.replace('seeds: 1) {', 'seeds: 1) { vary most in [1, 2]'), [], misread],
-    [text.replace('node r', 'const most = 2  node r'), [], 'another constant `most`'],
-    [text, ['unread=5'], null],
-  ])('campaign %# continues unless its constants were misread', (source, settings, why) => {
-    const path = join(folder, 'seeds.campaign');
-    rmSync(path, { force: true });
-    const options = { ...load(source, settings), scenario: 'W', schedule: undefined, coverage: false, seed: null, runs: null, shard: null };
-    const open = () => {
-      const target = new CampaignTarget(path, options);
-      target.close();
-      return { path, header: (readCampaign(path) ?? assert.fail()).header, closed: target.closed };
-    };
-    open();
-    const today = open();
-    expect(today.closed).toBeNull();
-    editCampaign(path, { correctedConstants: undefined });
-    const bytes = readFileSync(path);
-    const old = open();
-    expect(old.closed).toEqual(why && expect.stringContaining(why));
-    expect([specificationOf(path, old).isCurrent, isSameCode(today, old)]).toEqual([!why, !why]);
-    if (why) expect(readFileSync(path)).toEqual(bytes);
   });
 });

@@ -45,8 +45,10 @@ describe('a campaign of 5fc7739b', () => {
   it('keeps its seeds when it ends in zeros', async () => {
     const before = outcomesIn(path(shard));
     appendFileSync(path(shard), Buffer.alloc(4096));
+    const bytes = readFileSync(path(shard));
     expect((await resume()).stdout).toContain('2 seeds');
     expect(outcomesIn(path(shard))).toEqual(before);
+    expect(readFileSync(path(shard))).toEqual(bytes);
   });
 
   it('starts again when it is only zeros, which `merge` refuses', async () => {

@@ -69,27 +69,17 @@ describe('a campaign of version 1', () => {
     expect(stdout).not.toMatch(/✅|no problems|limit/);
   });
 
-  it('is not replaced by a merge that lacks some of its seeds', async () => {
-    const before = read('c14a328-shard1.campaign');
-    const { code, stderr } = await run('merge', 'c14a328-shard2.campaign', '--out', 'c14a328-shard1.campaign');
-    expect([code, read('c14a328-shard1.campaign')]).toEqual([2, before]);
-    expect(stderr).toContain('has seeds that the merged files lack');
-    const both = await run('merge', 'c14a328-shard1.campaign', 'c14a328-shard2.campaign', '--out', 'c14a328-shard1.campaign');
-    expect(both.code).toBe(0);
-  });
-
   it('neither passes nor fails while a shard is missing', async () => {
     const { code, stdout } = await run('merge', 'c14a328-shard1.campaign');
     expect(code).toBe(3);
     expect(stdout).not.toMatch(/^(pass|FAIL) /m);
   });
 
-  it('is reported and gets no new seeds, since nobody knows what code it ran', async () => {
+  it('is reported and gets no new seeds', async () => {
     const before = read('c14a328.campaign');
-    const { code, stdout, stderr } = await run('run', 'cache.dsys', 'Crash', '--campaign', 'c14a328.campaign');
+    const { code, stdout } = await run('run', 'cache.dsys', 'Crash', '--campaign', 'c14a328.campaign');
     expect(code).toBe(3);
     expect(stdout).toContain('6 seeds (1 to 6)');
-    expect(stderr).toContain('did not record the code that its seeds ran, so no seed is added');
     expect(read('c14a328.campaign')).toBe(before);
   });
 });
@@ -121,49 +111,28 @@ it('merge --out replaces results of other code only by those of the current code
   expect([renewed.code, renewed.stderr]).toEqual([0, expect.stringContaining('held the results of earlier code')]);
 });
 
-it('a campaign is not continued if its first seed gets another verdict today', async () => {
-  writeFileSync(
-    join(folder, 'flood.dsys'),
-    `import Flooding from "dsys/broadcast/flooding"
-    system Search {
-      node peer[8]
-      link line(peer)
-      run Flooding(ttl: 3) on peer
-      expect finding DS3005
-      scenario Once (duration: 5s, seeds: 1) { at 0s call Flood() from peer[0] to peer[0] }
-    }`,
-  );
-  const again = ['run', 'flood.dsys', '--strict', '--campaign', 'flood.campaign'];
-  await run(...again);
-  expect(await run(...again)).toMatchObject({ code: 1, stdout: expect.stringContaining('b = peer[4] has waited for 5s') });
-  editCampaign(join(folder, 'flood.campaign'), { tool: '0.0.9' }, (outcome) => ({
-    ...outcome,
-    kind: JSON.stringify({ ...JSON.parse(outcome.kind), open: [], stuck: undefined }),
-    rest: JSON.stringify({ ...JSON.parse(outcome.rest), stuck: undefined }),
-  }));
-  expect(await run(...again)).toMatchObject({ code: 3, stderr: expect.stringContaining('runs the seeds of dsys 0.0.9 differently') });
+it("merge --out doesn't replace a file by a merge that lacks some of its seeds", async () => {
+  for (const at of [1, 2]) await run('run', 'cache.dsys', 'Crash', '--runs', '2', '--campaign', `${at}.campaign`, '--shard', `${at}/2`);
+  const before = read('1.campaign');
+  const { code, stderr } = await run('merge', '2.campaign', '--out', '1.campaign');
+  expect([code, read('1.campaign')]).toEqual([2, before]);
+  expect(stderr).toContain('has seeds that the merged files lack');
+  expect((await run('merge', '1.campaign', '2.campaign', '--out', '1.campaign')).code).toBe(0);
 });
 
-describe('a campaign of version 2', () => {
-  const again = ['run', 'cache.dsys', 'Crash', '--campaign', 'version-2.campaign'];
+describe('an interrupted campaign', () => {
+  const again = ['run', 'cache.dsys', 'Crash', '--campaign', 'half.campaign'];
+  const results = (): unknown[] => outcomesIn(join(folder, 'half.campaign'));
 
-  /** The seeds of the sample as they run today, since protocols of the library are corrected. */
-  async function renew(): Promise<void> {
-    rmSync(join(folder, 'version-2.campaign'));
+  function cutShort(header: { readonly tool?: string } = {}): void {
+    editCampaign(join(folder, 'half.campaign'), header, (outcome) => (outcome.seed > 3 ? null : outcome));
+  }
+
+  beforeEach(async () => {
     await run(...again);
-  }
+  });
 
-  /** As if it had been stopped before its last seeds, by another version of dsys. */
-  function cutShort(digest?: string): void {
-    editCampaign(join(folder, 'version-2.campaign'), { tool: '0.0.9' }, (outcome) =>
-      outcome.seed > 3 ? null : { ...outcome, digest: digest ?? outcome.digest },
-    );
-  }
-
-  const results = (): unknown[] => outcomesIn(join(folder, 'version-2.campaign'));
-
-  it('goes on after comments, the library’s text and the version of dsys have changed', async () => {
-    await renew();
+  it('goes on after comments have changed', async () => {
     const whole = results();
     cutShort();
     edit('cache.dsys', comment);
@@ -174,30 +143,26 @@ describe('a campaign of version 2', () => {
   });
 
   it('is reported with the code that it ran when that has changed, and gets no new seeds', async () => {
-    await renew();
     cutShort();
     edit('cache.dsys', otherCode);
     const { code, stdout, stderr } = await run(...again);
     expect(code).toBe(3);
     expect(stdout).toContain('3 seeds (1 to 3)');
-    expect(stderr).toContain('the code has changed since the seeds in `version-2.campaign` ran, so no seed is added to them');
-    expect(seedsIn('version-2.campaign')).toBe(6);
+    expect(stderr).toContain('the code has changed since the seeds in `half.campaign` ran, so no seed is added to them');
+    expect(seedsIn('half.campaign')).toBe(6);
   });
 
-  it('needs no specification beside it', async () => {
-    const { stdout } = await run('merge', 'version-2.campaign');
-    rmSync(join(folder, 'cache.dsys'));
-    expect(await run('merge', 'version-2.campaign')).toMatchObject({ code: 0, stdout });
+  it.each(['0.0.9', '99.0.0'])('gets no new seeds if dsys %s started it, even with the same digests', async (tool) => {
+    cutShort({ tool });
+    expect(await run(...again)).toMatchObject({ code: 3, stderr: expect.stringContaining(tool) });
+    expect(seedsIn('half.campaign')).toBe(6);
   });
+});
 
-  it('is not added to by a dsys that runs its seeds differently', async () => {
-    await renew();
-    cutShort('0000000000000000');
-    const { code, stderr } = await run(...again);
-    expect(code).toBe(3);
-    expect(stderr).toMatch(/runs the seeds of dsys 0\.0\.9 differently, so no seed is added/);
-    expect(seedsIn('version-2.campaign')).toBe(6);
-  });
+it('a campaign of version 2 needs no specification beside it', async () => {
+  const { stdout } = await run('merge', 'version-2.campaign');
+  rmSync(join(folder, 'cache.dsys'));
+  expect(await run('merge', 'version-2.campaign')).toMatchObject({ code: 0, stdout });
 });
 
 describe('a campaign of version 3', () => {

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
-import { RunningCode } from '../../../src/language/model/running-code.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
+import { RunningCode } from '../../../src/stored/running-code.ts';
 
 const examples = ['guides/exploring', 'reference/explorer'].flatMap((page) =>
   [...readFileSync(new URL(`../../../docs/${page}.md`, import.meta.url), 'utf8').matchAll(/^```dsys\n(.*?)^```/gms)].map(

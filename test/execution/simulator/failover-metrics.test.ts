@@ -4,7 +4,7 @@ import { compileDeployment } from '../../../src/compiler/compile.ts';
 import { runOnce } from '../../../src/execution/simulator/run-once.ts';
 import { longestOutage } from '../../../src/execution/simulator/verdicts/downtime.ts';
 import { expand } from '../../../src/language/model/expand/expand.ts';
-import { RunningCode } from '../../../src/language/model/running-code.ts';
+import { RunningCode } from '../../../src/stored/running-code.ts';
 import { workspace } from '../../support/library.ts';
 import { runScenario } from '../../support/run-scenarios.ts';
 import { isSoak, someOf } from '../../support/tries.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Shown } from '../../../src/apps/panel/stage/shown.ts';
-import { RunningCode } from '../../../src/language/model/running-code.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
+import { RunningCode } from '../../../src/stored/running-code.ts';
 import { checkedFile, library, libraryFile } from '../../support/library.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { formatText } from '../../../src/language/frontend/format/format.ts';
 import type { DemandFile } from '../../../src/language/model/demands.ts';
 import { expand } from '../../../src/language/model/expand/expand.ts';
-import { RunningCode } from '../../../src/language/model/running-code.ts';
+import { RunningCode } from '../../../src/stored/running-code.ts';
 import { load, uri } from './maps/samples.ts';
 
 /** The demands in Mbps, or else the only finding. */

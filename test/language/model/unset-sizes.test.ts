@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RunningCode } from '../../../src/language/model/running-code.ts';
+import { RunningCode } from '../../../src/stored/running-code.ts';
 import { check } from '../../analysis/engine/commands.ts';
 
 function meaningOf(parameters: string, payload: string, given = '') {

@@ -7,10 +7,19 @@ import { varySeries } from '../../../output/report/vary.ts';
 import type { SimulationPool } from '../../../pipeline/workers/pool.ts';
 import { type CampaignContent, type CampaignHeader, difference, shardText } from '../../../stored/campaign/campaign-file.ts';
 import { CampaignRecord, DuplicateSeedError } from '../../../stored/campaign/campaign-record.ts';
+import { isSameRelease, releaseText } from '../../../stored/campaign/releases.ts';
 import { SeedSet } from '../../../stored/campaign/seed-set.ts';
+import { libraryChange } from '../../../stored/same-code.ts';
 import { UsageError } from '../../api/exit-code.ts';
 import { repeatCommand, simulate, simulationPool } from '../../api/simulate.ts';
-import { type CampaignSpecification, isSameCode, libraryChange, pathFrom, sourcesOf, specificationOf } from '../campaign-specification.ts';
+import {
+  type CampaignSpecification,
+  isOfOtherRelease,
+  isSameCode,
+  type NamedHeader,
+  relocate,
+  specificationOf,
+} from '../campaign-specification.ts';
 import { readCampaign, writeCampaign } from '../campaign-target.ts';
 import type { MergeOptions } from '../options.ts';
 import { Output } from '../output.ts';
@@ -25,14 +34,17 @@ import type { Terminal } from '../terminal.ts';
 export async function merge(terminal: Terminal, paths: readonly string[], options: MergeOptions, asksAboutToday = false): Promise<void> {
   const { header, record } = mergedOf(paths);
   const campaign = paths[0] as string;
-  const specification = specificationOf(campaign, { header, record }, options.spec);
-  const { checker, uri, path, code, constants, isCurrent, misread } = specification;
+  const specification = specificationOf(campaign, header, options.spec);
+  const { checker, uri, path, code, constants, isCurrent } = specification;
+  const otherRelease = isOfOtherRelease(header) ? releaseText(header.tool) : undefined;
   if (options.out !== undefined && checkReplacement(options.out, { path: campaign, header, record }, isCurrent === true)) {
     terminal.complain(`dsys: \`${options.out}\` held the results of earlier code; they are replaced by results of the current code\n`);
   }
-  if (misread) {
-    if (!asksAboutToday) terminal.complain(`dsys: ${misread}; run the scenario again\n`);
-  } else if (isCurrent === false) {
+  if (otherRelease && !asksAboutToday) {
+    terminal.complain(`dsys: these are the results of dsys ${otherRelease}; for those of this release, run the scenario with a new file\n`);
+  }
+  // A file that this release can't run may still have the text that another one ran.
+  if (isCurrent === false && (!otherRelease || specification.today)) {
     const library = specification.today && libraryChange(code, specification.today.code);
     const change = library ? `${library} since these seeds ran` : `\`${path}\` no longer has the code that these seeds ran`;
     terminal.complain(`dsys: ${change}; this report uses the copy in \`${campaign}\`\n`);
@@ -40,9 +52,7 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
   const output = new Output(terminal, 'run', checker.sources, options);
   output.ran(uri, checker.check(uri, 1).systems);
   if (options.out !== undefined) {
-    // Version 1 doesn't record which code its seeds ran, so the merged file must not claim any sources either.
-    const sources = header.sources && sourcesOf(options.out, checker, uri);
-    writeCampaign(options.out, { header: { ...header, sources, shard: null, file: pathFrom(options.out, uri) }, record });
+    writeCampaign(options.out, { header: { ...header, ...relocate(campaign, header, specification, options.out), shard: null }, record });
   }
   const pool = simulationPool();
   const { firstSeed: seed, runs, settings, coverage } = header;
@@ -54,19 +64,22 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
     schedule,
     coverage,
     trace: true,
-    limits: { hasOldDigests: !header.digestsRequests },
+    // Shrinking would add runs of this release to the report.
+    ...(otherRelease && { shrink: false }),
     runsListed: output.runsListed,
     campaign: { record, concludeOnly: true },
   };
   const report = await simulate(terminal, pool, code, header.scenario, request);
   const hasPassed = report.stopped === 'no' && report.results.every(({ passed }) => passed);
-  const isStale = asksAboutToday || isCurrent !== true;
+  const isOfOtherCode = asksAboutToday || isCurrent !== true;
+  const isStale = isOfOtherCode || otherRelease !== undefined;
   const isIncomplete =
     hasPassed &&
-    isStale &&
+    isOfOtherCode &&
     (asksAboutToday || header.programs !== undefined || (await failsToday(terminal, pool, specification, report.results[0], schedule)));
   pool.close();
-  const results = report.results.map((result) => {
+  const results = report.results.map((stored) => {
+    const result = { ...stored, otherRelease };
     if (isIncomplete) return { ...asStale(result), stopped: 'cancelled' as const };
     return isStale && resultOfScenario(result) !== 'breaks' ? asStale(result) : result;
   });
@@ -87,7 +100,8 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
   output.stop(isIncomplete ? 'cancelled' : report.stopped);
   process.exitCode = await output.finish();
   if (report.stopped === 'cancelled' && !asksAboutToday) {
-    const rest = header.shard ? 'run the other shards' : 'resume it with `dsys run --campaign`';
+    const missing = header.shard ? 'run the other shards' : 'resume it with `dsys run --campaign`';
+    const rest = otherRelease ? `only dsys ${otherRelease} can add the others` : missing;
     terminal.complain(`dsys: the campaign is not complete: these files hold ${counted(record.seeds, 'seed')} of it; ${rest}\n`);
   }
 }
@@ -111,7 +125,8 @@ async function failsToday(
 }
 
 function asStale(result: ScenarioResult): ScenarioResult {
-  const notChecked = 'the result is stored, and was not computed from the current files';
+  const origin = result.otherRelease ? `computed by dsys ${result.otherRelease}` : 'not computed from the current files';
+  const notChecked = `the result is stored, and was ${origin}`;
   return {
     ...result,
     isStale: true,
@@ -129,6 +144,8 @@ function checkReplacement(path: string, merged: CampaignContent & { readonly pat
   if (!stored) return false;
   const other = stored.header;
   const refusal = (which: string): UsageError => new UsageError(`--out would overwrite \`${path}\`, ${which}; name another file`);
+  if (isOfOtherRelease(other)) throw refusal(`which has the results of dsys ${releaseText(other.tool)}`);
+  if (isOfOtherRelease(merged.header)) throw refusal('which has the results of this release');
   const { system, scenario, settings, schedule, coverage } = merged.header;
   if (other.system !== system || other.scenario !== scenario) throw refusal(`the campaign of \`${other.system}.${other.scenario}\``);
   if (JSON.stringify(other.settings) !== JSON.stringify(settings)) throw refusal('a campaign with other values of --set');
@@ -144,21 +161,15 @@ function checkReplacement(path: string, merged: CampaignContent & { readonly pat
   return isOtherCode;
 }
 
-/** Merges the outcomes of all files. Refuses files from different campaigns, and seeds that occur in two files. */
+/** Merges the outcomes of all files. Refuses files from different campaigns or releases, and seeds that occur in two files. */
 function mergedOf(paths: readonly string[]): CampaignContent {
   const record = new CampaignRecord();
-  let first: { readonly header: CampaignHeader; readonly path: string } | null = null;
+  let first: NamedHeader | null = null;
   for (const [at, path] of paths.entries()) {
     const check = (header: CampaignHeader): void => {
       first ??= { header, path };
-      const mismatch = !first.header.sources === !header.sources ? 'different code' : 'only one of them records the code that it ran';
-      const other = difference(first.header, header) ?? (isSameCode(first, { header, path }) ? null : mismatch);
+      const other = findMismatch(first, { header, path });
       if (other) throw new UsageError(`\`${first.path}\` and \`${path}\` do not belong to the same campaign (${other})`);
-      if (first.header.digestsRequests === header.digestsRequests) return;
-      const older = header.digestsRequests ? first.path : path;
-      throw new UsageError(
-        `an earlier dsys started \`${older}\`, so its digests leave out the requests to services; run its seeds again in a new file`,
-      );
     };
     try {
       if (!readCampaign(path, { record, check })) throw new UsageError(`cannot read \`${path}\`: there is no such file`);
@@ -168,7 +179,16 @@ function mergedOf(paths: readonly string[]): CampaignContent {
     }
   }
   if (!first) throw new UsageError('name the campaign files to merge');
-  return { header: (first as { readonly header: CampaignHeader }).header, record };
+  return { header: (first as NamedHeader).header, record };
+}
+
+function findMismatch(a: NamedHeader, b: NamedHeader): string | null {
+  const other = difference(a.header, b.header);
+  if (other) return other;
+  if (a.header.tool !== b.header.tool) return `different releases of dsys: ${releaseText(a.header.tool)} and ${releaseText(b.header.tool)}`;
+  if (!isSameRelease(a.header, b.header)) return 'different releases of dsys ran their seeds';
+  if (!a.header.sources !== !b.header.sources) return 'only one of them records the code that it ran';
+  return isSameCode(a, b) ? null : 'different code';
 }
 
 /** Builds the error for a duplicate seed. It rereads the earlier files, because the record doesn't track each seed's file. */

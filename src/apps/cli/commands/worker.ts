@@ -130,7 +130,7 @@ class Batches {
       ...system,
       ...{ scenarios: [scenario], seed: null, runs: null, trace: false, coverage, safetyOnly, programs },
       schedule: schedule === null ? undefined : (parseSchedule(schedule) ?? undefined),
-      limits: { ...defaultLimits, hasOldDigests: batch.hasOldDigests },
+      limits: defaultLimits,
     };
     const stop = new AbortController();
     const asking = setInterval(async () => {

@@ -56,7 +56,6 @@ const batch = z.strictObject({
   programs: z.array(name).max(1_000).optional(),
   coverage: z.boolean(),
   safetyOnly: z.boolean(),
-  hasOldDigests: z.boolean().optional(),
   /** The seeds as arithmetic progressions: the first seed, the step and the count. */
   seeds: z.array(z.tuple([number, number, number])).max(maxSeeds),
 });

@@ -111,7 +111,6 @@ export class RemoteQueue implements RemoteWorkers {
       programs: programIds(request.programs),
       coverage: request.coverage ?? false,
       safetyOnly: request.safetyOnly ?? false,
-      hasOldDigests: request.limits.hasOldDigests,
       seeds: seriesOf(seeds),
     };
     return new Promise((settle) => {

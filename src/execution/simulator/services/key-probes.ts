@@ -20,11 +20,6 @@ const roundsUntilSlow = 1000;
 /** A slow deployment gets only one of this many rounds, because it has to keep all the calls that it hasn't answered yet. */
 const slowStride = 50;
 
-/** Whether a run of this duration in ns is long enough to have quiet time. */
-export function mayBecomeQuiet(duration: number): boolean {
-  return duration > roundsUntilQuiet * probeInterval(duration);
-}
-
 /** The probes of all servers for one key. */
 export class KeyProbes {
   private readonly operation: string;

@@ -51,8 +51,6 @@ export class ServiceMonitor {
   private readonly timelines = new Map<number, ServiceTimeline>();
   /** Set once a metric has needed the requests. A diagram alone isn't worth the time that they take. */
   sent: RequestMetrics | undefined;
-  /** Requests that only look for the outages of single callers stay out of the digest, which stored runs have without them. */
-  digestsRequests: boolean = false;
 
   /** Throws OutOfWork if the service graph is too large. */
   constructor(
@@ -135,14 +133,14 @@ export class ServiceMonitor {
     const { graph } = this.operators.scope;
     const { workloads, warm_up: warmUp = 0 } = this.calls.kernel.scenario;
     const needsLoad = workloads === 'all' && needsRequests(graph, { kind: 'downtime', service });
-    const requests = needsLoad ? this.digestRequests() : null;
+    const requests = needsLoad ? this.requests() : null;
     const ofNeeds = this.timeline().downtimeOf(service, this.applied[0]?.at ?? Infinity, warmUp);
     if (requests === null || typeof requests === 'string') return { ...ofNeeds, doubt: ofNeeds.doubt ?? requests };
     return requests.withQueues(service, ofNeeds, warmUp);
   }
 
   ofRequests(metric: RequestMetric): Estimate {
-    const requests = this.digestRequests();
+    const requests = this.requests();
     if (typeof requests === 'string') return { value: null, doubt: requests };
     const downtime = once((): Estimate => this.measureOutages(metric.service));
     return requests.of(metric, {
@@ -151,11 +149,6 @@ export class ServiceMonitor {
       listOtherOutages: () => downtime().outages ?? [],
       isOverloaded: () => downtime().outage?.facts.some(({ kind }) => kind === 'overload') === true,
     });
-  }
-
-  private digestRequests(): RequestMetrics | string {
-    this.digestsRequests = true;
-    return this.requests();
   }
 
   /** Requests change no fault and no protocol, so they are sent after the run. A string says why there are none. */
@@ -195,7 +188,7 @@ export class ServiceMonitor {
   lostDataOf(service: number): Estimate {
     const { graph } = this.operators.scope;
     // A takeover goes on while its store works off a backlog.
-    if (needsRequests(graph, { kind: 'lost_data', service })) this.digestRequests();
+    if (needsRequests(graph, { kind: 'lost_data', service })) this.requests();
     return lostDataOf(graph, service, this.situations.all, this.timeline().playback);
   }
 

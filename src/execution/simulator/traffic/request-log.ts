@@ -20,8 +20,6 @@ export class RequestLog {
   readonly digest: Digest = new Digest();
   /** By component: the requests of workloads or, if no workload calls it, those of other services. */
   readonly records = new Map<number, CallRecord>();
-  /** Whether any request has reached the digest or the figures. Stored digests leave out a log without one. */
-  hasEnded: boolean = false;
   /** The calls to a deployment are left out, because the run has made and recorded them already. */
   readonly sources: readonly Source[];
   readonly workers: WorkerLog | null;
@@ -54,7 +52,6 @@ export class RequestLog {
     record.close(row, outcome, end);
     this.digest.add(arrival, source.component, client);
     this.digest.add(end, Number(outcome === 'good'), 0);
-    this.hasEnded ||= outcome !== 'good' || end >= this.run.from;
   }
 
   /** Adds a request that one service has made to another. */
@@ -62,7 +59,6 @@ export class RequestLog {
     const record = this.recordOf(service);
     if (record.length === 0) record.addSource({ caller: -1, choices: Infinity });
     record.close(record.add(0, start, outcome), outcome, end);
-    this.hasEnded ||= end >= this.run.from;
   }
 
   finishTables(): RequestTables {

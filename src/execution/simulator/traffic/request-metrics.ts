@@ -102,7 +102,7 @@ export class RequestMetrics {
   /** The work of the nodes covers the load that needs state as a rate, which has no answers. */
   addTo(digest: Digest): void {
     const { log, journeys } = this.requests;
-    if (log.hasEnded) digest.addText(log.digest.toString());
+    digest.addText(log.digest.toString());
     for (const [node, { utilization }] of journeys.queues) digest.add(utilization * this.end, node, 0);
   }
 

@@ -22,8 +22,7 @@ export const isNothing = (cell: string): boolean => /^[-\u2013\u2014]*$/.test(ce
 
 /** Collects the demands that a reader finds. Throws MapError. */
 export class DemandBuilder {
-  hasUnitColumn = false;
-  private readonly table: { [Key in Exclude<keyof DemandTable, 'times' | 'hasUnitColumn'>]: DemandTable[Key][number][] } = {
+  private readonly table: { [Key in Exclude<keyof DemandTable, 'times'>]: DemandTable[Key][number][] } = {
     names: [],
     nameLines: [],
     from: [],
@@ -77,8 +76,7 @@ export class DemandBuilder {
     if (table.amounts.length === 0)
       throw new MapError('it has no traffic', 'Write rows such as `a,b,5Gbps`, or a matrix with names in its first row and column.');
     const hasTimes = times.some((time) => time !== times[0]);
-    const extras = { ...(hasTimes && { times }), ...(this.hasUnitColumn && { hasUnitColumn: true as const }) };
-    return { table: { ...table, ...extras }, lineWithoutUnit, unread: [...unread, ...this.listRepeated()] };
+    return { table: { ...table, ...(hasTimes && { times }) }, lineWithoutUnit, unread: [...unread, ...this.listRepeated()] };
   }
 
   private listRepeated(): Unread[] {

@@ -60,7 +60,6 @@ function readPairs(table: Table<DemandLayout>, { to, rate, unit, times }: PairCo
     const beside = unitCell === '' ? undefined : readRateUnit(unitCell);
     const usual = ofHeading ?? (beside || ofTitle);
     isUnitRead &&= beside === undefined || beside === usual;
-    builder.hasUnitColumn ||= ofHeading === undefined && usual !== ofTitle;
     // A merged cell has its time only in the first row.
     period = times.map((column, at) => cells[column] || (period[at] ?? ''));
     const time = getOrInsert(periods, period.join('\n'), () => periods.size);

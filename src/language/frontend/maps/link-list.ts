@@ -6,7 +6,7 @@ import type { NetworkMap } from '../../model/network/map.ts';
 import { maxMapSize } from '../limits.ts';
 import type { FieldLog } from './field-log.ts';
 import { type Fields, fieldKey, findKey } from './fields.ts';
-import { findBandwidthUnit, readBandwidth, readBandwidthUnit, readRateUnit } from './figures.ts';
+import { findBandwidthUnit, readBandwidth, readBandwidthUnit } from './figures.ts';
 import { limitCount } from './map-error.ts';
 
 /** A figure that the file lacks is NaN. */
@@ -23,10 +23,7 @@ interface Link {
   isMerged: boolean;
 }
 
-type LinkColumns = Pick<
-  NetworkMap,
-  'from' | 'to' | 'latencies' | 'metrics' | 'bandwidths' | 'hasLaterBandwidths' | 'ducts' | 'merged' | 'selfLoops'
->;
+type LinkColumns = Pick<NetworkMap, 'from' | 'to' | 'latencies' | 'metrics' | 'bandwidths' | 'ducts' | 'merged' | 'selfLoops'>;
 
 const noDucts: readonly string[] = [];
 
@@ -42,7 +39,6 @@ export class LinkList {
   private readonly units = new Map<string, number | null>();
   /** The first field that had each figure. */
   private readonly keys: { metric?: string | undefined; bandwidth?: string } = {};
-  private hasLaterBandwidths = false;
 
   constructor(
     private readonly log: FieldLog,
@@ -74,7 +70,6 @@ export class LinkList {
       latencies: links.map(({ latency }) => latency),
       ...(metricKey && !odd && { metrics: links.map(({ metric }) => metric) }),
       ...(links.some(({ bandwidth }) => bandwidth > 0) && { bandwidths: links.map(({ bandwidth }) => bandwidth) }),
-      ...(this.hasLaterBandwidths && { hasLaterBandwidths: true }),
       ...(links.some(({ ducts }) => ducts.length > 0) && { ducts: links.map(({ ducts }) => ducts) }),
       merged: rows.length - links.length,
       selfLoops: this.rows.length - rows.length,
@@ -117,7 +112,6 @@ export class LinkList {
     const bandwidth = text.length > 200 ? Number.NaN : readBandwidth(text, usual);
     if (bandwidth > 0 && Number.isFinite(bandwidth)) {
       this.keys.bandwidth ??= key;
-      this.hasLaterBandwidths ||= !isPlainBandwidth(key, text, this.units.get(key) ?? Number.NaN);
       return bandwidth;
     }
     const problem = /\d,\d{3}(?!\d)/.test(text) ? 'mark' : 'bandwidth';
@@ -164,11 +158,6 @@ export class LinkList {
       if (Number.isNaN(link[figure]) || twin[figure] < link[figure]) link[figure] = twin[figure];
     }
   }
-}
-
-function isPlainBandwidth(key: string, text: string, ofHeading: number): boolean {
-  const [digits, unit] = splitUnit(text);
-  return (key === 'bandwidth' || ofHeading > 0) && readNumber(digits) * (unit ? readRateUnit(unit) : ofHeading) > 0;
 }
 
 function compareFigures(a: Link, b: Link): number {

@@ -37,7 +37,7 @@ function findSlowestRoute(topology: Surroundings, members: readonly number[]): n
   return Math.max(...models.map((model) => boundRouteDelays({ topology, model, members }).low));
 }
 
-/** Whether a derived bound depends on the routes, which 0.7 didn't follow. */
+/** Whether a derived bound depends on the routes. */
 export function followsRoutes({ timing, network, nodes }: System): boolean {
   return timing.isDerived === true && !network.complete && (nodes.length - 1) * findSlowestLink(network, network.linkClass) > minDelay;
 }

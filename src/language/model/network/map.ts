@@ -18,8 +18,6 @@ export interface NetworkMap extends Pick<GroupMap, 'latitudes' | 'longitudes' | 
   readonly metrics?: readonly number[];
   /** In bits per second, or NaN for a link without one. Absent if no link has one. */
   readonly bandwidths?: readonly number[];
-  /** Set if a bandwidth is a bundle, has a name such as `GE`, or isn't under its usual heading. Stored campaigns can predate these. */
-  readonly hasLaterBandwidths?: true;
   /** The ducts through which each link passes. Absent without the option `ducts`. */
   readonly ducts?: readonly (readonly string[])[];
   /** The nodes of a lab that are only on its management network. Absent if there are none. */

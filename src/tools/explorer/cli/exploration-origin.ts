@@ -1,22 +1,17 @@
 import { createHash } from 'node:crypto';
 import type { Checker } from '../../../apps/api/checker.ts';
 import { toolVersion } from '../../../apps/api/installation.ts';
-import {
-  changedProtocols,
-  hasSameMeaning,
-  libraryChange,
-  queuedSpecification,
-  queuedSystem,
-} from '../../../apps/cli/campaign-specification.ts';
-import { misreadConstants } from '../../../apps/cli/misread-constants.ts';
-import { RunningCode } from '../../../language/model/running-code.ts';
+import { queuedSpecification, queuedSystem } from '../../../apps/cli/campaign-specification.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import type { Value } from '../../../language/model/values.ts';
 import type { CheckpointOrigin } from '../../../pipeline/saved-progress.ts';
-import { releaseText } from '../../../stored/campaign/campaign-file.ts';
+import { releaseText } from '../../../stored/campaign/releases.ts';
+import { RunningCode } from '../../../stored/running-code.ts';
+import { changedProtocols, hasSameMeaning, libraryChange } from '../../../stored/same-code.ts';
 import type { StoredOrigin } from '../checkpoint/checkpoint-file.ts';
 import { CannotResume, misreadsConstants, stepChangesSince, stepSemanticsVersion } from '../checkpoint/saved-exploration.ts';
+import { misreadConstants } from './misread-constants.ts';
 
 /* Decides whether saved states are still valid. Only the model and the step semantics count, never the build of dsys. */
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Finding, Fix } from '../../../../src/base/finding.ts';
-import { RunningCode } from '../../../../src/language/model/running-code.ts';
 import { renderChecklist } from '../../../../src/output/report/checklist.ts';
+import { RunningCode } from '../../../../src/stored/running-code.ts';
 import { told } from '../../../support/told.ts';
 import { cluster, crash, zoneLoss } from './cases.ts';
 import { checked } from './support.ts';

@@ -3,8 +3,8 @@ import { argumentFixes, type FixCandidate } from '../../../../src/analysis/fixes
 import { withEdits } from '../../../../src/base/edits.ts';
 import { formatText } from '../../../../src/language/frontend/format/format.ts';
 import { exampleFile } from '../../../../src/language/frontend/product-comment.ts';
-import { RunningCode } from '../../../../src/language/model/running-code.ts';
 import { findRange, isInRange, leavesRange } from '../../../../src/language/model/setting-ranges.ts';
+import { RunningCode } from '../../../../src/stored/running-code.ts';
 import { checkedFile } from '../../../support/library.ts';
 import { libraryProducts } from '../../../support/products.ts';
 

@@ -7,8 +7,8 @@ import { emptyLibrary } from '../../../../src/language/frontend/library.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import { expand } from '../../../../src/language/model/expand/expand.ts';
 import { estimatedRoundTrip, publishedRoundTrip, regions } from '../../../../src/language/model/regions/regions.ts';
-import { RunningCode } from '../../../../src/language/model/running-code.ts';
 import type { System } from '../../../../src/language/model/system.ts';
+import { RunningCode } from '../../../../src/stored/running-code.ts';
 import { arcsOf } from '../../../../src/theory/paths/arcs.ts';
 
 const [uri, table] = ['file:///project/system.dsys', 'file:///project/pings.csv'];

@@ -1,8 +1,8 @@
-import { isSpan, type Span } from '../../base/source.ts';
-import type { Expression, ScalingDeclaration, ShardingCode } from './code.ts';
-import { type Goal, listLoadGoals } from './service-goal.ts';
-import { spanKey } from './span-key.ts';
-import type { ServiceCode, SystemCode } from './system-code.ts';
+import { isSpan, type Span } from '../base/source.ts';
+import type { Expression, ScalingDeclaration, ShardingCode } from '../language/model/code.ts';
+import { type Goal, listLoadGoals } from '../language/model/service-goal.ts';
+import { spanKey } from '../language/model/span-key.ts';
+import type { ServiceCode, SystemCode } from '../language/model/system-code.ts';
 import { withoutUnsetSettings } from './unset-settings.ts';
 
 /** Fields that cannot affect a run: locations, documentation, source text, and declarations that only the static checks read. */
@@ -43,12 +43,12 @@ function affectsRuns({ name, attributes }: ShardingCode): boolean {
   return name === null || attributes.some((attribute) => !['copies', 'count', 'unit'].includes(attribute.name));
 }
 
-/** The part of a `scales` line that stored digests include. None of it affects runs. */
+/** The part of a `scales` line that stored hashes include. None of it affects runs. */
 function coefficientsOf({ serial, crosstalk, span }: ScalingDeclaration): Partial<ScalingDeclaration> | null {
   return serial === null && crosstalk === null ? null : { serial, crosstalk, span };
 }
 
-/** A service as stored digests have it: two goals have fields of their own, and those for load follow in a list. */
+/** A service as stored hashes have it: two goals have fields of their own, and those for load follow in a list. */
 function toStoredService(service: ServiceCode): object {
   const find = (name: Goal['measure']): Omit<Goal<Expression>, 'measure'> | null => {
     const goal = service.goals.find(({ measure }) => measure === name);
@@ -68,14 +68,14 @@ const laterLists: ReadonlySet<string> = new Set(['domains', 'zoneLatencies', 'se
  */
 export class RunningCode {
   readonly meaning: string;
-  /** Where the code inlines which constants. It matters only under `--set` and `vary`, and stored digests don't include it. */
+  /** Where the code inlines which constants. It matters only under `--set` and `vary`, and stored hashes don't include it. */
   readonly inlinings: string[] = [];
   private readonly places: Span[] = [];
   private numbers: Map<string, number> | null = null;
 
   /**
    * @param hasSentences whether the `else` sentences of requirements count, and the `source` and `omits` lines of products. They affect
-   * no run, but stored digests include them.
+   * no run, but stored hashes include them.
    */
   constructor(code: SystemCode, hasSentences: boolean = true) {
     let countsLostWrites = false;

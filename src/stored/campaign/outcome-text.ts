@@ -1,10 +1,10 @@
-import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
-import type { RunningCode } from '../../../language/model/running-code.ts';
-import type { Scenario } from '../../../language/model/scenario.ts';
-import { spanKey } from '../../../language/model/span-key.ts';
-import type { ExpectationGap, RunError, RunMetrics, RunResult, Violation } from '../result.ts';
-import type { SeedOutcome } from '../scenario-setup.ts';
-import { kindText, numbersOf } from './judged-seed.ts';
+import type { MeasuredOutage } from '../../base/explanation/measured-outage.ts';
+import type { ExpectationGap, RunError, RunMetrics, RunResult, Violation } from '../../execution/simulator/result.ts';
+import type { SeedOutcome } from '../../execution/simulator/scenario-setup.ts';
+import { kindText, numbersOf } from '../../execution/simulator/verdicts/judged-seed.ts';
+import type { Scenario } from '../../language/model/scenario.ts';
+import { spanKey } from '../../language/model/span-key.ts';
+import type { RunningCode } from '../running-code.ts';
 
 /**
  * The serialized outcome of a seed, as workers send it and campaign files store it. All verdicts are computed from this

@@ -1,9 +1,9 @@
-import { listed } from '../../base/units.ts';
-import { expand } from '../../language/model/expand/expand.ts';
-import { withInlinedValues } from '../../language/model/inlined-constants.ts';
-import { RunningCode } from '../../language/model/running-code.ts';
-import type { SystemCode } from '../../language/model/system-code.ts';
-import type { Value } from '../../language/model/values.ts';
+import { listed } from '../../../base/units.ts';
+import { expand } from '../../../language/model/expand/expand.ts';
+import { withInlinedValues } from '../../../language/model/inlined-constants.ts';
+import type { SystemCode } from '../../../language/model/system-code.ts';
+import type { Value } from '../../../language/model/values.ts';
+import { RunningCode } from '../../../stored/running-code.ts';
 
 /**
  * 5fc7739b applied neither `--set` nor `vary` to inlined constants, and its conditions preferred a file's constant to a system's. If

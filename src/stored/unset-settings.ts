@@ -1,5 +1,5 @@
-import type { Expression, ProtocolCode } from './code.ts';
-import type { SystemCode } from './system-code.ts';
+import type { Expression, ProtocolCode } from '../language/model/code.ts';
+import type { SystemCode } from '../language/model/system-code.ts';
 
 /** Leaves out the settings that stored libraries predate, if runs are the same without them. */
 export function withoutUnsetSettings(code: SystemCode): SystemCode {
