@@ -64,7 +64,7 @@ describe.each(['old-words', 'old-budgets'])('the campaign of %s.dsys gives the r
 });
 
 it('the exploration resumes once its specification is upgraded', async () => {
-  await run('fmt --upgrade old-table.dsys');
+  expect((await run('fmt --upgrade old-table.dsys')).code).toBe(0);
   const { code, stdout, stderr } = await run('explore old-table.dsys --jobs 1 --format json --resume 2d15481c-exploration');
   expect(code, stderr).toBe(0);
   expect(JSON.parse(stdout).scenarios).toMatchObject([{ result: 'holds', explored: { states: 2522 } }]);

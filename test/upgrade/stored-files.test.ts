@@ -84,6 +84,7 @@ describe.each([
 
   it('gets no further seeds', async () => {
     const before = bytesOf(campaign);
+    await run(`fmt --upgrade ${scenario.split(' ')[0]}`);
     const continued = await run(`run ${scenario} --campaign ${campaign} --jobs 1 --format json`);
     expect(continued.code).toBe(3);
     expectStoredSeeds(continued);
@@ -110,6 +111,7 @@ describe('the shards of an earlier release', () => {
   });
 
   it('are never overwritten, and never mixed with those of this release', async () => {
+    await run('fmt --upgrade shop.dsys');
     await run('run shop.dsys Outage --coverage --jobs 1 --shard 2/2 --campaign today2.campaign');
     await run('run shop.dsys Outage --coverage --jobs 1 --campaign today.campaign');
     const files = [...shards, 'today2.campaign'];
