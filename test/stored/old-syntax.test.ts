@@ -35,7 +35,7 @@ const placeOf = ({ path, range }: Located): string => `${path}:${range.start.lin
 function factsOf(json: string): unknown {
   const { findings, scenarios }: Report = JSON.parse(json);
   return {
-    findings: findings.map((each) => [each.code, placeOf(each), each.witness, each.labels.map(placeOf)]),
+    findings: findings.map((each) => [each.code, each.witness, [...new Set([each, ...each.labels].map(placeOf))]]),
     scenarios: scenarios.map(({ result, verdicts, runs, coverage, shown, ...scenario }) => ({
       place: placeOf(scenario),
       result,
