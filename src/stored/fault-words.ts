@@ -1,4 +1,6 @@
 import type { Replay, ReplayFault } from '../base/replay.ts';
+import type { CoverageData } from '../execution/simulator/verdicts/coverage.ts';
+import type { SystemCode } from '../language/model/system-code.ts';
 
 /** What trace files and JSON reports call three fault actions. */
 const storedWords: ReadonlyMap<string, string> = new Map([
@@ -29,4 +31,28 @@ export function toStoredReplay(replay: Replay): StoredReplay {
 /** The faults that were in force together. Coverage has always said `omission`. */
 export function toStoredCombination(kinds: readonly string[]): string[] {
   return kinds.map((kind) => (kind === 'omission' ? kind : toStoredWord(kind))).sort();
+}
+
+/** Campaigns have either word. */
+export function fromStoredCoverage(coverage: CoverageData): CoverageData {
+  const respell = (kinds: string): string => kinds.split(' + ').map(fromStoredWord).sort().join(' + ');
+  return { ...coverage, faults: Object.fromEntries(Object.entries(coverage.faults).map(([kinds, runs]) => [respell(kinds), runs])) };
+}
+
+const storedAttributes: Readonly<Record<string, string>> = { factor: 'slowdown', for: 'heals' };
+
+/** The code in the words over which format 1 of saved explorations has its hash. */
+export function withStoredWords(code: SystemCode): SystemCode {
+  const faultModels = code.faultModels.map((model) => ({
+    ...model,
+    budgets: model.budgets.map((budget) => {
+      if (budget.kind !== 'timing' && budget.kind !== 'partition') return budget;
+      return { ...budget, attributes: budget.attributes.map((each) => ({ ...each, name: storedAttributes[each.name] ?? each.name })) };
+    }),
+  }));
+  const scenarios = code.scenarios.map((scenario) => ({
+    ...scenario,
+    actions: scenario.actions.map((each) => ({ ...each, action: toStoredWord(each.action) as typeof each.action })),
+  }));
+  return { ...code, faultModels, scenarios };
 }

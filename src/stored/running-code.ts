@@ -35,6 +35,7 @@ const ignoredKeys: ReadonlySet<string> = new Set([
   'nameLines',
   'emptyArguments',
   'skipsGoals',
+  'storedFaultModels',
   'expectedInComments',
 ]);
 
@@ -95,7 +96,8 @@ export class RunningCode {
       this.places.push(value);
       return undefined;
     };
-    const running = JSON.stringify({ ...withoutUnsetSettings(code), services: code.services.map(toStoredService) }, canonical);
+    const faultModels = code.storedFaultModels ?? code.faultModels;
+    const running = JSON.stringify({ ...withoutUnsetSettings(code), faultModels, services: code.services.map(toStoredService) }, canonical);
     // Only `lost_writes` and the downtime of a service read the `stores` lines, and only the latter reads requirements.
     const stores = countsLostWrites || measuresService ? code.protocols.map((protocol) => protocol.stores) : null;
     const requirements = measuresService

@@ -7,10 +7,20 @@ import { fingerprintOf } from '../language/model/fingerprint.ts';
 import { displayName } from '../language/model/product.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
 import { RunningCode } from './running-code.ts';
+import { formerNames } from './text/library-names.ts';
 
 export function hasSameMeaning(a: SystemCode, b: SystemCode): boolean {
-  const [one, other] = [new RunningCode(a, false), new RunningCode(b, false)];
+  const [one, other] = [new RunningCode(withoutAliases(a), false), new RunningCode(withoutAliases(b), false)];
   return one.meaning === other.meaning && one.inlinings.join() === other.inlinings.join() && hasSameServers(a, b) && hasSameCarriers(a, b);
+}
+
+/** Stored libraries have second names for some quorums, which their own code doesn't use. */
+function withoutAliases(code: SystemCode): SystemCode {
+  const protocols = code.protocols.map((protocol) => {
+    const aliases = isLibraryUri(protocol.uri) ? formerNames.get(protocol.name) : undefined;
+    return aliases ? { ...protocol, quorums: protocol.quorums.filter(({ name }) => !Object.hasOwn(aliases, name)) } : protocol;
+  });
+  return { ...code, protocols };
 }
 
 /** `meaning` leaves out `carried by` lines. Stored libraries can predate theirs. */

@@ -51,7 +51,7 @@ export function runFactSamples(count: number): Fact[] {
     'uplink-time': [{ time: 474e6 }],
     injected: [
       ...(['crash', 'due-crash', 'leave', 'drift'] as const).map((kind) => ({ fault: { kind, names }, at: 3e9 })),
-      { fault: { kind: 'messages', names: ['loss'] }, at: 3e9 },
+      { fault: { kind: 'messages', names: ['lose'] }, at: 3e9 },
     ],
     'outage-period': [false, true].map((isUnfinished) => ({ ...period, isUnfinished })),
     'no-answers': [false, true].map((isUnfinished) => ({ ...period, isUnfinished })),

@@ -8,7 +8,9 @@ import { canonicalUri } from '../../language/project/read-file.ts';
 import type { CampaignHeader, StoredSource } from '../../stored/campaign/campaign-file.ts';
 import { lacksGoals, releaseText } from '../../stored/campaign/releases.ts';
 import { hasSameMeaning } from '../../stored/same-code.ts';
-import { Checker, type FileSource } from '../api/checker.ts';
+import { type RewrittenBudget, withStoredBudgets } from '../../stored/text/rewritten-budgets.ts';
+import { upgradeText, withEditedTexts } from '../../stored/text/upgrade-text.ts';
+import { Checker, disk, type FileSource } from '../api/checker.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { displayPath, singleFile } from '../api/files.ts';
 import { installed, toolVersion } from '../api/installation.ts';
@@ -82,22 +84,36 @@ export function specificationOf(campaign: string, header: CampaignHeader, named?
 function loaded(campaign: string, header: CampaignHeader, named?: string): CampaignSpecification {
   const path = named ?? displayPath(uriFrom(campaign, header.file));
   const isThere = named !== undefined || existsSync(fileURLToPath(uriFrom(campaign, header.file)));
-  const now = isThere ? systemOf(new Checker([singleFile(path)]), header, path) : null;
   if (!header.sources) {
-    if (now) return { ...now, isCurrent: null, today: now };
+    const found = isThere && systemOf(openStored(singleFile(path), disk, header.tool).checker, header, path);
+    if (found) return { ...found, isCurrent: null, today: found };
     throw new UsageError(
       `\`${path}\` has no system \`${header.system}\` that can run, and \`${campaign}\` keeps no copy of it; name the specification with --spec`,
     );
   }
+  const now = isThere ? systemOf(new Checker([singleFile(path)]), header, path) : null;
   // Another release may have read the same text differently.
   const isUnchanged = now && !isOfOtherRelease(header) && isSameText(sourcesOf(campaign, now.checker, now.uri), header.sources);
   if (isUnchanged) return { ...now, isCurrent: true, today: now };
-  const before = systemOf(new Checker([uriFrom(campaign, header.file)], storedFiles(campaign, header.sources)), header, path);
-  if (now && before && hasSameMeaning(now.code, before.code)) return { ...now, isCurrent: true, today: now };
-  if (before) return { ...before, isCurrent: false, today: now };
-  throw new UsageError(
-    `this dsys cannot read the specification that \`${campaign}\` keeps; use the version that wrote it (${releaseText(header.tool)})`,
-  );
+  const { checker, rewritten } = openStored(uriFrom(campaign, header.file), storedFiles(campaign, header.sources), header.tool);
+  const before = systemOf(checker, header, path);
+  if (!before) {
+    throw new UsageError(
+      `this dsys cannot read the specification that \`${campaign}\` keeps; use the version that wrote it (${releaseText(header.tool)})`,
+    );
+  }
+  const isCurrent = now !== null && hasSameMeaning(now.code, before.code);
+  if (isCurrent && rewritten.length === 0) return { ...now, isCurrent, today: now };
+  return { ...before, code: withStoredBudgets(before.code, rewritten), isCurrent, today: now };
+}
+
+/** The one way in which the text of a stored file reaches the front end. `tool` is the version that stored it. */
+function openStored(uri: string, files: FileSource, tool: string): { checker: Checker; rewritten: readonly RewrittenBudget[] } {
+  if (tool === toolVersion()) return { checker: new Checker([uri], files), rewritten: [] };
+  const upgraded = upgradeText([uri], files.host);
+  const host = withEditedTexts(files.host, (each, text) => upgraded.get(each)?.text ?? text);
+  const readNamed = (each: string): string => upgraded.get(each)?.text ?? files.readNamed(each);
+  return { checker: new Checker([uri], { readNamed, host }), rewritten: upgraded.get(uri)?.rewritten ?? [] };
 }
 
 /** Whether the seeds of two campaign files ran the same code. */
@@ -117,19 +133,23 @@ export function queuedSpecification(checker: Checker, { uri, name }: SystemCode,
 }
 
 /** Loads the system from a packaged specification. It uses only the packaged sources, never this machine's files. */
-export function queuedSystem({ file, sources, system, settings }: QueuedSpecification): {
+export function queuedSystem(
+  { file, sources, system, settings }: QueuedSpecification,
+  tool: string = toolVersion(),
+): {
+  readonly rewritten: readonly RewrittenBudget[];
   readonly code: SystemCode;
   readonly constants: Readonly<Record<string, Value>>;
 } {
   // A virtual folder that is deep enough for relative imports from parent folders.
   const campaign = resolve(`/${'queue/'.repeat(Math.max(...sources.map(({ path }) => path.split('/').length)))}campaign`);
   const uri = uriFrom(campaign, file);
-  const checker = new Checker([uri], storedFiles(campaign, sources));
+  const { checker, rewritten } = openStored(uri, storedFiles(campaign, sources), tool);
   const code = checker.systemsOf(uri).find(({ name }) => name === system);
   if (!code) throw new Error(`there is no system \`${system}\` in it`);
   // A command with several files may set constants that only other systems declare.
   const own = settings.filter((setting) => code.constants.some(({ name }) => name === /^\s*([^\s=]+)/.exec(setting)?.[1]));
-  return { code, constants: checker.override(own) };
+  return { code, constants: checker.override(own), rewritten };
 }
 
 function systemOf(checker: Checker, header: CampaignHeader, path: string): Omit<CampaignSpecification, 'isCurrent' | 'today'> | null {

@@ -11,6 +11,7 @@ import {
 } from '../../base/append-only-file.ts';
 import type { CoverageData } from '../../execution/simulator/verdicts/coverage.ts';
 import type { LostSeed } from '../../execution/simulator/verdicts/lost-seeds.ts';
+import { fromStoredCoverage } from '../fault-words.ts';
 import { type EntryIndex, entryStart, readEntry } from './campaign-entry.ts';
 import {
   BlankCampaignFile,
@@ -100,7 +101,7 @@ function readEntries(
       record.part(variant).addStored(block, { file, offset: entry.end - blocks.length + at, length });
       at += length;
     }
-    for (const [variant, counts] of coverage) record.part(variant).cover(counts);
+    for (const [variant, counts] of coverage) record.part(variant).cover(fromStoredCoverage(counts));
     for (const [variant, all] of Object.entries(index.lost ?? {})) lost.set(variant, all);
     isSorted = index.isSorted ?? false;
     lacksCoverage = header.coverage && !isSorted && (lacksCoverage || index.coverage === undefined);

@@ -2,6 +2,7 @@ import { objectIn } from '../../base/append-only-file.ts';
 import { Digest } from '../../execution/simulator/digest.ts';
 import type { CoverageData } from '../../execution/simulator/verdicts/coverage.ts';
 import type { LostSeed } from '../../execution/simulator/verdicts/lost-seeds.ts';
+import { fromStoredCoverage } from '../fault-words.ts';
 import { type CampaignHeader, damagedCampaign } from './campaign-file.ts';
 import { type CampaignRecord, DuplicateSeedError, type PartRecord } from './campaign-record.ts';
 import { encodeOld, type OldSeed } from './old-outcomes.ts';
@@ -44,7 +45,7 @@ export function readOldCampaign(
     const { variant, lost, coverage, ...seed } = JSON.parse(line) as OldLine;
     const part = record.part(variant);
     if (lost) part.lost.push(lost);
-    else if (coverage) part.cover(coverage);
+    else if (coverage) part.cover(fromStoredCoverage(coverage));
     else {
       if (part.seeds.has(seed.seed)) throw new DuplicateSeedError(seed.seed, variant);
       const builder = packing.get(part) ?? new SeedBlockBuilder(0);

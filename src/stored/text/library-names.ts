@@ -14,7 +14,7 @@ import { findAll } from './respellings.ts';
 type Check = (text: string) => ElaboratedFile;
 
 const formerOrders: FormerOrders = new Map(Object.entries(history.formerOrders));
-const formerNames: ReadonlyMap<string, Readonly<Record<string, string>>> = new Map(Object.entries(history.formerNames));
+export const formerNames: ReadonlyMap<string, Readonly<Record<string, string>>> = new Map(Object.entries(history.formerNames));
 const laterNames: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries(history.laterNames).map(([path, names]) => [libraryUri(path), names]),
 );

@@ -1,8 +1,9 @@
 import type { TextEdit } from '../../base/finding.ts';
-import type { Span } from '../../base/source.ts';
+import { contains, type Span } from '../../base/source.ts';
 import { listSplitBudgets, rewriteAsOutage, splitSlowBudget } from '../../language/frontend/budget-edits.ts';
 import type { File } from '../../language/frontend/generated/ast.ts';
 import { spanOf } from '../../language/frontend/syntax.ts';
+import type { BudgetCode, SystemCode } from '../../language/model/system-code.ts';
 import { findAll } from './respellings.ts';
 
 /** A budget that has become one or more others. */
@@ -38,4 +39,22 @@ export function rewriteBudgets(file: File): { readonly edits: TextEdit[]; readon
     return [{ span, dropped, change: parts.length > 1 ? 'separate' : null }];
   });
   return { edits, rewritten };
+}
+
+/** Adds the budgets with as many spans as they had before the upgrade, because stored runs name spans by their number. */
+export function withStoredBudgets(code: SystemCode, rewritten: readonly RewrittenBudget[]): SystemCode {
+  const storedFaultModels = code.faultModels.map((model) => ({
+    ...model,
+    budgets: model.budgets.flatMap((budget): BudgetCode[] => {
+      const line = rewritten.find(({ span }) => contains(span, budget.span));
+      if (!line || !('count' in budget)) return [budget];
+      const parts = model.budgets.filter(({ span }) => contains(line.span, span));
+      if (budget !== parts[0]) return [];
+      const kept = parts.flatMap((part) => ('attributes' in part ? part.attributes : []));
+      const value = { kind: 'literal', value: 1, type: budget.count.type, span: budget.span } as const;
+      const dropped = Array.from({ length: line.dropped }, () => ({ name: '', value, span: budget.span }));
+      return [{ ...budget, attributes: [...kept, ...dropped] }];
+    }),
+  }));
+  return { ...code, storedFaultModels };
 }

@@ -39,7 +39,7 @@ export function upgradeText(uris: readonly string[], host: WorkspaceHost): Map<s
   );
 }
 
-function withEditedTexts(host: WorkspaceHost, edit: (uri: string, text: string) => string): WorkspaceHost {
+export function withEditedTexts(host: WorkspaceHost, edit: (uri: string, text: string) => string): WorkspaceHost {
   return {
     ...host,
     readText: (uri) => {

@@ -74,7 +74,7 @@ test.each([
   ['partition with (for: 50ms)', 'never delays them'],
   ['pause 1 of a with (for: 50ms)', 'overdue timers fire before any waiting message'],
   ['crash 1 of a', 'restarts only if its budget has `for` or `recovers: true`'],
-  ['crash 1 domain of [both]', 'never only some'],
+  ['outage 1 of [both]', 'never only some'],
   ['pause 1 of a with (for: 50ms)', 'pauses only between handlers'],
   ['byzantine 1 of a', 'even if they never lie'],
 ])('a pass under %s says how it reads that budget', (faults, assumption) => {

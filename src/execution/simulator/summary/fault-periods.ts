@@ -114,8 +114,10 @@ function describeAction(system: System, action: PlainAction, left: number): Effe
       return hit(action.nodes, 'omission', 'dropping messages');
     case 'drift':
       return other(`clock drift at ${name(action.nodes)}`, { kind: 'drift', names: nodeNames(system, action.nodes) });
-    default:
-      return other(`links ${action.kind} messages`, { kind: 'messages', names: [action.kind] });
+    default: {
+      const verb = action.kind === 'loss' ? 'lose' : action.kind;
+      return other(`links ${verb} messages`, { kind: 'messages', names: [verb] });
+    }
   }
 }
 

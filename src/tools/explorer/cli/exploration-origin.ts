@@ -2,11 +2,13 @@ import { createHash } from 'node:crypto';
 import type { Checker } from '../../../apps/api/checker.ts';
 import { toolVersion } from '../../../apps/api/installation.ts';
 import { queuedSpecification, queuedSystem } from '../../../apps/cli/campaign-specification.ts';
+import { contains } from '../../../base/source.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import type { Value } from '../../../language/model/values.ts';
 import type { CheckpointOrigin } from '../../../pipeline/saved-progress.ts';
 import { releaseText } from '../../../stored/campaign/releases.ts';
+import { withStoredWords } from '../../../stored/fault-words.ts';
 import { RunningCode } from '../../../stored/running-code.ts';
 import { changedProtocols, hasSameMeaning, libraryChange } from '../../../stored/same-code.ts';
 import type { StoredOrigin } from '../checkpoint/checkpoint-file.ts';
@@ -64,6 +66,11 @@ function checkModel(stored: CheckpointOrigin, { code, constants, exploration }: 
     const what = changed[0] ? `the protocol \`${changed[0].name}\`` : `the system \`${code.name}\``;
     throw new CannotResume(`${what} has changed since it was saved`, 'Undo the change to continue');
   }
+  const { faults } = before.code.explorations.find(({ name }) => name === exploration) ?? {};
+  const model = before.code.faultModels.find(({ name }) => name === faults);
+  if (model && before.rewritten.some(({ span, change }) => change !== null && contains(model.span, span))) {
+    throw new CannotResume(`\`${model.name}\` allowed other faults when it was saved`, 'Finish it with the dsys that saved it');
+  }
   if (code.constants.some(({ name }) => JSON.stringify(before.constants[name]) !== JSON.stringify(constants[name]))) {
     const options = stored.settings.map((setting) => `--set ${setting}`).join(' ');
     throw new CannotResume(`it was saved ${options === '' ? 'without --set' : `with \`${options}\``}`, 'Use the same values to continue');
@@ -72,7 +79,7 @@ function checkModel(stored: CheckpointOrigin, { code, constants, exploration }: 
 
 function systemOf({ file, sources, system, settings, tool }: CheckpointOrigin): ReturnType<typeof queuedSystem> {
   try {
-    return queuedSystem({ file, sources: [...sources], system, settings: [...settings] });
+    return queuedSystem({ file, sources: [...sources], system, settings: [...settings] }, tool);
   } catch {
     throw new CannotResume(
       'this dsys cannot read the specification that was saved with it',
@@ -86,6 +93,6 @@ function systemOf({ file, sources, system, settings, tool }: CheckpointOrigin): 
  * represented it, so a field that is added to `SystemCode` must be left out here. The samples in test/released/stored guard this.
  */
 function version1Digest({ code, exploration, constants }: WantedExploration): string {
-  const identity = ['0.1.0-b51ff976', new RunningCode(code).meaning, exploration, constants];
+  const identity = ['0.1.0-b51ff976', new RunningCode(withStoredWords(code)).meaning, exploration, constants];
   return createHash('sha256').update(JSON.stringify(identity)).digest('hex');
 }

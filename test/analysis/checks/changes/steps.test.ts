@@ -133,7 +133,7 @@ test.each([
 test.each([
   [three('Nomad', crash, 'restart s'), "`Nomad` doesn't declare which steps it allows"],
   [three('Vault(redundancy_zones: true)', crash, 'restart s'), 'for this role and these settings'],
-  [three('Etcd', 'crash 1 domain of [p, q, r]', replace, 'domain p = s[0]  domain q = s[1]  domain r = s[2]'), 'failures of `fresh`'],
+  [three('Etcd', 'outage 1 of [p, q, r]', replace, 'domain p = s[0]  domain q = s[1]  domain r = s[2]'), 'failures of `fresh`'],
   [cluster('Etcd', 'a', crash, 'restart s').replace('s[1]', 's[501]'), 'the limits are 500 members'],
   [three('Etcd', 'crash 0 of other', replace, 'node other in a'), 'any failure of a member'],
   [three('Etcd', crash, replace, 'service Shop { needs majority(s) }'), 'shutting down `s[2]`'],

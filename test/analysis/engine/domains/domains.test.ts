@@ -28,7 +28,7 @@ const messages = (text: string, code: string) => checked(text).findings.flatMap(
 describe('findings', () => {
   test.each([
     ['byzantine 1 domain of [acme, bolt]', 'can stop if operator `acme` is compromised'],
-    ['crash 1 domain of [acme, bolt]', 'stops if operator `acme` fails'],
+    ['outage 1 of [acme, bolt]', 'stops if operator `acme` fails'],
     ['omission 2 domains of [bolt, geth]', 'can stop if domains `bolt` and `geth` drop messages'],
     ['byzantine 1 zone of [a, c]  crash 1 of v[1]', 'can stop if `v[1]` crashes and zone `a` is compromised'],
   ])('%s', (budget, phrase) => {
@@ -48,7 +48,7 @@ describe('findings', () => {
 
   test.each([
     ['node w in acme', 'DS1216', '`acme` is a domain, not a zone'],
-    ['faults F { crash 1 domain of [acne] }', 'DS1216', "zone or domain `acne` isn't declared"],
+    ['faults F { outage 1 of [acne] }', 'DS1216', "zone or domain `acne` isn't declared"],
     ['faults F { byzantine 1 domain of v[0..1] }', 'DS1216', 'needs the names of zones or domains'],
     ['faults F { byzantine 3 domains of [acme, bolt] }', 'DS2106', 'lets 3 of 2 domains fail'],
     ['faults F { byzantine 1 of [acme, bolt] }', 'DS2121', 'counts 1 node in `acme` and `bolt`, not 1 domain'],
@@ -70,10 +70,10 @@ describe('scenarios', () => {
   test.each([
     ['byzantine 1 domain of [acme, bolt]', 'byzantine(acme, silent)', 0],
     ['byzantine 1 domain of [acme, bolt]', 'byzantine(geth, silent)', 1],
-    ['crash 1 domain of [acme, bolt]', 'crash(acme)', 0],
-    ['crash 1 domain of [acme, bolt]', 'outage(geth)', 1],
-    ['crash 1 domain of [acme, bolt]', 'outage(bolt)  at 1s crash(v[0])', 1],
-    ['crash 1 zone of [a, b]', 'crash(a)', 0],
+    ['outage 1 of [acme, bolt]', 'crash(acme)', 0],
+    ['outage 1 of [acme, bolt]', 'outage(geth)', 1],
+    ['outage 1 of [acme, bolt]', 'outage(bolt)  at 1s crash(v[0])', 1],
+    ['crash any zone', 'crash(a)', 0],
   ])('under `%s`, `%s` gets %i warnings', (budget, action, count) => {
     const text = chain(`faults F { ${budget} }  scenario T under F (duration: 3s) { at 1s ${action} }`);
     expect(messages(text, 'DS2111')).toHaveLength(count);
@@ -100,7 +100,7 @@ describe('scenarios', () => {
 
   test('chaos stays within the domain that the scenario has begun with', () => {
     expect(affected('byzantine 1 domain of [acme, bolt]', EventKind.byzantine, 'at 2s byzantine(v[4], silent)')).toEqual(new Set(['3,4']));
-    expect(affected('crash 1 domain of [acme, bolt]', EventKind.crash, 'at 2s crash(bolt)')).toEqual(new Set(['3,4']));
+    expect(affected('outage 1 of [acme, bolt]', EventKind.crash, 'at 2s crash(bolt)')).toEqual(new Set(['3,4']));
   });
 });
 

@@ -74,7 +74,7 @@ describe('what a deployment costs and carries', () => {
     expect(found?.rows.at(-1)).toMatchObject({
       label: 'if `replica[0]` is 8× slower',
       value: 'its load is 163% of its capacity',
-      data: { node: 'replica[0]', factor: 8 },
+      data: { node: 'replica[0]', slowdown: 8 },
     });
   });
 

@@ -1,2 +1,0 @@
-// The target of `#open-block` in package.json.
-export { openBlock } from '../../stored/campaign/campaign-store.ts';
