@@ -1,4 +1,4 @@
-// Keeps the examples and library tests of a release for test/upgrade, because clones in CI may have no history.
+// Keeps the shipped specifications of a release, with its verdicts on them, for test/upgrade/shipped-files.test.ts.
 // Usage: node scripts/archive-release.mjs COMMIT CLI, where CLI is the built command line of that commit.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { brotliCompressSync } from 'node:zlib';
+import { importSource } from './import-source.mjs';
 
 const [commit, cli] = process.argv.slice(2);
 if (!commit || !cli) {
@@ -13,8 +14,9 @@ if (!commit || !cli) {
   process.exit(2);
 }
 
+const { listVerdicts } = await importSource("export * from './test/upgrade/verdicts.ts';");
 const root = fileURLToPath(new URL('..', import.meta.url));
-const folders = ['examples', 'test/library-tests'];
+const folders = ['examples', 'templates', 'test/library-tests'];
 const output = (command, args, cwd) => execFileSync(command, args, { cwd, encoding: 'utf8', maxBuffer: 2 ** 28 });
 
 const paths = output('git', ['ls-tree', '-r', '--name-only', commit, ...folders], root).split('\n');
@@ -26,14 +28,10 @@ try {
     mkdirSync(dirname(join(scratch, path)), { recursive: true });
     writeFileSync(join(scratch, path), text);
   }
-  // This throws if the release reports an error in its own files. The test relies on there being none.
-  const report = JSON.parse(output(process.execPath, [resolve(cli), 'check', ...folders, '--format', 'json'], scratch));
-  const numbersIn = (path) =>
-    report.files
-      .find((file) => file.path === path)
-      .deployments.map(({ system, protocol, faultModel, numbers }) => ({ system, protocol, faultModel, keys: Object.keys(numbers) }));
-  const files = texts.map(([path, text]) => ({ path, text, numbers: numbersIn(path) }));
-  writeFileSync(join(root, 'test/released', `${commit}-specifications.json.br`), brotliCompressSync(JSON.stringify(files)));
+  // This throws if the release reports an error in its own files.
+  const report = JSON.parse(output(process.execPath, [resolve(cli), 'check', '.', '--format', 'json'], scratch));
+  const files = texts.map(([path, text]) => ({ path, text, verdicts: listVerdicts(report, path) }));
+  writeFileSync(join(root, 'test/released/shipped-files.json.br'), brotliCompressSync(JSON.stringify({ commit, files })));
 } finally {
   rmSync(scratch, { recursive: true });
 }
