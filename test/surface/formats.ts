@@ -3,10 +3,8 @@ import { join } from 'node:path';
 import { folderWith, Package } from '../apps/cli/dsys.ts';
 import type { Recorder } from './record.ts';
 
-type Commands = readonly (readonly [format: string, command: string])[];
-
 /** Commands that print JSON, by the format that they print. Later ones read the files that earlier ones write. */
-const commands: Commands = [
+const commands: readonly (readonly [format: string, command: string])[] = [
   ['check', 'check check analyze --format json'],
   ['analyze', 'analyze analyze --effort 1 --format json'],
   ['run', 'run store.dsys --coverage --format json'],
@@ -28,61 +26,43 @@ const commands: Commands = [
   ['SARIF', 'check check/DS3001.dsys check/DS3002.dsys --format sarif'],
   ['export chrome', 'export chrome run.trace'],
   ['export otlp', 'export otlp run.trace'],
+  ['check', 'check recovery --format json'],
+  ['analyze', 'analyze recovery --effort 1 --format json'],
+  ['explore', 'explore idle.dsys --format json'],
+  ['run', 'run program.dsys --program throws.js --no-shrink --campaign program.campaign --format json'],
+  ['audit', 'audit compose.yaml --format json'],
+  ['check', 'check load --format json'],
+  ['analyze', 'analyze load --effort 1 --format json'],
+  ['run', 'run load/load.dsys --search 0 --no-shrink --format json'],
+  ['replays', 'run recovery/recovery.dsys --findings --format json'],
+  ['replays', 'run recovery/restore.dsys --worst-cases --format json'],
+  ['audit', 'audit sources.dsys compose.yaml --format json'],
+  ['check', 'check networks --format json'],
+  ['analyze', 'analyze networks --effort 1 --format json'],
+  ['run', 'run networks/spread.dsys --search 0 --no-shrink --format json'],
+  ['replays', 'run networks/network.dsys --findings --format json'],
+  ['replays', 'run networks/slow.dsys --findings --format json'],
+  ['replays', 'run networks/wait.dsys --findings --format json'],
+  ['replays', 'run networks/drill.dsys --findings --format json'],
+  ['replays', 'run networks/leader.dsys --findings --format json'],
+  ['check', 'check backbones --format json'],
+  ['analyze', 'analyze backbones --effort 1 --format json'],
+  ['run', 'run backbones/choice.dsys --search 0 --no-shrink --format json'],
+  ['replays', 'run backbones/backbone.dsys --format json'],
+  ['check', 'check callers --format json'],
+  ['analyze', 'analyze callers --effort 1 --format json'],
+  ['run', 'run callers/callers.dsys --search 0 --no-shrink --format json'],
+  ['plan', 'plan callers/stake.dsys --format json'],
 ];
 
-/**
- * The commands for the keys that later releases added. Each release has items of its own, because another input can give a
- * key another type, which would look like a change to earlier records.
- */
-const laterCommands: Readonly<Record<string, Commands>> = {
-  '0.4': [
-    ['check', 'check 0.4 --format json'],
-    ['analyze', 'analyze 0.4 --effort 1 --format json'],
-    ['explore', 'explore idle.dsys --format json'],
-    ['run', 'run program.dsys --program throws.js --no-shrink --campaign program.campaign --format json'],
-    ['audit', 'audit compose.yaml --format json'],
-  ],
-  '0.5': [
-    ['check', 'check 0.5 --format json'],
-    ['analyze', 'analyze 0.5 --effort 1 --format json'],
-    ['run', 'run 0.5/load.dsys --search 0 --no-shrink --format json'],
-    ['replays', 'run 0.4/recovery.dsys --findings --format json'],
-    ['replays', 'run 0.4/restore.dsys --worst-cases --format json'],
-    ['audit', 'audit sources.dsys compose.yaml --format json'],
-  ],
-  '0.6': [
-    ['check', 'check 0.6 --format json'],
-    ['analyze', 'analyze 0.6 --effort 1 --format json'],
-    ['run', 'run 0.6/spread.dsys --search 0 --no-shrink --format json'],
-    ['replays', 'run 0.6/network.dsys --findings --format json'],
-    ['replays', 'run 0.6/slow.dsys --findings --format json'],
-    ['replays', 'run 0.6/wait.dsys --findings --format json'],
-    ['replays', 'run 0.6/drill.dsys --findings --format json'],
-    ['replays', 'run 0.6/leader.dsys --findings --format json'],
-  ],
-  '0.7': [
-    ['check', 'check 0.7 --format json'],
-    ['analyze', 'analyze 0.7 --effort 1 --format json'],
-    ['run', 'run 0.7/choice.dsys --search 0 --no-shrink --format json'],
-    ['replays', 'run 0.7/backbone.dsys --format json'],
-  ],
-  '0.8': [
-    ['check', 'check 0.8 --format json'],
-    ['analyze', 'analyze 0.8 --effort 1 --format json'],
-    ['run', 'run 0.8/callers.dsys --search 0 --no-shrink --format json'],
-    ['plan', 'plan 0.8/stake.dsys --format json'],
-  ],
-};
-
-/** The files in a text of test/released, in which each follows a line `-- PATH --`. */
-export function filesIn(archive: string): Record<string, string> {
-  const [, ...parts] = readFileSync(new URL(`../released/${archive}`, import.meta.url), 'utf8').split(/^-- (\S+) --\r?\n/m);
+function readInputs(): Record<string, string> {
+  const [, ...parts] = readFileSync(new URL('inputs.txt', import.meta.url), 'utf8').split(/^-- (\S+) --\r?\n/m);
   return Object.fromEntries(parts.flatMap((name, at) => (at % 2 === 0 ? [[name, parts[at + 1] ?? '']] : [])));
 }
 
-/** Runs the commands on test/released/surface-inputs.txt, and records the keys of what they write. */
+/** Runs the commands on inputs.txt, and records the keys of what they write. */
 export async function recordFormats(recorder: Recorder): Promise<void> {
-  const folder = folderWith(filesIn('surface-inputs.txt'));
+  const folder = folderWith(readInputs());
   const dsys = new Package();
   const output = async (command: string): Promise<string> => {
     const { stdout, stderr } = await dsys.runNext(command.split(' '), folder);
@@ -93,15 +73,13 @@ export async function recordFormats(recorder: Recorder): Promise<void> {
   const documents: [format: string, json: string][] = [];
   try {
     for (const [format, command] of commands) documents.push([format, await output(command)]);
-    for (const [version, added] of Object.entries(laterCommands))
-      for (const [format, command] of added) documents.push([`${format}, inputs of ${version}`, await output(command)]);
     const trace = written('run.trace').trim().split('\n');
     documents.push(
       ['SARIF', written('run.sarif')],
       ['trace file, first line', trace[0] as string],
       ['trace file, last line', trace.at(-1) as string],
       ['campaign file, first line', written('1.campaign').split('\n')[0] as string],
-      ['campaign file, first line, inputs of 0.4', written('program.campaign').split('\n')[0] as string],
+      ['campaign file, first line', written('program.campaign').split('\n')[0] as string],
     );
     for (const format of new Set(documents.map(([name]) => name))) {
       const keys = new Map<string, Set<string>>();

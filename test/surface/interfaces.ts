@@ -9,8 +9,6 @@ import { addCompletion } from '../../src/apps/cli/completion.ts';
 import { templates } from '../../src/apps/cli/templates.ts';
 import type { Terminal } from '../../src/apps/cli/terminal.ts';
 import * as langium from '../../src/apps/langium/index.ts';
-import { lensCommands, requests } from '../../src/output/editor-api/messages.ts';
-import { fileNotifications } from '../../src/output/editor-api/web-start.ts';
 import type { Recorder } from './record.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
@@ -94,12 +92,6 @@ export function recordEditor(recorder: Recorder): void {
   for (const { type, configurationAttributes } of debuggers)
     recordSchema(editor.add(`debugger ${type}`), 'launch attribute', configurationAttributes.launch);
   for (const { name, inputSchema } of languageModelTools) recordSchema(editor.add(`agent tool ${name}`), 'argument', inputSchema);
-
-  const lsp = recorder.add('LSP');
-  lsp.addAll('request', Object.values(requests));
-  lsp.addAll('notification', Object.values(fileNotifications));
-  lsp.addAll('command', Object.values(lensCommands));
-  for (const name of ['messages', 'web-start', 'view-model']) recordInterfaces(lsp, read(`src/output/editor-api/${name}.ts`), 'Params');
 }
 
 export function recordApi(recorder: Recorder): void {
@@ -109,14 +101,14 @@ export function recordApi(recorder: Recorder): void {
   item.addAll('export of dsys/langium', Object.keys(langium).sort());
   const source = read('src/apps/api/index.ts') + read('src/output/report/json-report.ts');
   for (const [, name] of source.matchAll(/^export type (\w+)/gm)) item.add(`type ${name}`);
-  recordInterfaces(item, source, 'Options');
+  recordInterfaces(item, source);
 }
 
 /** Interfaces don't exist at run time, so their fields are read from the source. */
-function recordInterfaces(owner: Recorder, source: string, inputSuffix: string): void {
+function recordInterfaces(owner: Recorder, source: string): void {
   for (const [, name = '', body = ''] of source.matchAll(/^export interface (\w+)[^{]*\{\n([\s\S]*?)^\}/gm)) {
     const item = owner.add(`type ${name}`);
-    const isInput = name.endsWith(inputSuffix);
+    const isInput = name.endsWith('Options');
     for (const [, field, optional] of body.matchAll(/^ {2}readonly (\w+)(\?)?:/gm))
       item.add(`field ${field}`, { required: isInput && !optional });
   }

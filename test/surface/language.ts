@@ -1,6 +1,5 @@
 import { readdirSync } from 'node:fs';
 import { outcomeNames } from '../../src/base/outcomes.ts';
-import { type OldSpelling, oldSpellings } from '../../src/language/frontend/old-spellings.ts';
 import { keywords } from '../../src/language/frontend/syntax/tokens.ts';
 import * as attributes from '../../src/language/model/builtins/attributes.ts';
 import { behaviors } from '../../src/language/model/builtins/behaviors.ts';
@@ -46,8 +45,7 @@ export function recordLanguage(recorder: Recorder): void {
     for (const [name, { signature }] of Object.entries(words)) recordSignature(language, `${kind} ${name}`, signature);
 
   for (const [verb, action] of actionsByVerb)
-    for (const name of [verb, ...oldWords(verb, (place) => place === 'action')])
-      recordArguments(language.add(`fault action ${name}`), 'argument', faultActionWords[action].arguments);
+    recordArguments(language.add(`fault action ${verb}`), 'argument', faultActionWords[action].arguments);
   for (const [name, { nodes, options }] of Object.entries(linkShapeWords)) {
     const shape = language.add(`link shape ${name}`);
     for (const [index, place] of nodes.entries()) shape.add(`argument ${place}`, { position: index + 1, required: true });
@@ -68,13 +66,7 @@ export function recordLanguage(recorder: Recorder): void {
     pauses: pauseAttributes,
     shards: shardAttributes,
   };
-  for (const [verb, { attributes: words }] of Object.entries(faultWords)) {
-    for (const name of [verb, ...oldWords(verb, (place) => place === 'budget')]) {
-      const isHere = (place: OldSpelling['place']) => typeof place !== 'string' && place.some((each) => each === name);
-      const old = Object.entries(words).flatMap(([word, value]) => oldWords(word, isHere).map((each) => [each, value] as const));
-      places[`fault budget ${name}`] = { ...words, ...Object.fromEntries(old) };
-    }
-  }
+  for (const [verb, { attributes: words }] of Object.entries(faultWords)) places[`fault budget ${verb}`] = words;
   for (const [name, words] of Object.entries(attributes.timingModels)) places[`timing model ${name}`] = words;
   for (const [place, words] of Object.entries(places)) recordArguments(language.add(place), 'attribute', words);
   for (const [name, { number }] of Object.entries(scheduleWords)) language.add(`schedule ${name}`, { argument: number });
@@ -93,9 +85,6 @@ export function recordLanguage(recorder: Recorder): void {
   const pages = readdirSync(new URL('../../docs/checks', import.meta.url));
   recorder.addAll('finding', pages.flatMap((page) => /^DS\d+/.exec(page) ?? []).sort());
 }
-
-const oldWords = (word: string, isHere: (place: OldSpelling['place']) => boolean) =>
-  oldSpellings.filter(({ current, place }) => current === word && isHere(place)).map(({ old }) => old);
 
 /** Splits `name(a: A, b?: B): R`, so that an optional argument can be added at the end. */
 function recordSignature(language: Recorder, name: string, signature: string): void {

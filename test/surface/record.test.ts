@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import { library } from '../support/library.ts';
+import { type Break, findBreaks, findUnannounced, isCoveredBy } from './breaks.ts';
 import { recordModule } from './library.ts';
-import { addRelease, brokenPromises, type Exception, parseSurface, Recorder, readRelease, type Surface, surfaceText } from './record.ts';
+import { parseSurface, Recorder, type Surface, surfaceText } from './record.ts';
 
 const released = `const base = 50ms
 protocol P(size: Int, beat: Duration = 2 * base, wait: Duration = 1000ms, mode: Mode = Mode.Fast) {
@@ -23,11 +24,14 @@ function surfaceOf(text: string): Surface {
   return recorder.surface;
 }
 
-function brokenBy(from: string, to: string, exceptions: Exception[] = []): string[] {
+function breaksOf(from: string, to: string): Break[] {
   expect(released).toContain(from);
-  const record = parseSurface(surfaceText(surfaceOf(released)));
-  const broken = brokenPromises('v1', record, surfaceOf(released.replace(from, to)), exceptions);
-  return broken.map((message) => message.replace('library p > ', '').replace('protocol P > ', ''));
+  return findBreaks(parseSurface(surfaceText(surfaceOf(released))), surfaceOf(released.replace(from, to)));
+}
+
+function brokenBy(from: string, to: string): string[] {
+  const shorten = (item: string) => item.replace('library p > ', '').replace('protocol P > ', '');
+  return breaksOf(from, to).map(({ item, fact }) => `${shorten(item)}: ${fact ?? 'gone'}`);
 }
 
 describe('a comparison with a release', () => {
@@ -45,47 +49,31 @@ describe('a comparison with a release', () => {
   });
 
   it.each([
-    ['a removed property', 'invariant Holds { true }', '', ['property Holds: it was in v1 and is gone.']],
-    ['a renamed protocol, once', 'protocol P', 'protocol Q', ['protocol P: it was in v1 and is gone.']],
-    ['a removed enum member', 'Fast, Safe', 'Fast', ['enum P.Mode > member Safe: it was in v1 and is gone.']],
-    ['a parameter in the middle', 'mode:', 'more: Int = 1, mode:', ['parameter mode: its position was `4` in v1, and is now `5`. Users']],
+    ['a removed property', 'invariant Holds { true }', '', ['property Holds: gone']],
+    ['a renamed protocol, once', 'protocol P', 'protocol Q', ['protocol P: gone']],
+    ['a removed enum member', 'Fast, Safe', 'Fast', ['enum P.Mode > member Safe: gone']],
+    ['a parameter in the middle', 'mode:', 'more: Int = 1, mode:', ['parameter mode: position']],
     [
       'swapped fields',
       'key: Int, value: Int',
       'value: Int, key: Int',
-      ['Done > field key: its position', 'Done > field value: its position'],
+      ['event Done > field key: position', 'event Done > field value: position'],
     ],
-    ['another default', '1000ms', '2s', ['parameter wait: its default was `1s` in v1, and is now `2s`. Defaults never change']],
-    ['a default that differs slightly', '1000ms', '1000.001ms', ['parameter wait: its default was `1s`']],
-    [
-      'another constant behind a default',
-      '= 50ms',
-      '= 60ms',
-      ['constant base: its default', 'parameter beat: its default was `(2 * 50ms)`'],
-    ],
-    [
-      'a removed default',
-      ' = Mode.Fast',
-      '',
-      ['its default was `P.Mode.Fast` in v1, and is now gone', 'parameter mode: it is now required'],
-    ],
-    ['another type', 'value: String', 'value: Int', ['operation Put > field value: its type was `String` in v1, and is now `Int`']],
-    ['a new parameter without a default', 'Mode.Fast)', 'Mode.Fast, more: Int)', ['parameter more: it is now required']],
-    ['a new field of an operation', 'value: String', 'value: String, ttl: Int', ['operation Put > field ttl: it is now required']],
-  ])('reports %s', (_, from, to, messages) => {
-    expect(brokenBy(from, to)).toEqual(messages.map((message) => expect.stringContaining(message)));
+    ['another default', '1000ms', '2s', ['parameter wait: default']],
+    ['a default that differs slightly', '1000ms', '1000.001ms', ['parameter wait: default']],
+    ['another constant behind a default', '= 50ms', '= 60ms', ['constant base: default', 'parameter beat: default']],
+    ['a removed default', ' = Mode.Fast', '', ['parameter mode: default', 'parameter mode: required']],
+    ['another type', 'value: String', 'value: Int', ['operation Put > field value: type']],
+    ['a new parameter without a default', 'Mode.Fast)', 'Mode.Fast, more: Int)', ['parameter more: required']],
+    ['a new field of an operation', 'value: String', 'value: String, ttl: Int', ['operation Put > field ttl: required']],
+  ])('reports %s', (_, from, to, broken) => {
+    expect(brokenBy(from, to)).toEqual(broken);
   });
 
-  it('lets an exception cover only its own fact', () => {
-    const exceptions = [{ item: 'library p > protocol P > parameter wait', fact: 'default', reason: 'It was wrong.' }];
-    expect(brokenBy('1000ms', '2s', exceptions)).toEqual([]);
-    expect(brokenBy('wait:', 'pause:', exceptions)).toEqual([expect.stringContaining('parameter wait: it was in v1 and is gone')]);
-  });
-
-  it('lets an exception for one release cover no other', () => {
-    const exception = { item: 'library p > protocol P > parameter wait', fact: 'default', reason: 'It was wrong.' };
-    expect(brokenBy('1000ms', '2s', [{ ...exception, release: 'v1' }])).toEqual([]);
-    expect(brokenBy('1000ms', '2s', [{ ...exception, release: 'v2' }])).toHaveLength(1);
+  it('lets an upgrade step cover only its own fact', () => {
+    const step = { items: ['library p > protocol P > parameter wait'], fact: 'default', phrase: 'wait: 1s' };
+    expect(breaksOf('1000ms', '2s').map((each) => isCoveredBy(each, step))).toEqual([true]);
+    expect(breaksOf('wait:', 'pause:').map((each) => isCoveredBy(each, step))).toEqual([false]);
   });
 
   it('reads back values that contain its separators', () => {
@@ -95,17 +83,19 @@ describe('a comparison with a release', () => {
   });
 });
 
-describe('the record of all releases', () => {
-  const surfaces = ['a\nb | default: 1\nc', 'a\nb | default: 2\nd | default: ', 'a\nb | default: 1\nc\ne'].map(parseSurface);
-  const record = surfaces.reduce((text, surface, at) => addRelease(text, `v${at}`, surface), '');
+describe('an upgrade step', () => {
+  const changelog = '# Changelog\n\n## 2.0.0\n\n### Upgrading\n\n- Write `new`\n  instead.\n\n## 1.0.0\n\n- Write `old`.\n';
+  const isAnnounced = (phrase: string) => findUnannounced([{ items: [], phrase }], changelog).length === 0;
 
-  it('gives each release back, even if an item changes, goes or returns', () => {
-    expect(surfaces.map((_, at) => readRelease(record, `v${at}`))).toEqual(surfaces);
-    expect(record.match(/^a$/gm)).toHaveLength(1);
+  it('may be wrapped in the changelog', () => {
+    expect(isAnnounced('Write `new` instead')).toBe(true);
   });
 
-  it('refuses to rewrite a release, or to read one that it lacks', () => {
-    expect(() => addRelease(record, 'v1', new Map())).toThrow('already recorded');
-    expect(() => readRelease(record, 'v')).toThrow("isn't recorded");
+  it('must be in the first section', () => {
+    expect(isAnnounced('Write `old`')).toBe(false);
+  });
+
+  it('needs a phrase', () => {
+    expect(isAnnounced('')).toBe(false);
   });
 });
