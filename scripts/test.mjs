@@ -1,18 +1,26 @@
 // `npm test` checks the types of the source and lint, and runs the quick tests. With --slow, this runs all other tests instead:
-// a fixed sample of their cases, or with --all every case.
-// With --demote, the quick files that took too long are added to test/slow-tests.json.
+// a fixed sample of their files and cases, or with --all every case. With --tool NAME, it runs all tests of one tool.
+// With --demote, the most expensive quick files are added to test/slow-tests.json until the others fit into their limit.
 import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { measureEndedChildren } from './cpu-time.mjs';
+import { addSlowFiles, chooseDemoted, describeQuickTime } from './quick-limit.mjs';
 import { build, scratch, soakCases, tool, vitest } from './test-setup.mjs';
 
 const flag = { type: 'boolean' };
-const { slow, all, demote } = parseArgs({ options: { slow: flag, all: flag, demote: flag } }).values;
-if (slow && !all) process.env.SAMPLE = '1';
+const options = { slow: flag, all: flag, demote: flag, tool: { type: 'string' } };
+const { slow, all, demote, tool: toolName } = parseArgs({ options }).values;
+const toolTests = JSON.parse(readFileSync('test/tool-tests.json', 'utf8'));
+const isOfTool = toolName !== undefined;
+if (isOfTool && !Object.hasOwn(toolTests, toolName)) {
+  console.error(`There is no tool "${toolName}". Choose from: ${Object.keys(toolTests).join(', ')}.`);
+  process.exit(2);
+}
+const isQuick = !slow && !isOfTool;
+if (slow && !all && !isOfTool) process.env.SAMPLE = '1';
 
-const maxQuickSeconds = 1.5;
 const cpuLog = join(scratch, 'cpu.jsonl');
 writeFileSync(cpuLog, '');
 
@@ -22,7 +30,8 @@ const types = (project) => ({
   ...tool('tsc', '--noEmit', '--checkers', '1', '-p', project),
   env: { GOGC: '400' },
 });
-const suite = (name) => ({ name: `${name} tests`, ...vitest(), env: { DSYS_SUITE: name, DSYS_CPU_LOG: cpuLog }, isLive: true });
+const tests = (name, paths, env) => ({ name: `${name} tests`, ...vitest(...paths), env: { ...env, DSYS_CPU_LOG: cpuLog }, isLive: true });
+const suite = (name) => tests(name, [], { DSYS_SUITE: name });
 
 /** The lanes run side by side, and the steps of a lane one after the other. */
 const quickLanes = [
@@ -33,7 +42,7 @@ const quickLanes = [
   ],
 ];
 const slowLanes = [
-  [suite('slow')],
+  [suite(all ? 'slow' : 'sample')],
   [
     { name: 'VS Code', command: process.execPath, args: ['test/vscode/run.mjs'], results: closingLineResults },
     { name: 'site', command: process.execPath, args: ['site/run.mjs', '--test'], results: nodeTestResults },
@@ -42,26 +51,31 @@ const slowLanes = [
   ],
 ];
 
-if (slow) {
+if (isQuick) {
+  build('run', '--silent', 'build');
+} else {
   build('run', '--silent', 'package:npm', '--', '--loglevel=error', '--pack-destination', scratch);
   process.env.DSYS_TEST_PACKED = scratch;
-} else {
-  build('run', '--silent', 'build');
 }
 
 let accountedSeconds = measureEndedChildren();
 const outcomes = [];
-await Promise.all((slow ? slowLanes : quickLanes).map(runLane));
+await Promise.all(chooseLanes().map(runLane));
 const files = readCpuLog();
-if (demote && !slow) demoteSlowFiles(files);
 console.log(`\n── CPU seconds of each file\n${files.map(({ file, seconds }) => `${seconds.toFixed(1).padStart(7)} ${file}`).join('\n')}`);
 console.log(`\n${outcomes.map(({ line }) => line).join('\n')}`);
+if (isQuick) reportQuickFiles(files);
 console.log(`── with the build: ${Math.round(measureEndedChildren())} CPU s in ${Math.round(process.uptime())} s`);
 const broken = outcomes.filter(({ failed }) => failed > 0);
 const sum = (key) => outcomes.reduce((total, outcome) => total + outcome[key], 0);
 if (broken.length > 0) console.log(`\n${broken.flatMap(failureLines).join('\n')}`);
 console.log(`\n${sum('passed')} passed, ${sum('failed')} failed`);
 process.exitCode = broken.length === 0 ? 0 : 1;
+
+function chooseLanes() {
+  if (isOfTool) return [[tests(toolName, toolTests[toolName].paths)]];
+  return slow ? slowLanes : quickLanes;
+}
 
 async function runLane(steps) {
   for (const step of steps) outcomes.push(await runStep(step));
@@ -120,11 +134,12 @@ function readCpuLog() {
   return lines.map((line) => JSON.parse(line)).sort((a, b) => b.seconds - a.seconds);
 }
 
-function demoteSlowFiles(files) {
-  const path = 'test/slow-tests.json';
-  const demoted = files.filter(({ seconds }) => seconds > maxQuickSeconds).map(({ file }) => file);
-  const slowFiles = JSON.parse(readFileSync(path, 'utf8'));
-  writeFileSync(path, `${JSON.stringify([...slowFiles, ...demoted], null, 2)}\n`);
+function reportQuickFiles(files) {
+  const toolPaths = Object.values(toolTests).flatMap(({ paths }) => paths);
+  const demoted = demote ? chooseDemoted(files, toolPaths) : [];
+  if (demoted.length > 0) addSlowFiles(demoted);
+  for (const file of demoted) console.log(`── moved to the slow suite: ${file}`);
+  console.log(describeQuickTime(files.filter(({ file }) => !demoted.includes(file))));
 }
 
 function nodeTestResults(output) {

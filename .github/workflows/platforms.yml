@@ -1,4 +1,4 @@
-# The quick tests and the desktop editor on each platform. `.ci/run` has all tests, and only runs on Linux.
+# The quick tests and the desktop editor on each platform. `.ci/run --all` has all tests, and only runs on Linux.
 name: platforms
 on:
   push:

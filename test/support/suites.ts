@@ -1,12 +1,13 @@
 /*
  * Divides the test files between `npm test` and `npm run test:slow`. A file is quick unless it is listed here or in
- * `slow-tests.json`, so each is loaded once.
+ * `slow-tests.json`, so each is loaded once. `tool-tests.json` says which files test a tool.
  */
 import { readFileSync } from 'node:fs';
 
-export type Suite = 'quick' | 'slow';
+/** `sample` is the part of the slow suite that runs without `--all`. */
+export type Suite = 'quick' | 'sample' | 'slow';
 
-/** Undefined if Vitest was started directly, and runs the tests of both. */
+/** Undefined if Vitest was started directly, and runs all tests. */
 export const chosenSuite = process.env.DSYS_SUITE as Suite | undefined;
 
 /** Longest first. */
@@ -50,6 +51,23 @@ const needingPrograms = [
 
 export const slowFiles = [...needingPrograms, ...long];
 
+interface ToolTests {
+  /** The one slow file that runs without `--all`. */
+  readonly realRun: string;
+  /** Files, and folders with a closing slash. */
+  readonly paths: readonly string[];
+}
+
+export const toolTests: Readonly<Record<string, ToolTests>> = JSON.parse(
+  readFileSync(new URL('../tool-tests.json', import.meta.url), 'utf8'),
+);
+
+function needsAll(file: string): boolean {
+  return Object.values(toolTests).some(({ realRun, paths }) => file !== realRun && paths.some((path) => file.startsWith(path)));
+}
+
+const filesOf = { sample: slowFiles.filter((file) => !needsAll(file)), slow: slowFiles };
+
 const isolated = [
   // It must start with empty caches. `vi.resetModules` doesn't empty them, because Node itself loads the product's modules.
   'test/pipeline/caches.test.ts',
@@ -62,9 +80,10 @@ const isolated = [
 
 /** Vitest's projects, with the files of a suite. */
 export function projectsOf(suite: Suite | undefined) {
-  const include = suite === 'slow' ? slowFiles : ['test/**/*.test.ts'];
+  const listed = suite === 'sample' || suite === 'slow' ? filesOf[suite] : undefined;
+  const include = listed ?? ['test/**/*.test.ts'];
   const exclude = suite === 'quick' ? slowFiles : [];
-  const otherFiles = suite === 'slow' ? isolated.filter((file) => !slowFiles.includes(file)) : exclude;
+  const otherFiles = listed ? isolated.filter((file) => !listed.includes(file)) : exclude;
   return [
     { name: 'shared', include, exclude: [...exclude, ...isolated] },
     { name: 'isolated', include: isolated, exclude: otherFiles, isolate: true },

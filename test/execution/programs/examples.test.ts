@@ -1,4 +1,4 @@
-// Real programs through the command line. Needs Go, which .ci/run installs.
+// Real programs through the command line. Needs Go, which `.ci/run --tool programs` installs.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';

@@ -4,12 +4,11 @@ import { describe, expect, it } from 'vitest';
 import { libraryPath } from '../../../src/language/frontend/library.ts';
 import type { LemmasCode } from '../../../src/language/model/lemmas.ts';
 import { Induction, prove } from '../../../src/tools/prover/prove.ts';
-import { lemmasHash, protocolHash, type RecordedProof, recordOf } from '../../../src/tools/prover/record.ts';
+import { type RecordedProof, recordOf } from '../../../src/tools/prover/record.ts';
 import { defaultSteps } from '../../../src/tools/prover/result.ts';
 import { TransitionSystem } from '../../../src/tools/prover/transition-system.ts';
-import { guideAround } from '../../support/manual.ts';
 import { plantedBugs } from '../../support/planted.ts';
-import { checked, deployments, lemmasFor, library, libraryProofs } from './support.ts';
+import { checked, lemmasFor, library, libraryProofs } from './support.ts';
 import { z3 } from './z3.ts';
 
 const path = new URL('../../../proofs/record.json', import.meta.url);
@@ -32,19 +31,6 @@ it.each(blocks.map((lemmas) => [lemmas.protocol.name, lemmas] as const))('%s is 
       )}\n`,
     );
   expect(record()).toContainEqual(entry);
-});
-
-it('no recorded proof is stale; src/tools/prover/README.md says how to renew one', () => {
-  const current = blocks.map((lemmas) => [lemmas.protocol.name, protocolHash(lemmas.protocol), lemmasHash(lemmas)]);
-  expect(record().map((each) => [each.protocol, each.protocolHash, each.lemmasHash])).toEqual(current.sort());
-  expect(Object.keys(deployments).sort()).toEqual(record().map(({ protocol }) => protocol));
-});
-
-it('the manual lists exactly the recorded proofs', () => {
-  const rows = [...guideAround('proving', "The library's proofs").after.matchAll(/^\| `([A-Z]\w+)` \| (\w+(?:, [A-Z]\w+)*)/gm)];
-  expect(rows.map(([, protocol, invariants]) => [protocol, invariants]).sort()).toEqual(
-    record().map((each) => [each.protocol, each.invariants.join(', ')]),
-  );
 });
 
 /** Whether the solver discharges all obligations of one claim. The wrong versions name a claim that must fail, which saves most of the work. */

@@ -1,4 +1,4 @@
-// Compares the Compose reader with `docker-compose config`, which needs no daemon. .ci/run installs that program.
+// Compares the Compose reader with `docker-compose config`, which needs no daemon. `.ci/run --tool audit` installs it.
 import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

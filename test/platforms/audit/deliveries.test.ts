@@ -1,4 +1,5 @@
-// Flux and Argo CD are followed to local folders, and their changes are applied. Needs helm and kustomize, which .ci/run installs.
+// Flux and Argo CD are followed to local folders, and their changes are applied.
+// Needs helm and kustomize, which `.ci/run --tool audit` installs.
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

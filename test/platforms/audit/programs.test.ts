@@ -1,4 +1,4 @@
-// Needs helm, kustomize and docker-compose, which .ci/run installs.
+// Needs helm, kustomize and docker-compose, which `.ci/run --tool audit` installs.
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
