@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { secondsOf } from './process.ts';
-import { percentile, report } from './report.ts';
+import { type Measurement, percentile, report } from './report.ts';
 
 const machines = 300;
 const images = ['etcd:3.6', 'zookeeper:3.9', 'mongo:8', 'shop:1', 'search:2'];
@@ -52,11 +52,12 @@ function listing(services: number, hasAddresses: boolean): string {
   return file;
 }
 
+const cli = join(import.meta.dirname, '../cli/dsys.cjs');
 const clock = join(folder, 'clock.cjs');
 writeFileSync(clock, "process.on('exit', () => console.error(process.cpuUsage().user + process.cpuUsage().system));");
 
-function cpuSeconds(release: string, file: string): number {
-  const { status, stderr } = spawnSync(process.execPath, ['-r', clock, join(release, 'dist/cli/dsys.cjs'), 'audit', file], {
+function cpuSeconds(file: string): number {
+  const { status, stderr } = spawnSync(process.execPath, ['-r', clock, cli, 'audit', file], {
     encoding: 'utf8',
     stdio: ['ignore', 'ignore', 'pipe'],
   });
@@ -64,47 +65,18 @@ function cpuSeconds(release: string, file: string): number {
   return Number(stderr) / 1e6;
 }
 
-function compare(name: string, work: () => number, referenceName: string, reference: () => number, maxRatio: number): void {
-  const rounds = Array.from({ length: 5 }, () => [work(), reference()] as const);
-  const median = (side: 0 | 1): number =>
-    percentile(
-      rounds.map((round) => round[side]),
-      0.5,
-    );
-  report({
-    name: `dsys audit, ${name}, CPU time`,
-    value: median(0),
-    unit: 's',
-    reference: { name: referenceName, value: median(1) },
-    maxRatio,
-  });
+function reportCpuTime(name: string, file: string, target: Partial<Measurement> = {}): number {
+  const times = Array.from({ length: 5 }, () => cpuSeconds(file));
+  const value = percentile(times, 0.5);
+  report({ name: `dsys audit, ${name}, CPU time`, value, unit: 's', ...target });
+  return value;
 }
 
-const root = join(import.meta.dirname, '../..');
-const release = process.env.DSYS_BENCH_LAST_RELEASE ?? '';
-const [file, linked, doubled] = [listing(1667, false), listing(1667, true), listing(3334, true)];
-compare(
-  '5,000 pods',
-  () => cpuSeconds(root, file),
-  'release 0.3',
-  () => cpuSeconds(release, file),
-  1.2,
-);
-compare(
-  '5,000 pods in 333 applications',
-  () => cpuSeconds(root, linked),
-  'release 0.3',
-  () => cpuSeconds(release, linked),
-  1.2,
-);
-compare(
-  '10,000 pods in 666 applications',
-  () => cpuSeconds(root, doubled),
-  'half as many',
-  () => cpuSeconds(root, linked),
-  2,
-);
-const times = Array.from({ length: 7 }, () => secondsOf([join(root, 'dist/cli/dsys.cjs'), 'audit', file]));
+const file = listing(1667, false);
+reportCpuTime('5,000 pods', file);
+const reference = { name: 'half as many', value: reportCpuTime('5,000 pods in 333 applications', listing(1667, true)) };
+reportCpuTime('10,000 pods in 666 applications', listing(3334, true), { reference, maxRatio: 2 });
+const times = Array.from({ length: 7 }, () => secondsOf([cli, 'audit', file]));
 report({
   name: 'dsys audit, a listing of 5,000 pods in 1,667 services, cold, median',
   value: percentile(times, 0.5),

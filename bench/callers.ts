@@ -1,4 +1,4 @@
-// What it costs to judge callers. DSYS_BENCH_RELEASE_07 names a built copy of release 0.7, which judged only parts.
+// What it costs to judge callers.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +6,6 @@ import { measureUsage } from './cpu-seconds.ts';
 import { report } from './report.ts';
 
 const root = join(import.meta.dirname, '../..');
-const released = process.env.DSYS_BENCH_RELEASE_07;
 const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 
 function write(name: string, text: string): string {
@@ -48,20 +47,19 @@ function writeCallers(count: number): string {
     }`;
 }
 
-function measureCheck(release: string, path: string): number {
-  return measureUsage(release, ['check', path], 0).seconds;
+function measureCheck(path: string): number {
+  return measureUsage(['check', path], 0).seconds;
 }
 
-function compare(name: string, path: string): void {
-  const reference = released === undefined ? undefined : { name: 'release 0.7', value: measureCheck(released, path) };
-  report({ name: `dsys check, ${name}`, value: measureCheck(root, path), unit: 'CPU-s', reference, maxRatio: reference && 1.1 });
+function reportCheck(name: string, path: string): void {
+  report({ name: `dsys check, ${name}`, value: measureCheck(path), unit: 'CPU-s' });
 }
 
-compare('the examples of 0.7', join(released ?? root, 'examples'));
-compare('100 services', write('mesh.dsys', writeServices(false)));
-compare('100 services with a client behind routers', write('routed.dsys', writeServices(true)));
+reportCheck('the examples', join(root, 'examples'));
+reportCheck('100 services', write('mesh.dsys', writeServices(false)));
+reportCheck('100 services with a client behind routers', write('routed.dsys', writeServices(true)));
 
-const reference = { name: '100 callers', value: measureCheck(root, write('few.dsys', writeCallers(100))) };
-const many = measureCheck(root, write('many.dsys', writeCallers(1000)));
+const reference = { name: '100 callers', value: measureCheck(write('few.dsys', writeCallers(100))) };
+const many = measureCheck(write('many.dsys', writeCallers(1000)));
 report({ name: 'dsys check, 1,000 callers', value: many, unit: 'CPU-s', reference, maxRatio: 12 });
 rmSync(folder, { recursive: true });

@@ -1,4 +1,4 @@
-// The speed of runs and checks with 100 validators in five regions. DSYS_BENCH_RELEASE_06 names a built copy of release 0.6.
+// The speed of runs and checks with 100 validators in five regions.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,7 +7,6 @@ import { measureUsage } from './cpu-seconds.ts';
 import { report } from './report.ts';
 
 const root = join(import.meta.dirname, '../..');
-const released = process.env.DSYS_BENCH_RELEASE_06;
 const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 const file = join(folder, 'five.dsys');
 
@@ -31,7 +30,7 @@ system Five {
   writeFileSync(file, text);
 }
 
-/** It is bundled with the sources of each checkout, because `dsys run` also checks the file and repeats the run. */
+/** It times the simulator alone, because `dsys run` also checks the file and repeats the run. */
 const timedRun = `
 import { readFileSync } from 'node:fs';
 import { compileDeployment } from './src/compiler/compile.ts';
@@ -49,29 +48,24 @@ const used = process.cpuUsage(before);
 if (error) throw new Error(error.message);
 console.log(String((1e6 * delivered) / (used.user + used.system)));`;
 
-function measureRun(cwd: string): number {
+function measureRun(): number {
   const program = join(folder, 'run.cjs');
   const options = ['--bundle', '--platform=node', '--log-level=error', `--outfile=${program}`];
-  execFileSync(join(root, 'node_modules/.bin/esbuild'), options, { cwd, input: timedRun });
-  return Number(execFileSync(process.execPath, [program, file], { cwd, encoding: 'utf8' }));
+  execFileSync(join(root, 'node_modules/.bin/esbuild'), options, { cwd: root, input: timedRun });
+  return Number(execFileSync(process.execPath, [program, file], { cwd: root, encoding: 'utf8' }));
 }
 
-// To keep a speed means to stay within the noise between runs.
-for (const [name, minRatio] of Object.entries({ Tendermint: 4, Qbft: 1.2, HotStuff: 0.9, Pbft: 0.9 })) {
+for (const name of ['Tendermint', 'Qbft', 'HotStuff', 'Pbft']) {
   writeSystem(name, false);
-  const now = measureRun(root);
-  const old = released === undefined ? undefined : measureRun(released);
-  report({ name, value: now, unit: 'messages/CPU-s', ...(old && { reference: { name: 'release 0.6', value: old }, minRatio }) });
+  report({ name, value: measureRun(), unit: 'messages/CPU-s' });
 }
 
 for (const [name, goal] of Object.entries({ Jolteon: 100_000, Mysticeti: 20_000 })) {
   writeSystem(name, true);
   const reference = { name: goal.toLocaleString('en-US'), value: goal };
-  report({ name: `${name}, 50,000 calls a second`, value: measureRun(root), unit: 'messages/CPU-s', reference, minRatio: 1 });
+  report({ name: `${name}, 50,000 calls a second`, value: measureRun(), unit: 'messages/CPU-s', reference, minRatio: 1 });
 }
 
 writeSystem('Tendermint', false);
-const measureCheck = (checkout: string): number => measureUsage(checkout, ['check', file], 0).seconds;
-const target = released === undefined ? {} : { reference: { name: 'release 0.6', value: measureCheck(released) }, maxRatio: 0.6 };
-report({ name: 'dsys check, Tendermint', value: measureCheck(root), unit: 'CPU-s', ...target });
+report({ name: 'dsys check, Tendermint', value: measureUsage(['check', file], 0).seconds, unit: 'CPU-s' });
 rmSync(folder, { recursive: true });

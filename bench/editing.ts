@@ -1,6 +1,5 @@
 // The time from a keystroke to its diagnostics, over stdio, in a server that is warmed up. Where a check takes long, the first
 // diagnostics update only syntax, names and types, so both times are reported.
-import { join } from 'node:path';
 import { LspClient } from '../test/support/lsp-client.ts';
 import { handler, positionOf, type Replaced, typing, values } from './edits.ts';
 import { loaded, specificationOf } from './generated.ts';
@@ -10,8 +9,6 @@ const edits = 120;
 const warmUp = 30;
 const maxMs = { first: 30, complete: 100 } as const;
 const uri = 'file:///bench/edit.dsys';
-/** A built copy of release 0.6, whose server then gets the same edits. */
-const released = process.env.DSYS_BENCH_RELEASE_06;
 
 interface Times {
   readonly first: number[];
@@ -25,24 +22,20 @@ for (const { name, lines, system, edit } of [
   { name: '1000 lines, values of the system that has every kind of check', lines: 1000, system: loaded, edit: values },
   { name: '1000 lines, handlers that this system runs', lines: 1000, system: loaded, edit: handler },
 ]) {
-  const text = specificationOf(lines, system, released);
-  const now = await timeEdits(text, edit(text));
-  const before = released ? await timeEdits(text, edit(text), join(released, 'dist/server/server.cjs')) : undefined;
+  const text = specificationOf(lines, system);
+  const times = await timeEdits(text, edit(text));
   for (const what of ['first', 'complete'] as const) {
-    const measure = (times: Times): number => percentile(times[what].slice(warmUp), 0.95);
-    const reference = before && { name: 'release 0.6', value: measure(before) };
     report({
       name: `edit to ${what} diagnostics, ${name}, 95th percentile`,
-      value: measure(now),
+      value: percentile(times[what].slice(warmUp), 0.95),
       unit: 'ms',
-      reference,
       maxValue: maxMs[what],
     });
   }
 }
 
-async function timeEdits(text: string, changes: Generator<Replaced>, script?: string): Promise<Times> {
-  const client = await LspClient.start(undefined, undefined, false, script);
+async function timeEdits(text: string, changes: Generator<Replaced>): Promise<Times> {
+  const client = await LspClient.start();
   const mistake = (await client.open(uri, text)).find(({ code, severity }) => severity === 1 && `${code}`.startsWith('DS1'));
   if (mistake) throw new Error(`this error would skip the checks: ${mistake.message}`);
   const times: Times = { first: [], complete: [] };

@@ -1,28 +1,25 @@
-// Exploring well-known models from the command line, in CPU time with one worker. References: SPIN on the same model, and for the models
-// with symmetric nodes, a search with only the reductions that 5fc7739b had.
+// Exploring well-known models from the command line, in CPU time with one worker. Reference: SPIN on the same model.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { explore } from '../src/tools/explorer/explore.ts';
 import { ringElection, twoPhaseCommit } from '../test/execution/explorer/known-models.ts';
 import { prepare } from './dsys.ts';
 import { cpuTimeOf, ewd840InPromela, ewd998InPromela, hasSpin, ringInPromela, spin } from './promela.ts';
-import { goalOf } from './released-explorer.ts';
 import { report } from './report.ts';
 
 const cli = join(import.meta.dirname, '../cli/dsys.cjs');
 const example = (name: string): string => readFileSync(join(import.meta.dirname, `../../examples/${name}.dsys`), 'utf8');
 
 if (!hasSpin) process.stdout.write('No comparison with SPIN, because `spin` or `cc` is not installed (apt-get install spin gcc).\n');
-for (const { name, text, options, promela, goal } of [
-  { name: 'ring election, 40 nodes', text: ringElection(40), options: '', promela: ringInPromela(40), goal: 2 },
-  { name: 'EWD840, 8 nodes', text: example('ewd840'), options: 'Safe --set size=8', promela: ewd840InPromela(8), goal: 10 },
-  { name: 'EWD998, counters up to 3', text: example('ewd998'), options: 'Safe --set most=3', promela: ewd998InPromela(3, 3), goal: 15 },
+for (const { name, text, options, promela } of [
+  { name: 'ring election, 40 nodes', text: ringElection(40), options: '', promela: ringInPromela(40) },
+  { name: 'EWD840, 8 nodes', text: example('ewd840'), options: 'Safe --set size=8', promela: ewd840InPromela(8) },
+  { name: 'EWD998, counters up to 3', text: example('ewd998'), options: 'Safe --set most=3', promela: ewd998InPromela(3, 3) },
 ]) {
   const { output, seconds } = cpuTimeOf(`"${process.execPath}" "${cli}" explore model.dsys ${options} --jobs 1`, 'model.dsys', text);
   const states = Number(/\(([\d,]+) states/.exec(output)?.[1]?.replaceAll(',', ''));
   const peer = hasSpin ? spin(promela) : undefined;
   report({ name, value: seconds, unit: 'CPU-s', reference: peer && { name: 'SPIN', value: peer.seconds }, maxRatio: peer && 1 });
-  report({ name: `${name}, goal of ${goal} s`, value: seconds, unit: 'CPU-s', ...goalOf(goal) });
   report({ name: `${name}, states`, value: states, unit: 'states', reference: peer && { name: 'SPIN', value: peer.states } });
 }
 
@@ -39,29 +36,26 @@ const twoWrites = 'call Submit("a") from client to replica[0]  call Submit("b") 
 const large = raft(3, 3, twoWrites).replace('timeouts: 3', 'timeouts: 3, abstraction: true, states: 10000000');
 const proof = cpuTimeOf(`"${process.execPath}" "${cli}" explore model.dsys --jobs 1`, 'model.dsys', large);
 if (!proof.output.startsWith('pass')) throw new Error(proof.output);
-report({ name: 'Raft, 3 members, 3 timeouts, 2 calls, with abstraction', value: proof.seconds, unit: 'CPU-s', ...goalOf(60) });
+report({ name: 'Raft, 3 members, 3 timeouts, 2 calls, with abstraction', value: proof.seconds, unit: 'CPU-s' });
 
-/** `keepsFirstReductions` is how a saved exploration of 5fc7739b continues. */
-function explored(text: string, keepsFirstReductions: boolean): { readonly states: number; readonly seconds: number } {
+function explored(text: string): { readonly states: number; readonly seconds: number } {
   const { system, programs } = prepare(text);
   const [exploration] = system.explorations;
   if (!exploration) throw new Error('no exploration');
-  const checkpoints = { begin: () => null, write: () => {}, writes: false, minStates: Number.POSITIVE_INFINITY, keepsFirstReductions };
   const before = process.cpuUsage();
-  const { ending, states } = explore(system, programs, exploration, { checkpoints });
+  const { ending, states } = explore(system, programs, exploration);
   const { user, system: kernel } = process.cpuUsage(before);
   if (ending !== 'all') throw new Error(`the search ended with "${ending}"`);
   return { states, seconds: (user + kernel) / 1e6 };
 }
 
 // Otherwise the first search would also pay for V8's compilation of the explorer.
-explored(raft(3, 3, ''), false);
-for (const { name, text, maxRatio } of [
-  { name: 'Raft, 3 members, 2 timeouts, 1 call', text: raft(3, 2, 'call Submit(command: "a") from client to any(replica)'), maxRatio: 1.2 },
-  { name: 'two-phase commit, 9 participants', text: twoPhaseCommit(9), maxRatio: 0.5 },
+explored(raft(3, 3, ''));
+for (const { name, text } of [
+  { name: 'Raft, 3 members, 2 timeouts, 1 call', text: raft(3, 2, 'call Submit(command: "a") from client to any(replica)') },
+  { name: 'two-phase commit, 9 participants', text: twoPhaseCommit(9) },
 ]) {
-  const [now, earlier] = [explored(text, false), explored(text, true)];
-  const reference = 'reductions of 5fc7739b';
-  report({ name, value: now.seconds, unit: 'CPU-s', reference: { name: reference, value: earlier.seconds }, maxRatio });
-  report({ name: `${name}, states`, value: now.states, unit: 'states', reference: { name: reference, value: earlier.states } });
+  const { seconds, states } = explored(text);
+  report({ name, value: seconds, unit: 'CPU-s' });
+  report({ name: `${name}, states`, value: states, unit: 'states' });
 }

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 const root = join(import.meta.dirname ?? '.', '../..');
 
 /** The library's protocols under new names, one after the other, and a system: at least so many lines of real code. */
-export function specificationOf(lines: number, system = plain, folder = root): string {
+export function specificationOf(lines: number, system = plain): string {
   const sources = ['consensus/raft', 'replication/register', 'consensus/pbft', 'broadcast/gossip', 'consensus/majority_vote'].map((name) =>
-    readFileSync(join(folder, `library/${name}.dsys`), 'utf8'),
+    readFileSync(join(root, `library/${name}.dsys`), 'utf8'),
   );
   const parts: string[] = [system];
   let count = system.split('\n').length;

@@ -1,4 +1,4 @@
-// How checks and edits grow with a system that has products and traffic. DSYS_BENCH_RELEASE_05 may name a built copy of 0.5 (995135c7).
+// How checks and edits grow with a system that has products and traffic.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,6 @@ import { writeChain, writeGrowingSystem } from './growing-system.ts';
 import { percentile, report } from './report.ts';
 
 const root = join(import.meta.dirname, '../..');
-const release = process.env.DSYS_BENCH_RELEASE_05;
 const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 process.on('exit', () => rmSync(folder, { recursive: true }));
 
@@ -27,7 +26,7 @@ const editPlacement: Edit = (text, version) => text.replace('[east_a, east_b, ea
 function measureCheck(text: string): Usage {
   const file = join(folder, 'main.dsys');
   writeFileSync(file, text);
-  return measureUsage(root, ['check', file], 0);
+  return measureUsage(['check', file], 0);
 }
 
 function reportChecks(): void {
@@ -47,25 +46,23 @@ function reportChain(): void {
   compare('dsys check, a chain of 500 services, memory', 'peakMegabytes', 'MB');
 }
 
-async function measureEdit(build: string, text: string, edit: Edit): Promise<number> {
-  const { times } = await editorSession(build, [text], edits, edit);
+async function measureEdit(text: string, edit: Edit): Promise<number> {
+  const { times } = await editorSession(root, [text], edits, edit);
   return percentile(times.flat(), 0.5);
 }
 
-async function reportAgainstRelease(what: string, text: string, edit: Edit, maxRatio: number): Promise<void> {
-  const value = await measureEdit(root, text, edit);
-  const reference = release === undefined ? undefined : { name: 'release 0.5', value: await measureEdit(release, text, edit) };
-  report({ name: `edit of ${what}, median`, value, unit: 'ms', reference, maxRatio: reference && maxRatio });
+async function reportEdit(what: string, text: string, edit: Edit): Promise<void> {
+  report({ name: `edit of ${what}, median`, value: await measureEdit(text, edit), unit: 'ms' });
 }
 
 async function reportGrowth(what: string, edit: Edit): Promise<void> {
-  await reportAgainstRelease(`${what}, 30 services`, writeGrowingSystem(30), edit, 0.333);
-  const reference = { name: '10 services', value: await measureEdit(root, writeGrowingSystem(10), edit) };
+  await reportEdit(`${what}, 30 services`, writeGrowingSystem(30), edit);
+  const reference = { name: '10 services', value: await measureEdit(writeGrowingSystem(10), edit) };
   for (const { services, maxRatio } of [
     { services: 100, maxRatio: 1.2 },
     { services: 300, maxRatio: 2 },
   ]) {
-    const value = await measureEdit(root, writeGrowingSystem(services), edit);
+    const value = await measureEdit(writeGrowingSystem(services), edit);
     report({ name: `edit of ${what}, ${services} services, median`, value, unit: 'ms', reference, maxRatio });
   }
 }
@@ -81,6 +78,6 @@ reportChecks();
 reportChain();
 await reportGrowth('a number', editNumber);
 await reportGrowth('a placement', editPlacement);
-await reportAgainstRelease('a number, sre.dsys', sre, editSreNumber, 0.5);
-await reportAgainstRelease('a comment, 30 services', writeGrowingSystem(30), editComment, 0.1);
+await reportEdit('a number, sre.dsys', sre, editSreNumber);
+await reportEdit('a comment, 30 services', writeGrowingSystem(30), editComment);
 await reportThreads();

@@ -45,7 +45,7 @@ function checkHere(text: string): number {
 function measureCommand(text: string, status: number = checkHere(text)): number {
   const file = join(folder, 'typed.dsys');
   writeFileSync(file, text);
-  return measureUsage(root, ['check', file], status).seconds;
+  return measureUsage(['check', file], status).seconds;
 }
 
 function compareSlowest(path: string): Comparison[] {

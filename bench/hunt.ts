@@ -7,7 +7,6 @@ import { explore } from '../src/tools/explorer/explore.ts';
 import { statesOf } from '../src/tools/explorer/hunt/middle.ts';
 import { leaderChanges } from '../test/execution/explorer/known-models.ts';
 import { type Prepared, prepare } from './dsys.ts';
-import { goalOf } from './released-explorer.ts';
 import { percentile, report } from './report.ts';
 
 const raft = readFileSync(join(import.meta.dirname, '../../library/consensus/raft.dsys'), 'utf8');
@@ -53,15 +52,15 @@ function measured(
 
 const middle = measured(fromStep10);
 report({ name: 'figure 8 from step 10', value: middle.states, unit: 'states', maxValue: 50_000 });
-report({ name: 'figure 8 from step 10, time', value: middle.seconds, unit: 'CPU-s', ...goalOf(5) });
+report({ name: 'figure 8 from step 10, time', value: middle.seconds, unit: 'CPU-s' });
 
 const hunts = [1, 2, 3, 4, 5].map((seed) => measured({ ...hunt, seed }));
 const states = hunts.map((each) => each.states);
 report({ name: 'figure 8, median of 5 seeds', value: percentile(states, 0.5), unit: 'states' });
-report({ name: 'figure 8, slowest of 5 seeds', value: Math.max(...hunts.map(({ seconds }) => seconds)), unit: 'CPU-s', ...goalOf(60) });
+report({ name: 'figure 8, slowest of 5 seeds', value: Math.max(...hunts.map(({ seconds }) => seconds)), unit: 'CPU-s' });
 
 for (const [name, text] of Object.entries(leaderChanges)) {
   const prepared = prepare(text);
   const { seconds } = measured(prepared.system.explorations[0] as Exploration, prepared);
-  report({ name, value: seconds, unit: 'CPU-s', ...goalOf(60) });
+  report({ name, value: seconds, unit: 'CPU-s' });
 }

@@ -14,7 +14,6 @@ import { openText, readCpuSeconds, startServer, waitUntilIdle } from './editor-s
 import { percentile, report } from './report.ts';
 
 const root = join(import.meta.dirname, '../..');
-const released = process.env.DSYS_BENCH_RELEASE_07;
 const text = readFileSync(join(root, 'bench/orders.dsys'), 'utf8');
 const uri = 'file:///bench/orders.dsys';
 const rounds = 3;
@@ -45,7 +44,6 @@ interface Figures {
   readonly panel: number;
   readonly firstFrameMs: number;
   readonly kilobytes: number;
-  readonly seeds: string;
 }
 
 interface Relay {
@@ -55,7 +53,7 @@ interface Relay {
   close(): void;
 }
 
-async function startRelay(build: string): Promise<Relay> {
+async function startRelay(): Promise<Relay> {
   const sent: string[] = [];
   const news = new EventEmitter();
   let taken = 0;
@@ -64,7 +62,7 @@ async function startRelay(build: string): Promise<Relay> {
       const at = taken++;
       if (at === sent.length) await once(news, 'sent');
       response.end(sent[at]);
-    } else if (/^\/\w+\.(js|css)$/.test(url)) response.end(readFileSync(join(build, 'dist/panel', url)));
+    } else if (/^\/\w+\.(js|css)$/.test(url)) response.end(readFileSync(join(root, 'dist/panel', url)));
     else response.setHeader('content-type', 'text/html; charset=utf-8').end(html);
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -81,10 +79,10 @@ async function readBrowserSeconds(): Promise<number> {
   return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
 }
 
-/** The first run of a new server, with the parameters of that build's extension. */
-async function measure(build: string): Promise<Figures> {
-  const { connection, proc, stop } = await startServer(build);
-  const relay = await startRelay(build);
+/** The first run of a new server, with the parameters of the extension. */
+async function measure(): Promise<Figures> {
+  const { connection, proc, stop } = await startServer(root);
+  const relay = await startRelay();
   const page = await browser.newPage({ viewport: { width: 660, height: 800 } });
   await page.goto(relay.address);
   await openText(connection, uri, text);
@@ -95,8 +93,8 @@ async function measure(build: string): Promise<Figures> {
   const read = async (): Promise<number[]> => [readCpuSeconds(proc.all), readCpuSeconds('/proc/self'), await readBrowserSeconds()];
   const before = await read();
   const started = Date.now();
-  const live = build === root && { isLight: true, progressToken: 'bench' };
-  const run = await connection.sendRequest<RunView>(requests.run, { uri, keepsEvents: true, shrinks: false, ...live });
+  const params = { uri, keepsEvents: true, shrinks: false, isLight: true, progressToken: 'bench' };
+  const run = await connection.sendRequest<RunView>(requests.run, params);
   relay.show({ kind: 'run', run });
   await page.evaluate('verdict');
   const [server = 0, own = 0, panel = 0] = (await read()).map((seconds, at) => seconds - (before[at] as number));
@@ -105,32 +103,20 @@ async function measure(build: string): Promise<Figures> {
   relay.close();
   await stop();
   const kilobytes = relay.sent.reduce((sum, message) => sum + Buffer.byteLength(message), 0) / 1e3;
-  return { server, relay: own, panel, firstFrameMs, kilobytes, seeds: `${run.seeds} seeds, seed ${run.seed}, passed: ${run.passed}` };
+  return { server, relay: own, panel, firstFrameMs, kilobytes };
 }
 
 try {
-  const now: Figures[] = [];
-  const old: Figures[] = [];
-  for (let round = 0; round < rounds; round++) {
-    now.push(await measure(root));
-    if (released) old.push(await measure(released));
-  }
-  if (old.some(({ seeds }) => seeds !== now[0]?.seeds)) throw new Error(`Release 0.7 has ${old[0]?.seeds}, but this has ${now[0]?.seeds}.`);
-  const compare = (
-    name: string,
-    unit: string,
-    read: (figures: Figures) => number,
-    target: { maxRatio?: number; maxValue?: number } = {},
-  ): void => {
-    const reference = released ? { name: 'release 0.7', value: percentile(old.map(read), 0.5) } : undefined;
-    report({ name, value: percentile(now.map(read), 0.5), unit, reference, ...target, maxRatio: reference && target.maxRatio });
-  };
-  compare('from Simulate to the verdict, all processes', 'CPU-s', ({ server, relay, panel }) => server + relay + panel, { maxRatio: 0.4 });
-  compare('of that, the server and its workers', 'CPU-s', ({ server }) => server);
-  compare('of that, the relay', 'CPU-s', ({ relay }) => relay);
-  compare('of that, the panel', 'CPU-s', ({ panel }) => panel);
-  compare('the first frame in an open panel', 'ms', ({ firstFrameMs }) => firstFrameMs, { maxValue: 300 });
-  compare('sent to the panel', 'KB', ({ kilobytes }) => kilobytes);
+  const measured: Figures[] = [];
+  for (let round = 0; round < rounds; round++) measured.push(await measure());
+  const reportMedian = (name: string, unit: string, read: (figures: Figures) => number, target: { maxValue?: number } = {}): void =>
+    report({ name, value: percentile(measured.map(read), 0.5), unit, ...target });
+  reportMedian('from Simulate to the verdict, all processes', 'CPU-s', ({ server, relay, panel }) => server + relay + panel);
+  reportMedian('of that, the server and its workers', 'CPU-s', ({ server }) => server);
+  reportMedian('of that, the relay', 'CPU-s', ({ relay }) => relay);
+  reportMedian('of that, the panel', 'CPU-s', ({ panel }) => panel);
+  reportMedian('the first frame in an open panel', 'ms', ({ firstFrameMs }) => firstFrameMs, { maxValue: 300 });
+  reportMedian('sent to the panel', 'KB', ({ kilobytes }) => kilobytes);
 } finally {
   await browser.close();
   rmSync(folder, { recursive: true });

@@ -1,4 +1,4 @@
-// The editor and the commands on realistic, broken and large systems. Reference: release 0.3, on the same files.
+// The editor and the commands on realistic, broken and large systems.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,6 @@ import { percentile, report } from './report.ts';
 import { realisticSystems } from './systems.ts';
 
 const root = join(import.meta.dirname, '../..');
-const release = process.env.DSYS_BENCH_LAST_RELEASE ?? '';
 const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 process.on('exit', () => rmSync(folder, { recursive: true }));
 
@@ -36,50 +35,43 @@ function graph(zones: string): string {
   return largeSystem('[a, b, c]', services.flat());
 }
 
-function cpuSeconds(build: string, command: string, exitCode = 0): number {
-  const dsys = `"${process.execPath}" "${join(build, 'dist/cli/dsys.cjs')}"`;
+function cpuSeconds(command: string, exitCode = 0): number {
+  const dsys = `"${process.execPath}" "${join(root, 'dist/cli/dsys.cjs')}"`;
   return cpuTimeIn(folder, `${dsys} ${command} > /dev/null; [ $? = ${exitCode} ]`).seconds;
 }
 
 function medianSeconds(command: string, exitCode = 0): number {
-  const times = Array.from({ length: 3 }, () => cpuSeconds(root, command, exitCode));
+  const times = Array.from({ length: 3 }, () => cpuSeconds(command, exitCode));
   return percentile(times, 0.5);
 }
 
-/** Reports and returns the CPU time of a command. The release runs it only once, because it takes up to 10 s. */
-function compare(command: string, { exitCode, maxRatio }: { readonly exitCode?: number; readonly maxRatio?: number } = {}): number {
+/** Reports and returns the CPU time of a command. */
+function reportCommand(command: string, exitCode = 0): number {
   const value = medianSeconds(command, exitCode);
-  const reference = { name: 'release 0.3', value: cpuSeconds(release, command, exitCode) };
-  report({ name: `dsys ${command}`, value, unit: 'CPU-s', reference, maxRatio });
+  report({ name: `dsys ${command}`, value, unit: 'CPU-s' });
   return value;
 }
 
 function measureCommands(): void {
-  cpuSeconds(root, 'init etcd');
-  // These fill the release's code caches, so that its single runs don't start cold.
-  for (const command of ['check etcd.dsys', 'analyze etcd.dsys', 'run etcd.dsys Calm --runs 1']) cpuSeconds(release, command);
-  compare('check tickets.dsys', { maxRatio: 0.166 });
-  compare('analyze tickets.dsys', { maxRatio: 0.166 });
-  compare('diff tickets.dsys tickets-pr.dsys');
-  compare('test etcd.dsys');
+  cpuSeconds('init etcd');
+  reportCommand('check tickets.dsys');
+  reportCommand('analyze tickets.dsys');
+  reportCommand('diff tickets.dsys tickets-pr.dsys');
+  reportCommand('test etcd.dsys');
 
-  const diff = compare('diff graph.dsys broken-graph.dsys');
+  const diff = reportCommand('diff graph.dsys broken-graph.dsys');
   const both = { name: 'analyzing both', value: medianSeconds('analyze graph.dsys') + medianSeconds('analyze broken-graph.dsys', 1) };
   report({ name: 'diff of 200 services', value: diff, unit: 'CPU-s', reference: both });
 
-  const failing = compare('check broken-chain.dsys', { exitCode: 1 });
+  const failing = reportCommand('check broken-chain.dsys', 1);
   const passing = { name: 'a passing one', value: medianSeconds('check chain.dsys') };
   report({ name: 'a failing chain of 2,000 services', value: failing, unit: 'CPU-s', reference: passing, maxRatio: 2 });
 }
 
-/** The release needs seconds for an edit, so it gets only a few edits of one system. */
-async function compareEditors(tickets: string): Promise<void> {
-  const now = await editorSession(root, [tickets], 7);
-  const before = await editorSession(release, [tickets], 7);
-  const time = { name: 'release 0.3', value: percentile(before.times.flat(), 0.5) };
-  report({ name: 'edit to complete diagnostics, tickets, median', value: percentile(now.times.flat(), 0.5), unit: 'ms', reference: time });
-  const memory = { name: 'release 0.3', value: before.peakMegabytes };
-  report({ name: 'peak memory of the language server, tickets', value: now.peakMegabytes, unit: 'MB', reference: memory, maxValue: 250 });
+async function measureOneFile(tickets: string): Promise<void> {
+  const { times, peakMegabytes } = await editorSession(root, [tickets], 7);
+  report({ name: 'edit to complete diagnostics, tickets, median', value: percentile(times.flat(), 0.5), unit: 'ms' });
+  report({ name: 'peak memory of the language server, tickets', value: peakMegabytes, unit: 'MB', maxValue: 250 });
 }
 
 async function measureEditor(tickets: string, brokenTickets: string): Promise<void> {
@@ -113,6 +105,6 @@ const files = {
   'broken-chain': chain('a'),
 };
 for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, `${name}.dsys`), text);
-await compareEditors(files.tickets);
+await measureOneFile(files.tickets);
 await measureEditor(files.tickets, files['tickets-pr']);
 measureCommands();

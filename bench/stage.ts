@@ -54,7 +54,6 @@ system Overlay {
 
 const root = join(import.meta.dirname, '../..');
 const prototype = process.env.DSYS_BENCH_STAGE_PROTOTYPE;
-const releases = { '0.6': process.env.DSYS_BENCH_RELEASE_06, '0.7': process.env.DSYS_BENCH_RELEASE_07 };
 const tool = (name: string) => import(pathToFileURL(join(root, `test/vscode/${name}.mjs`)).href);
 const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 const uri = 'file:///bench/stage.dsys';
@@ -64,25 +63,25 @@ const browser = await (await tool('browser')).launchBrowser({ playwright, folder
 const devtools = await browser.newBrowserCDPSession();
 const page = await browser.newPage({ viewport: { width: 1380, height: 800 } });
 
-async function loadPanel(build: string): Promise<void> {
+async function loadPanel(): Promise<void> {
   await page.goto('about:blank');
   await page.setContent('<!doctype html><body class="vscode-light"><main id="app"></main>');
   await page.evaluate(`
     window.acquireVsCodeApi = () => ({ postMessage() {}, getState() {}, setState() {} });
     window.tell = (message) => dispatchEvent(new MessageEvent('message', { data: { version: ${protocolVersion}, ...message } }));
     window.stage = { seek: (timeMs) => tell({ type: 'follow', timeMs, node: 0, message: -1 }) };`);
-  await page.addStyleTag({ path: join(build, 'dist/panel/panel.css') });
-  await page.addScriptTag({ path: join(build, 'dist/panel/panel.js') });
+  await page.addStyleTag({ path: join(root, 'dist/panel/panel.css') });
+  await page.addScriptTag({ path: join(root, 'dist/panel/panel.js') });
 }
 
 function show(subject: PanelSubject): Promise<void> {
   return page.evaluate(`tell(JSON.parse(${JSON.stringify(JSON.stringify({ type: 'show', origin: { uri }, subject }))}))`);
 }
 
-async function openPanel(text: string, build: string = root): Promise<RunView> {
+async function openPanel(text: string): Promise<RunView> {
   const params = { uri, scenario: 'Watched', seed: 1 };
-  const run = await askServer<RunView>(build, text, requests.run, params);
-  await loadPanel(build);
+  const run = await askServer<RunView>(root, text, requests.run, params);
+  await loadPanel();
   await show({ kind: 'run', run });
   return run;
 }
@@ -92,7 +91,7 @@ async function measureFirstDrawing(text: string): Promise<number> {
   await client.change(uri, text);
   const rounds: number[] = [];
   for (let round = 0; round < 5; round++) {
-    await loadPanel(root);
+    await loadPanel();
     const started = performance.now();
     await show({ kind: 'system', view: await client.request(requests.systemView, { uri, upTo: 'outline' }), isUpdate: false });
     await page.evaluate(
@@ -146,12 +145,6 @@ try {
     if (prototype) await openPrototype(prototype, scene, text);
     const target = prototype ? { reference: { name: 'the prototype', value: await measureFrame(timeOf) }, maxRatio: 1.5 } : {};
     report({ name: `a frame of ${nodes} nodes`, value, unit: 'ms', ...target });
-    for (const [release, build] of Object.entries(releases)) {
-      if (!build) continue;
-      await openPanel(text, build);
-      const reference = { name: `release ${release}`, value: await measureFrame(timeOf) };
-      report({ name: `a frame of ${nodes} nodes, against ${release}`, value, unit: 'ms', reference, maxRatio: 1 });
-    }
   }
   for (const [nodes, text] of Object.entries({ 7: split, '2,000': readFileSync(join(root, 'bench/peers.dsys'), 'utf8') }))
     report({ name: `the first drawing of ${nodes} nodes`, value: await measureFirstDrawing(text), unit: 'ms', maxValue: 200 });

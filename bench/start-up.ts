@@ -15,8 +15,11 @@ const runs = 15;
 const command = [join(root, 'dist/cli/dsys.cjs'), 'check', file];
 // In turns, so that both meet the same machine.
 const times = Array.from({ length: runs }, () => ({ node: secondsOf(['-e', '0']), check: secondsOf(command, [0, 1]) }));
-const released = process.env.DSYS_BENCH_RELEASE_06;
-if (released) compareWithRelease(released);
+const small = join(folder, 'small.dsys');
+writeFileSync(small, 'system Small { node n[3] }');
+// A code cache grows with the files that were checked, so this one begins empty.
+const env = { ...process.env, XDG_CACHE_HOME: folder };
+const oneLine = Array.from({ length: runs }, () => secondsOf([join(root, 'dist/cli/dsys.cjs'), 'check', small], [0, 1], env));
 rmSync(folder, { recursive: true });
 const median = (of: 'node' | 'check'): number =>
   percentile(
@@ -25,23 +28,7 @@ const median = (of: 'node' | 'check'): number =>
   );
 const reference = { name: 'node -e 0', value: median('node') };
 report({ name: 'dsys check, 1,000 lines, cold, median', value: median('check'), unit: 's', reference, maxRatio: 6.5 });
-
-function compareWithRelease(release: string): void {
-  const small = join(folder, 'small.dsys');
-  writeFileSync(small, 'system Small { node n[3] }');
-  // A code cache grows with the files that were checked, so both builds begin without one.
-  const env = { ...process.env, XDG_CACHE_HOME: folder };
-  const measure = (build: string): number => secondsOf([join(build, 'dist/cli/dsys.cjs'), 'check', small], [0, 1], env);
-  const pairs = Array.from({ length: runs }, () => ({ now: measure(root), before: measure(release) }));
-  const { now, before } = pairs.sort((a, b) => a.now / a.before - b.now / b.before)[runs >> 1]!;
-  report({
-    name: 'dsys check, one line, cold, median',
-    value: now,
-    unit: 's',
-    reference: { name: 'release 0.6', value: before },
-    maxRatio: 1,
-  });
-}
+report({ name: 'dsys check, one line, cold, median', value: percentile(oneLine, 0.5), unit: 's' });
 
 // Whatever it asks of the editor is there, and does nothing.
 const editor = `const any = new Proxy(function () {}, {

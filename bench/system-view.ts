@@ -9,5 +9,5 @@ const root = join(import.meta.dirname, '../..');
 const file = join(root, 'bench/peers.dsys');
 const times: number[] = [];
 for (let round = 0; round < 3; round++) times.push(await measureView(root, readFileSync(file, 'utf8')));
-const reference = { name: 'dsys analyze', value: measureUsage(root, ['analyze', file], 1).seconds };
+const reference = { name: 'dsys analyze', value: measureUsage(['analyze', file], 1).seconds };
 report({ name: 'the complete view of 2,000 peers', value: percentile(times, 0.5), unit: 'CPU-s', reference, maxRatio: 1.5 });

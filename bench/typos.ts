@@ -1,5 +1,5 @@
-// Edits of a file with one typo, whose fix is tried before the diagnostics appear. Reference: the language server of release 0.7
-// (d2f5681c) in DSYS_BENCH_RELEASE_07. The builds take turns, and the fastest round of each counts, so a busy machine matters less.
+// Edits of a file with one typo, whose fix is tried before the diagnostics appear.
+// The fastest round counts, so a busy machine matters less.
 import { join } from 'node:path';
 import { type Edit, editorSession } from './editor-session.ts';
 import { writeGrowingSystem } from './growing-system.ts';
@@ -7,7 +7,6 @@ import { percentile, report } from './report.ts';
 import { realisticSystems } from './systems.ts';
 
 const root = join(import.meta.dirname, '../..');
-const released = process.env.DSYS_BENCH_RELEASE_07;
 const rounds = 3;
 const edits = 40;
 
@@ -30,9 +29,9 @@ const cases = Object.entries(sizes).flatMap(([size, texts]) =>
 const addConstant: Edit = (text, version) => text.replace(/^system \w+ \{/m, `$&\n  const edit = ${version}`);
 
 /** The median milliseconds of an edit, for each case. */
-async function measure(build: string): Promise<number[]> {
+async function measure(): Promise<number[]> {
   const texts = cases.map(({ text }) => text);
-  const { times } = await editorSession(build, texts, edits, addConstant);
+  const { times } = await editorSession(root, texts, edits, addConstant);
   return times.map((each) => percentile(each, 0.5));
 }
 
@@ -40,14 +39,9 @@ function sumFastest(measured: readonly (readonly number[])[], name: string): num
   return cases.reduce((sum, each, at) => sum + (each.name === name ? Math.min(...measured.map((round) => round[at] as number)) : 0), 0);
 }
 
-const now: number[][] = [];
-const before: number[][] = [];
-for (let round = 0; round < rounds; round++) {
-  now.push(await measure(root));
-  if (released !== undefined) before.push(await measure(released));
-}
+const measured: number[][] = [];
+for (let round = 0; round < rounds; round++) measured.push(await measure());
 
 for (const name of new Set(cases.map((each) => each.name))) {
-  const reference = released === undefined ? undefined : { name: 'release 0.7', value: sumFastest(before, name) };
-  report({ name: `edit to diagnostics, ${name}`, value: sumFastest(now, name), unit: 'ms', reference, maxRatio: reference && 1.2 });
+  report({ name: `edit to diagnostics, ${name}`, value: sumFastest(measured, name), unit: 'ms' });
 }

@@ -11,7 +11,7 @@ const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 function measure(change: string | null, status: number): number {
   const file = join(folder, 'chain.dsys');
   writeFileSync(file, importedChain(change));
-  return measureUsage(join(import.meta.dirname, '../..'), ['check', file], status).seconds;
+  return measureUsage(['check', file], status).seconds;
 }
 
 const reference = { name: 'without the change', value: measure(null, 0) };

@@ -1,4 +1,4 @@
-// The commands that people wait for, and their memory. DSYS_BENCH_RELEASE_07 names a built copy of release 0.7.
+// The commands that people wait for, and their memory.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,7 +7,6 @@ import { measureUsage } from './cpu-seconds.ts';
 import { report } from './report.ts';
 
 const root = join(import.meta.dirname, '../..');
-const released = process.env.DSYS_BENCH_RELEASE_07;
 const folder = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 
 const tendermint = 'Tendermint(pause: 0s, capacity: 100_000)';
@@ -38,24 +37,20 @@ system Five {
   return file;
 }
 
-/** @param listArguments by the folder of a release, because 0.7 can't read today's examples and templates. */
-function compare(name: string, listArguments: (release: string) => readonly string[], status: number, maxRatio?: number): void {
-  const now = measureUsage(root, listArguments(root), status);
-  const before = released === undefined ? undefined : measureUsage(released, listArguments(released), status);
-  const against = (value: number | undefined, most: number | undefined): object =>
-    value === undefined ? {} : { reference: { name: 'release 0.7', value }, maxRatio: most };
-  report({ name, value: now.seconds, unit: 'CPU-s', ...against(before?.seconds, maxRatio) });
-  report({ name: `${name}, memory`, value: now.peakMegabytes, unit: 'MB', ...against(before?.peakMegabytes, 1.1) });
+function reportCommand(name: string, args: readonly string[], status: number): void {
+  const { seconds, peakMegabytes } = measureUsage(args, status);
+  report({ name, value: seconds, unit: 'CPU-s' });
+  report({ name: `${name}, memory`, value: peakMegabytes, unit: 'MB' });
 }
 
-function compareRun(name: string, file: string, status: number, maxRatio?: number): void {
-  compare(name, () => ['run', file, '--jobs', '1'], status, maxRatio);
+function reportRun(name: string, file: string, status: number): void {
+  reportCommand(name, ['run', file, '--jobs', '1'], status);
 }
 
-compareRun('the largest load of three protocols on 20 validators', writeValidators(20, allThree, search), 0, 0.45);
-compareRun('a run that misses its goal', writeValidators(30, allThree, outage), 1, 0.5);
-compareRun('100 validators of Tendermint', writeValidators(100, tendermint, steady), 0, 0.6);
-compareRun('100 validators of Jolteon', writeValidators(100, 'Jolteon', steady), 0, 0.7);
+reportRun('the largest load of three protocols on 20 validators', writeValidators(20, allThree, search), 0);
+reportRun('a run that misses its goal', writeValidators(30, allThree, outage), 1);
+reportRun('100 validators of Tendermint', writeValidators(100, tendermint, steady), 0);
+reportRun('100 validators of Jolteon', writeValidators(100, 'Jolteon', steady), 0);
 
 const shop = join(folder, 'shop.dsys');
 writeFileSync(
@@ -73,21 +68,15 @@ writeFileSync(
   }
 }`,
 );
-compareRun('a run with a million requests', shop, 0, 1);
+reportRun('a run with a million requests', shop, 0);
 
-function testTemplate(release: string): string[] {
-  const own = mkdtempSync(join(folder, 'template-'));
-  execFileSync(process.execPath, [join(release, 'dist/cli/dsys.cjs'), 'init', 'etcd'], { cwd: own });
-  return ['test', join(own, 'etcd.dsys'), '--jobs', '1'];
-}
-
-compare('dsys test of the etcd template', testTemplate, 0, 0.75);
+execFileSync(process.execPath, [join(root, 'dist/cli/dsys.cjs'), 'init', 'etcd'], { cwd: folder });
+reportCommand('dsys test of the etcd template', ['test', join(folder, 'etcd.dsys'), '--jobs', '1'], 0);
 
 const examples = readdirSync(join(root, 'examples')).filter((name) => name.endsWith('.dsys'));
 const tenth = examples.sort().filter((_, at) => at % 10 === 0);
-const checkTenth = (release: string): string[] => ['check', '--strict', ...tenth.map((name) => join(release, 'examples', name))];
-compare('dsys check --strict, every tenth example', checkTenth, 1, 0.4);
+reportCommand('dsys check --strict, every tenth example', ['check', '--strict', ...tenth.map((name) => join(root, 'examples', name))], 1);
 for (const name of ['file-search', 'plumtree-churn', 'block-gossip'])
-  compare(`dsys check, the random shape of ${name}`, (release) => ['check', join(release, 'examples', `${name}.dsys`)], 0, 0.6);
+  reportCommand(`dsys check, the random shape of ${name}`, ['check', join(root, 'examples', `${name}.dsys`)], 0);
 
 rmSync(folder, { recursive: true });

@@ -10,10 +10,6 @@ import { build } from 'esbuild';
 
 /** A measurement without a target of its own may be this many times worse than at the earlier commit. */
 const maxSlowdown = 1.2;
-/** The commit whose explorer `bench/released-explorer.ts` measures. */
-const release = '5fc7739b';
-/** The commit that `bench/cold-check.ts` and `bench/real-files.ts` compare with. */
-const lastRelease = 'b52c062c';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const { values: options, positionals } = parseArgs({
@@ -34,10 +30,6 @@ const names = positionals.length > 0 ? positionals : allNames;
 const scratch = mkdtempSync(join(tmpdir(), 'dsys-bench-'));
 process.on('exit', () => rmSync(scratch, { recursive: true }));
 const earlier = options.against ? checkOut(options.against) : null;
-const needsRelease = names.some((name) => readFileSync(join(root, `bench/${name}.ts`), 'utf8').includes("'./released-explorer.ts'"));
-if (needsRelease) process.env.DSYS_BENCH_RELEASE = (earlier?.label === release ? earlier : checkOut(release)).folder;
-if (names.includes('audit') || names.includes('cold-check') || names.includes('real-files'))
-  process.env.DSYS_BENCH_LAST_RELEASE ??= (earlier?.label === lastRelease ? earlier : checkOut(lastRelease)).folder;
 await bundle(root);
 if (earlier) await bundle(earlier.folder);
 
@@ -108,15 +100,13 @@ function run(name, { folder, label }) {
   writeFileSync(table, '');
   // V8's code cache holds what the first command needed, so another benchmark's cache would change the result.
   rmSync(join(envPaths('dsys', { suffix: '' }).cache, 'v8'), { recursive: true, force: true });
-  // Releases up to 0.3 keep it here.
-  rmSync(join(folder, 'dist/cache'), { recursive: true, force: true });
   // Extra certificates would add the time to read them to every start of Node.
   const env = { ...process.env, DSYS_BENCH_TABLE: table, NODE_EXTRA_CA_CERTS: undefined };
   if (spawnSync(process.execPath, [script], { stdio: 'inherit', env }).status !== 0) process.exitCode = 1;
   const lines = readFileSync(table, 'utf8').split('\n').filter(Boolean);
   return lines.map(cellsOf).map(([what, measured, , ratio, target]) => {
     const [number, ...unit] = measured.split(' ');
-    return { what, measured, ratio, target, value: Number(number.replaceAll(',', '')), unit: unit.join(' ') };
+    return { what, measured, ratio, target, ownTarget: target, value: Number(number.replaceAll(',', '')), unit: unit.join(' ') };
   });
 }
 
@@ -150,7 +140,7 @@ function writeReadme(measuredRows) {
     .replace(/^\| `.*/gm, (line) => {
       const [name, what] = cellsOf(line);
       const row = measuredRows.find((each) => `\`${each.name}\`` === name && each.what === what);
-      return row ? `| ${[name, what, row.measured, row.ratio, row.target, row.change].join(' | ')} |` : line;
+      return row ? `| ${[name, what, row.measured, row.ratio, row.ownTarget].join(' | ')} |` : line;
     });
   writeFileSync(page, text);
 }
