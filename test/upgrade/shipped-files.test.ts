@@ -44,7 +44,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-test.for(files)('$path has the same verdicts, or a listed difference', ({ path, verdicts }) => {
+test.each(files.map(({ path, verdicts }) => [path, verdicts] as const))('%s has the same or listed verdicts', (path, verdicts) => {
   const today = [...listVerdicts(report, path), ...listFailedRuns(path)];
   const intended = differences.filter((difference) => difference.path === path);
   expect({ gone: subtract(verdicts, today), added: subtract(today, verdicts) }).toEqual({
