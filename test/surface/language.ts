@@ -5,7 +5,7 @@ import * as attributes from '../../src/language/model/builtins/attributes.ts';
 import { behaviors } from '../../src/language/model/builtins/behaviors.ts';
 import { criteria } from '../../src/language/model/builtins/criteria.ts';
 import { type ArgumentWord, faultActionWords, isReferenceWord } from '../../src/language/model/builtins/fault-actions.ts';
-import { actionsByVerb, faultWords } from '../../src/language/model/builtins/faults.ts';
+import { faultWords } from '../../src/language/model/builtins/faults.ts';
 import { functions } from '../../src/language/model/builtins/functions.ts';
 import { generators } from '../../src/language/model/builtins/generators.ts';
 import { linkShapeWords } from '../../src/language/model/builtins/link-shapes.ts';
@@ -44,8 +44,8 @@ export function recordLanguage(recorder: Recorder): void {
   for (const [kind, words] of Object.entries(signatures))
     for (const [name, { signature }] of Object.entries(words)) recordSignature(language, `${kind} ${name}`, signature);
 
-  for (const [verb, action] of actionsByVerb)
-    recordArguments(language.add(`fault action ${verb}`), 'argument', faultActionWords[action].arguments);
+  for (const [verb, action] of Object.entries(faultActionWords))
+    recordArguments(language.add(`fault action ${verb}`), 'argument', action.arguments);
   for (const [name, { nodes, options }] of Object.entries(linkShapeWords)) {
     const shape = language.add(`link shape ${name}`);
     for (const [index, place] of nodes.entries()) shape.add(`argument ${place}`, { position: index + 1, required: true });

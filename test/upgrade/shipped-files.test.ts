@@ -7,6 +7,7 @@ import { brotliDecompressSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { Report } from '../../src/output/report/json-report.ts';
+import { upgradeText } from '../../src/stored/text/upgrade-text.ts';
 import { folderWith, Package } from '../apps/cli/dsys.ts';
 import { library } from '../support/library.ts';
 import { isSoak } from '../support/tries.ts';
@@ -15,10 +16,14 @@ import { differences } from './differences.ts';
 import { findFailingScenarios } from './failing-scenarios.ts';
 import { listVerdicts } from './verdicts.ts';
 
-/** The step that users of the release are told to take. */
-function upgrade(text: string): string {
-  return text;
+/** The step that users of the release are told to take. Both the argument and the result have each text by its path. */
+function upgrade(texts: Readonly<Record<string, string>>): Record<string, string> {
+  const results = upgradeText(Object.keys(texts).map(uriOf), { readText: (uri) => texts[pathOf(uri)], library });
+  return Object.fromEntries(Object.entries(texts).map(([path, text]) => [path, results.get(uriOf(path))?.text ?? text]));
 }
+
+const uriOf = (path: string): string => `file:///${path}`;
+const pathOf = (uri: string): string => uri.slice(uriOf('').length);
 
 interface Archive {
   readonly files: readonly { readonly path: string; readonly text: string; readonly verdicts: readonly string[] }[];
@@ -26,9 +31,9 @@ interface Archive {
 
 const archive = readFileSync(new URL('../released/shipped-files.json.br', import.meta.url));
 const { files }: Archive = JSON.parse(brotliDecompressSync(archive).toString());
-const upgraded = Object.fromEntries(files.map(({ path, text }) => [path, upgrade(text)]));
+const upgraded = upgrade(Object.fromEntries(files.map(({ path, text }) => [path, text])));
 const readUpgraded = (path: string): string | undefined => upgraded[path];
-const workspace = new Workspace({ readText: (uri) => readUpgraded(uri.slice('file:///'.length)), library });
+const workspace = new Workspace({ readText: (uri) => readUpgraded(pathOf(uri)), library });
 
 let dsys: Package;
 let folder: string;
@@ -72,7 +77,7 @@ function listFailedRuns(path: string): string[] {
   const skipped = isSoak ? [] : findCoveredScenarios(path, readUpgraded, readToday);
   // A release searches message orders only in its examples, so for other files the answer isn't known.
   const searches = path.startsWith('examples/');
-  const { systems } = workspace.check(`file:///${path}`);
+  const { systems } = workspace.check(uriOf(path));
   return systems.flatMap((code) => findFailingScenarios(code, { skipped, searches })).map((name) => `${name} fails`);
 }
 
