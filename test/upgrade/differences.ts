@@ -6,4 +6,10 @@ export interface Difference {
   readonly reason: string;
 }
 
-export const differences: readonly Difference[] = [];
+export const differences: readonly Difference[] = [
+  {
+    path: 'test/library-tests/service/retry.dsys',
+    gone: ['Recovering: not-checked', 'Storming: not-checked'],
+    reason: 'The upgraded `pause` budget allows no slow nodes, which no requirement of `Retry` covers.',
+  },
+];
