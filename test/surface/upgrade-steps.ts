@@ -12,4 +12,17 @@ export const upgradeSteps: readonly UpgradeStep[] = [
     ],
     phrase: 'dsys fmt --upgrade',
   },
+  {
+    items: ['language > fault budget slow > attribute pause', 'language > fault budget slow > attribute skew'],
+    phrase: 'a `pause` or `skew` budget',
+  },
+  { items: ['language > keyword formerly', 'finding DS1233', 'finding DS1234'], phrase: 'Positional ones follow the declared order' },
+  { items: ['command dsys fmt > alias format'], phrase: 'write `dsys fmt`' },
+  {
+    items: ['NetworkGoal', 'FormerOrder', 'FormerParameter'].flatMap((name) => [
+      `API > export of dsys/langium ${name}`,
+      `API > export of dsys/langium is${name}`,
+    ]),
+    phrase: 'use `Goal` and `isGoal`',
+  },
 ];
