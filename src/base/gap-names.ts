@@ -1,5 +1,6 @@
-/** The kinds of "Not checked" items, which docs/reference/gaps.md explains. Users write them in `accept unchecked` lines, so none may change. */
-export const gapNames = [
+/* The names of "Not checked" items, which docs/reference/gaps.md explains. Users accept items by these names, so none may change. */
+
+export const checkGapNames = [
   'errors',
   'no-system',
   'no-protocol',
@@ -76,15 +77,133 @@ export const gapNames = [
   'flow-control',
 ] as const;
 
-export type GapName = (typeof gapNames)[number];
+/** Those of scenarios and explorations. */
+export const runGapNames = [
+  'no-seeds',
+  'unfinished-runs',
+  'stale-results',
+  'stopped',
+  'no-property',
+  'open-expectation',
+  'open-property',
+  'vacuous-property',
+  'early-violation',
+  'idle-action',
+  'idle-runs',
+  'torn-writes',
+  'lost-store',
+  'left-out-value',
+  'higher-rates',
+  'unfinished-search',
+  'hunt',
+  'endless-runs',
+  'later-errors',
+  'other-starts',
+  'early-duplicates',
+  'constrained-runs',
+  'exhausted-timeouts',
+  'unreached-time',
+  'skipped-property',
+  'ignored-deadline',
+  'late-deadline',
+  'condition-error',
+  'relapse-after-gst',
+  'restarted-timer',
+  'unanswered-calls',
+  'idle-handlers',
+  'abstract-coverage',
+  'early-arrival',
+  'early-replay',
+  'slow-links',
+  'untried-faults',
+  'untried-cuts',
+  'many-sided-partitions',
+  'visible-crashes',
+  'lost-messages',
+  'relay-omissions',
+  'altering-relays',
+  'byzantine-crashes',
+  'byzantine-clients',
+  'recovering-attacker',
+  'other-attacks',
+  'untried-messages',
+  'untried-values',
+  'product-behavior',
+] as const;
+
+export const auditGapNames = [
+  'unread-input',
+  'no-deployment',
+  'patch',
+  'service-graph',
+  'no-members',
+  'doubtful-cluster',
+  'undecided',
+  'unknown-places',
+  'signing-keys',
+  'too-many-workloads',
+  'unknown-workloads',
+  'no-replicas',
+  'unread-kind',
+  'operator-part',
+  'missing-voters',
+  'unknown-budget',
+  'unlisted-pods',
+  'unlabelled-nodes',
+  'placed-by-operator',
+  'unknown-product',
+  'unknown-quorum',
+  'single-pod',
+  'unreplicated-budget',
+  'budget-without-pods',
+  'container-data',
+  'unset-variables',
+  'unset-texts',
+  'missing-files',
+  'datacenter-failover',
+  'no-keyspace',
+  'default-rack',
+  'missing-topics',
+  'unlisted-controllers',
+  'unlisted-racks',
+  'reassignment',
+  'no-known-resources',
+  'only-variables',
+  'unread-module',
+  'unknown-zones',
+  'replaced-instance',
+  'uncompared-model',
+  'doubtful-source',
+  'too-many-placements',
+] as const;
+
+export type AuditGapName = (typeof auditGapNames)[number];
+export type GapName = (typeof checkGapNames)[number] | (typeof runGapNames)[number] | AuditGapName;
 
 /** Identifies a "Not checked" item, however it is worded. */
 export interface GapId {
   readonly name: GapName;
   /** The names and keywords of the specification that it is about. Their order doesn't matter. */
   readonly subjects: readonly string[];
+  /** Further subjects that tell it from similar items. An `accept` line may leave them out if there are no such items. */
+  readonly qualifiers?: readonly string[];
 }
 
 export function gapId(name: GapName, subjects: readonly string[] = []): GapId {
   return { name, subjects: [...new Set(subjects)] };
+}
+
+export function qualify(id: GapId, qualifiers: readonly string[]): GapId {
+  return { ...id, qualifiers: [...(id.qualifiers ?? []), ...qualifiers] };
+}
+
+/** A "Not checked" item. */
+export interface OpenItem {
+  readonly gap: GapId;
+  /** A plain sentence without a full stop, which follows the label "not checked:". */
+  readonly text: string;
+}
+
+export function openItem(name: GapName, subjects: readonly string[], text: string): OpenItem {
+  return { gap: gapId(name, subjects), text };
 }

@@ -36,6 +36,11 @@ export function nameValue({ owner, attribute, amount }: IgnoredValue): string {
   return `\`${attribute}${amount === null ? '' : `: ${amount}`}\`${owner.name === null ? unnamed : ` of \`${owner.name}\``}`;
 }
 
+/** The subjects of a "Not checked" item about a value. */
+export function subjectsOf({ owner, attribute }: IgnoredValue): string[] {
+  return [owner.name ?? 'links', attribute];
+}
+
 /** Many values of one attribute are only counted. */
 export function nameValues(values: readonly IgnoredValue[]): string {
   const alike = [...groupBy(values, ({ attribute }) => attribute)];

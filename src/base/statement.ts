@@ -1,5 +1,5 @@
 import type { FindingCode } from './finding.ts';
-import type { GapId } from './gap-names.ts';
+import type { GapId, OpenItem } from './gap-names.ts';
 import type { Outcomes } from './outcomes.ts';
 import type { RecoveryRow } from './recovery-row.ts';
 import type { Span } from './source.ts';
@@ -12,11 +12,11 @@ import type { Span } from './source.ts';
  *
  * - in a check: `checked.notChecked(gapId('lost-disks'), 'whether …', deployment)` or `checked.assumed(…)`, where the
  *   deployment is optional (`SystemUnderCheck`). Name what is missing and, if there is one, the line that would add it.
- * - in an exploration: add the sentence to `ExplorationReport.notChecked`.
+ * - in an exploration: add an `openItem(…)` to `ExplorationReport.notChecked`.
  *
  * It then reaches every format, and `--strict` fails on what was not checked.
  */
-export type Result = Said<'holds', Claim> | Said<'breaks', Failure> | Said<'not-checked', Gap>;
+export type Result = Said<'holds', Claim> | Said<'breaks', Failure> | Said<'not-checked', Gap & Pick<OpenItem, 'gap'>>;
 
 /** What limits a result: a guarantee that a protocol gives up (`risks`), an accepted problem, or something that dsys had to assume. */
 export type Premise = Said<'risk', Risk> | Said<'accepted', Decision & Gap & Risk & Assumption> | Said<'assumed', Assumption>;
@@ -70,7 +70,7 @@ interface Failure {
 }
 
 interface Gap {
-  /** Set on what a static check left out. */
+  /** Set on everything that was not checked, also once it is accepted. */
   readonly gap?: GapId;
   /** Set for stored results, where only a new run can close it. */
   readonly isStale?: true;
@@ -114,6 +114,8 @@ export interface Topic {
   /** All of the user's names that it is about, even if the text lists only some. */
   readonly subjects: readonly string[];
   readonly figures?: readonly (number | string)[];
+  /** Set on the risk of an audited cluster, which users accept by them. */
+  readonly outcomes?: readonly string[];
 }
 
 /** What is not checked in a system whose errors prevent any analysis. It can't be accepted. */

@@ -27,7 +27,6 @@ export function applyAcceptances(
   const unmatched = acceptances.filter(
     (line) =>
       !used.has(line) &&
-      !line.wasGap &&
       !recoveries.some((row) => coversLoss(line, row)) &&
       !findings.some((finding) => mayCover(line, finding) || coversFinalState(line, finding)),
   );

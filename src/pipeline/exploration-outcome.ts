@@ -22,7 +22,7 @@ export function outcomeOf({ scenario, explored, passed, stopped, verdicts }: Sce
     passed: stopped === 'no' ? passed : null,
     claims: explored.claims,
     brief: explored.brief,
-    notChecked: explored.notChecked,
+    notChecked: explored.notChecked.map(({ text }) => text),
     assumed: explored.assumed ?? [],
     // The hover of a deployment lists these under "Every run tried".
     deployments: explored.hunt || explored.start ? [] : [...new Set(verdicts.flatMap(({ deployment }) => deployment ?? []))],

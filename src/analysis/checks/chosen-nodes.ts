@@ -1,4 +1,4 @@
-import { gapId } from '../../base/gap-names.ts';
+import { gapId, qualify } from '../../base/gap-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { listed } from '../../base/units.ts';
@@ -26,7 +26,7 @@ export const chosenNodes: SystemCheck = ({ system, notChecked }) => {
     for (const { name, value } of choices.get(protocol, possibleChoices)) {
       walkExpression(takenBranch(value, environment), (part) => {
         const gap = gapOf(system, name, part, environment);
-        if (gap !== null) notChecked(gapId('chosen-nodes'), gap, deployment);
+        if (gap !== null) notChecked(qualify(gapId('chosen-nodes'), [name.replaceAll('`', '')]), gap, deployment);
       });
     }
   }

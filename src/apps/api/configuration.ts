@@ -20,7 +20,7 @@ export function severitiesFor(uri: string): Severities | undefined {
   return uri.startsWith('file:') ? configIn(dirname(fileURLToPath(uri)))?.severity : undefined;
 }
 
-/** The reason for each sentence about a listing that `dsys.json` accepts. */
+/** The reason for each item of a listing that `dsys.json` accepts, by its name. */
 export function acceptedInListings(): Readonly<Record<string, string>> {
   return configIn(process.cwd())?.acceptInListings ?? {};
 }

@@ -1,3 +1,4 @@
+import { openItem } from '../../base/gap-names.ts';
 import { contains } from '../../base/source.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import { isSelected } from '../../language/model/alternative.ts';
@@ -57,7 +58,8 @@ export function withTimingGaps(checked: CheckReport, code: SystemCode, results: 
 /** An exploration takes the delay limit at its word, so it proves nothing about links that exceed it. */
 function withLateMessages(result: ScenarioResult): ScenarioResult {
   const { explored } = result;
-  const gap = 'messages that take longer than the `delay`, although a link can be that slow (DS2104 in `dsys check`)';
+  const text = 'messages that take longer than the `delay`, although a link can be that slow (DS2104 in `dsys check`)';
+  const gap = openItem('slow-links', [], text);
   return explored ? { ...result, explored: { ...explored, isProof: false, notChecked: [...explored.notChecked, gap] } } : result;
 }
 

@@ -54,7 +54,7 @@ export interface Statement extends Location {
   readonly kind: Result | 'risk' | 'accepted' | 'assumed';
   readonly text: string;
   readonly subject: string | null;
-  /** Identifies what a static check left out, accepted or not. docs/reference/gaps.md lists the names. */
+  /** Identifies what was not checked, accepted or not. docs/reference/gaps.md lists the names. */
   readonly gap?: { readonly name: string; readonly subjects: readonly string[] };
 }
 
@@ -300,6 +300,8 @@ type RunSize = Numbers<'faults' | 'requests' | 'nodes' | 'events' | 'end'>;
 export interface Exploration extends Numbers<'states' | 'transitions' | 'depth'> {
   readonly claims: readonly string[];
   readonly brief: string;
+  /** What the result doesn't cover. */
+  readonly notChecked: readonly string[];
   /** The bounds within which a pass holds, although the system can go beyond them. */
   readonly assumed?: readonly string[];
   /** Whether the whole state space was explored without a violation. */

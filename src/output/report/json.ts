@@ -51,7 +51,7 @@ export function renderJson(report: Report, places: SourceLocator): string {
 }
 
 export function statementJson({ kind, text, subject, span, gap }: Statement, places: SourceLocator): json.Statement {
-  return { kind, text, subject, ...(gap && { gap }), ...locationOf(span, places) };
+  return { kind, text, subject, ...(gap && { gap: { name: gap.name, subjects: gap.subjects } }), ...locationOf(span, places) };
 }
 
 function serviceOf({ system, verdict }: NonNullable<Report['files'][number]['services']>[number]): json.Service {
@@ -148,7 +148,7 @@ function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scen
     ...(result.search && { search: searchOf(result.search, result) }),
     runs: result.runs,
     failedCalls: result.failedCalls,
-    explored: result.explored ?? null,
+    explored: result.explored ? { ...result.explored, notChecked: result.explored.notChecked.map(({ text }) => text) } : null,
     coverage: result.coverage
       ? {
           ...result.coverage,

@@ -1,11 +1,14 @@
-import { literalFor, withAcceptedGaps } from '../../analysis/views/summary/accepted-gaps.ts';
+import { withAcceptedGaps } from '../../analysis/views/summary/accepted-gaps.ts';
 import { idealTransport } from '../../analysis/views/summary/performance.ts';
+import { gapId } from '../../base/gap-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { nameValues } from '../../base/ignored-value.ts';
+import { writeName } from '../../base/item-names.ts';
+import { stringLiteral } from '../../base/source-text.ts';
 import { distinct, failsStrict, type Statement } from '../../base/statement.ts';
 import { counted, listed } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
-import { describeOpen, notCheckedIn } from '../../execution/simulator/verdicts/not-checked.ts';
+import { describeOpen, listOpenItems } from '../../execution/simulator/verdicts/not-checked.ts';
 import { describeAccuracy, describeLoadBound } from './accuracy.ts';
 import { allFindings, isTabled, type Report, type ScenarioReport, scenarioName } from './report.ts';
 
@@ -30,10 +33,10 @@ export function statementsOf({ files, scenarios, stopped }: Report): readonly St
   );
   const ofRuns = scenarios.flatMap(({ result, acceptedGaps = [] }) => {
     const open = withAcceptedGaps(
-      notCheckedIn(result, (verdict) => judged.has(keyOf(result, verdict))).map(
-        (text): Statement => ({
+      listOpenItems(result, (verdict) => judged.has(keyOf(result, verdict))).map(
+        (item): Statement => ({
           kind: 'not-checked',
-          text,
+          ...item,
           subject: scenarioName(result),
           span: result.span,
           ...(result.isStale && { isStale: true }),
@@ -54,6 +57,7 @@ export function statementsOf({ files, scenarios, stopped }: Report): readonly St
       ? [
           {
             kind: 'not-checked',
+            gap: gapId('stopped'),
             text: 'everything that remained when dsys stopped',
             subject: null,
             span: { uri: last.uri, start: 0, end: 0 },
@@ -131,21 +135,21 @@ export function strictFailure(statements: readonly Statement[]): string[] {
 }
 
 function notCheckedFailure(statements: readonly Statement[]): string[] {
-  const open = statements.filter(({ kind }) => kind === 'not-checked');
+  const open = statements.filter((each) => each.kind === 'not-checked');
   if (open.length === 0) return [];
   const failed = `Failed because of --strict: ${counted(open.length, 'item was', 'items were')} not checked.`;
   // An audit has no system to which a line could be added.
   const first = open.find(
-    ({ subject, span, isStale, gap }) => subject !== null && !isStale && gap?.name !== 'errors' && !/\.(ya?ml|json)$/i.test(span.uri),
+    ({ subject, span, isStale, gap }) => subject !== null && !isStale && gap.name !== 'errors' && !/\.(ya?ml|json)$/i.test(span.uri),
   );
   if (!first?.subject) return [failed];
-  if (first.gap?.name === 'skipped-runs') return [failed, 'Run `dsys test --strict` instead, which also runs scenarios and explorations.'];
+  if (first.gap.name === 'skipped-runs') return [failed, 'Run `dsys test --strict` instead, which also runs scenarios and explorations.'];
   const [system, scenario] = first.subject.split(/[. ]/);
   // A line is matched against the items that other lines accept, too.
   const items = statements
-    .filter(({ subject, kind, gap }) => subject === first.subject && (kind === 'not-checked' || gap !== undefined))
-    .map(({ text, openText = text, gap }) => ({ text: openText, ...(gap && { gap }) }));
-  const line = `accept unchecked ${literalFor(first, items)}${scenario ? ` in ${scenario}` : ''} because "…"`;
+    .filter(({ subject }) => subject === first.subject)
+    .flatMap(({ text, openText = text, gap }) => (gap ? { text: openText, gap } : []));
+  const line = `accept unchecked ${stringLiteral(writeName(first, items))}${scenario ? ` in ${scenario}` : ''} because "…"`;
   return [failed, `To accept ${open.length === 1 ? 'it' : 'one'}, add a line like this to \`${system?.split('/')[0]}\`: ${line}`];
 }
 

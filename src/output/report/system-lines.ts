@@ -58,6 +58,6 @@ function listLimits(statements: readonly Statement[]): StatementLine[] {
 }
 
 function advise({ kind, gap, risk, trigger }: Statement): string | null {
-  if (kind === 'not-checked') return gap ? adviseOnGap(gap) : null;
+  if (kind === 'not-checked') return adviseOnGap(gap);
   return kind === 'risk' && risk ? adviseOnRisk(risk, trigger) : null;
 }

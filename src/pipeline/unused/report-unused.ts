@@ -2,7 +2,7 @@ import type { Gap } from '../../analysis/views/summary/gap.ts';
 import type { Finding, TextEdit } from '../../base/finding.ts';
 import { gapId } from '../../base/gap-names.ts';
 import { uniqueBy } from '../../base/group-by.ts';
-import { nameValue, nameValues } from '../../base/ignored-value.ts';
+import { nameValue, nameValues, subjectsOf } from '../../base/ignored-value.ts';
 import type { Span } from '../../base/source.ts';
 import { contains, fixedSpan } from '../../base/source.ts';
 import { counted } from '../../base/units.ts';
@@ -25,7 +25,7 @@ export function listFadedValues({ code, unused }: CheckedSystem, text: string): 
 
 export function listUnusedGaps({ unused }: CheckedSystem): Gap[] {
   const gaps = (unused?.unchecked ?? []).map((value) => ({
-    gap: gapId('unused-value', [value.owner.name ?? 'links', value.attribute]),
+    gap: gapId('unused-value', subjectsOf(value)),
     text: `the effect of ${nameValue(value)}, which no verdict depends on`,
     span: value.span,
   }));

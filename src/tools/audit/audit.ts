@@ -22,7 +22,18 @@ import type { ReadOptions } from './reader.ts';
 import { type Cluster, InputError, type InputFile, type Reader, type Reading } from './reader.ts';
 import { readerOf } from './readers.ts';
 import { sizeFindings, withSpare } from './size.ts';
-import { type AuditStatement, assumedAt, type Clause, clause, explained, statementAt } from './statements.ts';
+import {
+  type AuditStatement,
+  assumedAt,
+  type Clause,
+  clause,
+  doubtAt,
+  explained,
+  type GapTopic,
+  riskAt,
+  statementAt,
+  uncheckedAt,
+} from './statements.ts';
 import type { Plan } from './terraform/resource.ts';
 import { inWords, pauseText, survivedLoss, survivedPlaces } from './words.ts';
 
@@ -79,7 +90,7 @@ export function audit(files: readonly InputFile[], library: Library, judge: Judg
   const findings: Finding[] = [];
   const statements = all.flatMap((each) => each.statements ?? []);
   for (const file of files) {
-    const say = (gap: Clause): number => statements.push(statementAt({ uri: file.uri, start: 0, end: 0 }, 'not-checked', gap));
+    const say = (gap: Clause<GapTopic>): number => statements.push(uncheckedAt({ uri: file.uri, start: 0, end: 0 }, gap));
     if (patches.has(file.uri))
       say(clause('patch', [fileNameOf(file.uri)], `the patch \`${fileNameOf(file.uri)}\`; audit its overlay with \`dsys audit --render\``));
     if (graphs.get(file) && !all.some(({ edges }) => edges))
@@ -151,13 +162,13 @@ function productRisks(cluster: Cluster, judge: Judge, loss: Loss, hasSlowFailove
     const risk = explained(name, `\`${name}\` ${predicateOf(outcomes)}`, { text: reason === null ? '' : `: ${reason}`, topic });
     const because = reasonFor(cluster, outcomes);
     if (because === undefined && usual.includes(topic.name)) return assumedAt(at, `it is acceptable that ${risk.text}`);
-    return statementAt(at, 'risk', risk, because);
+    return riskAt(at, outcomes, risk, because);
   });
 }
 
 function assess(whole: Cluster, judge: Judge): Pick<Reading, 'findings' | 'statements'> & Partial<Pick<AuditedCluster, 'survived'>> {
   const { name, members, possible, at } = whole;
-  const notChecked = (gap: Clause): AuditStatement => statementAt(at, 'not-checked', gap);
+  const notChecked = (gap: Clause<GapTopic>): AuditStatement => uncheckedAt(at, gap);
   if (members.length === 0) return { statements: [notChecked(clause('no-members', [name], `\`${name}\`, which has no members`))] };
   const cluster = withSpare(whole, judge);
   const places = checkPlaces(cluster, judge);
@@ -167,10 +178,9 @@ function assess(whole: Cluster, judge: Judge): Pick<Reading, 'findings' | 'state
   const loss = anyOf(hasSpare ? 1 : 0, whole);
   const harms = judge.lose(whole, loss).harms.filter(({ isRisk }) => !isRisk);
   const gaps = [...(whole.doubts ?? []), ...judge.gapsOf(whole)].map((gap) =>
-    notChecked(explained(name, `whether \`${name}\` survives a failure, because `, gap)),
+    doubtAt(at, explained(name, `whether \`${name}\` survives a failure, because `, gap)),
   );
-  const risk = (outcomes: readonly OutcomeName[], harm: Clause): AuditStatement =>
-    statementAt(at, 'risk', harm, reasonFor(whole, outcomes));
+  const risk = (outcomes: readonly OutcomeName[], harm: Clause): AuditStatement => riskAt(at, outcomes, harm, reasonFor(whole, outcomes));
   const riskOf = ({ outcomes, reason, topic, isUndecided }: Violation): AuditStatement => {
     const harm = `\`${name}\` ${predicateOf(outcomes)}`;
     const undecided = `whether ${harm}, because the search for the worst case reached its limit`;

@@ -1,4 +1,5 @@
 import { acceptedFor } from '../../analysis/views/summary/accepted-gaps.ts';
+import { type AuditGapName, type GapId, gapId } from '../../base/gap-names.ts';
 import type { Span } from '../../base/source.ts';
 import type { Statement, StatementKind, Topic } from '../../base/statement.ts';
 
@@ -6,13 +7,18 @@ import type { Statement, StatementKind, Topic } from '../../base/statement.ts';
 export type AuditStatement = Statement & ({ readonly topic: Topic } | { readonly kind: 'holds' | 'assumed'; readonly isCompared?: false });
 
 /** The text of a statement, or of the reason in one, with its topic. */
-export interface Clause {
+export interface Clause<Name extends string = string> {
   readonly text: string;
-  readonly topic: Topic;
+  readonly topic: Topic & { readonly name: Name };
 }
 
 /** The first subject is the main one. A statement counts as new if it gains a subject, or if its name or a figure changes. */
-export function clause(name: string, subjects: readonly (string | undefined)[], text: string, figures: Topic['figures'] = []): Clause {
+export function clause<Name extends string>(
+  name: Name,
+  subjects: readonly (string | undefined)[],
+  text: string,
+  figures: Topic['figures'] = [],
+): Clause<Name> {
   return { text, topic: { name, subjects: [...new Set(subjects)].filter((subject) => subject !== undefined), figures } };
 }
 
@@ -22,8 +28,37 @@ export function explained(subject: string, lead: string, { text, topic }: Clause
 }
 
 /** The statement is accepted if the user has given a reason. */
-export function statementAt(span: Span, kind: StatementKind, { text, topic }: Clause, because?: string): AuditStatement {
+export function statementAt(
+  span: Span,
+  kind: Exclude<StatementKind, 'not-checked'>,
+  { text, topic }: Clause,
+  because?: string,
+): AuditStatement {
   return { ...acceptedFor({ kind, text, subject: null, span }, because), topic };
+}
+
+/** The name of an item, which a space and further subjects may follow. */
+export type GapTopic = AuditGapName | `${AuditGapName} ${string}`;
+
+/** An item that has the name of its topic. */
+export function uncheckedAt(span: Span, item: Clause<GapTopic>, because?: string): AuditStatement {
+  const [name, ...details] = item.topic.name.split(/[ ,]/);
+  return gapAt(span, gapId(name as AuditGapName, [...item.topic.subjects, ...details]), item, because);
+}
+
+/** An item about a cluster or resource, whose topic is the reason why dsys can't judge it. See `explained`. */
+export function doubtAt(span: Span, item: Clause, because?: string): AuditStatement {
+  const { name, subjects } = item.topic;
+  return gapAt(span, gapId('doubtful-cluster', subjects.toSpliced(1, 0, name)), item, because);
+}
+
+function gapAt(span: Span, gap: GapId, { text, topic }: Clause, because: string | undefined): AuditStatement {
+  return { ...acceptedFor({ kind: 'not-checked', gap, text, subject: null, span }, because), topic };
+}
+
+/** A risk that a cluster has these outcomes. */
+export function riskAt(span: Span, outcomes: readonly string[], { text, topic }: Clause, because?: string): AuditStatement {
+  return statementAt(span, 'risk', { text, topic: { ...topic, outcomes } }, because);
 }
 
 /** An assumption that `dsys diff` doesn't compare. */

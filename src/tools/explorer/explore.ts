@@ -2,6 +2,7 @@
  * The entry point of the explorer, an explicit-state model checker. `explore` builds the transition system of an exploration, searches it,
  * and collects the result. README.md in this folder has a map of the parts.
  */
+import { type OpenItem, openItem } from '../../base/gap-names.ts';
 import { counted } from '../../base/units.ts';
 import type { Program } from '../../compiler/program.ts';
 import type { Exploration } from '../../language/model/exploration.ts';
@@ -63,9 +64,9 @@ export interface ExplorationResult extends MiddleResult {
   /** Whether Byzantine nodes could send messages that were not tried. */
   readonly hasUntriedMessages: boolean;
   /** Describes those messages, for `ExplorationReport.notChecked`. */
-  readonly untriedMessages: readonly string[];
+  readonly untriedMessages: readonly OpenItem[];
   /** Describes the allowed runs that the search left out, for `ExplorationReport.notChecked`. Any gap rules out a proof. */
-  readonly gaps: readonly string[];
+  readonly gaps: readonly OpenItem[];
   /** For each `eventually` and each unreached `reachable` whose condition ended in a run-time error: the first such error. */
   readonly conditionErrors: ReadonlyMap<string, string>;
   readonly rules: ExplorationRules | undefined;
@@ -131,7 +132,8 @@ export function explore(
   const limited = preferring(first, whole);
   const reason = 'some runs use up `timeouts` and end before the `duration`; remove `timeouts` to explore them';
   const undecided = limited.properties.map((_, at) => (limited.found.some(({ property }) => property === at) ? undefined : reason));
-  return undecided.includes(reason) ? { ...limited, undecided } : { ...limited, gaps: [...limited.gaps, reason] };
+  if (undecided.includes(reason)) return { ...limited, undecided };
+  return { ...limited, gaps: [...limited.gaps, openItem('exhausted-timeouts', [], reason)] };
 }
 
 /** The same exploration without a limit on timeouts, if it has a clock. */
@@ -291,14 +293,18 @@ function exploreInSteps(
     huntSeed,
     startText,
     gaps: [
-      ...(startText ? [`runs that don't pass through ${startText}`] : []),
-      ...(huntSeed === null ? [] : ['the runs that the hunt did not try']),
+      ...(startText ? [openItem('other-starts', [], `runs that don't pass through ${startText}`)] : []),
+      ...(huntSeed === null ? [] : [openItem('hunt', [], 'the runs that the hunt did not try')]),
       ...(huntSeed !== null && exploration.liveness && !clock && !isAnswered
-        ? ['runs that loop forever, which a hunt does not look for']
+        ? [openItem('endless-runs', [], 'runs that loop forever, which a hunt does not look for')]
         : []),
       ...(isCutShort
         ? [
-            `handler errors in runs of more than ${counted(searched.depth, 'step')}, because the search ended after it found every expected run`,
+            openItem(
+              'later-errors',
+              [],
+              `handler errors in runs of more than ${counted(searched.depth, 'step')}, because the search ended after it found every expected run`,
+            ),
           ]
         : []),
       ...(isAnswered ? [] : gapsOf(system, exploration, model, searched.prefix?.path)),

@@ -80,7 +80,7 @@ function judgeSizes(system: System, deployment: Deployment): RequirementOutcome[
  * The gap, whatever the requirements say.
  * @param negligible the share of the delay or of the shortest timer up to which there is none.
  */
-export function describeTransfer(system: System, deployment: Deployment, negligible: number = 0.1): Gap[] {
+function describeTransfer(system: System, deployment: Deployment, negligible: number = 0.1): Gap[] {
   const around = findUntestedSurroundings(system, deployment);
   if (!around || around.links.some(({ bandwidth }) => isNarrow(around, bandwidth ?? Infinity))) return [];
   const { links, deadline } = around;

@@ -1,3 +1,4 @@
+import { gapId } from '../../../base/gap-names.ts';
 import { listed } from '../../../base/units.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
@@ -23,7 +24,7 @@ export function serviceVerdicts(system: System, scenario: Scenario, outcomes: re
     const run = outcomes.find(({ unmet }) => expect.kind === 'history' && unmet.includes(spanKey(span)));
     const reason = "a store was replaced or destroyed, and reads in a run don't show the writes that this loses";
     const verdict = { text: `${text} holds after the loss of a store`, span, kind: 'run', passed: true } as const;
-    return run ? [{ ...verdict, notChecked: reason, detail: reason, seed: run.result.seed }] : [];
+    return run ? [{ ...verdict, notChecked: reason, gap: gapId('lost-store', [text]), detail: reason, seed: run.result.seed }] : [];
   });
   return [...(names.length > 0 ? [leftOut] : []), ...histories];
 }

@@ -1,4 +1,5 @@
-import { nameValue } from '../../../base/ignored-value.ts';
+import { type GapId, gapId, type OpenItem, openItem } from '../../../base/gap-names.ts';
+import { nameValue, subjectsOf } from '../../../base/ignored-value.ts';
 import { isLibraryUri } from '../../../base/source.ts';
 import type { Result } from '../../../base/statement.ts';
 import { counted } from '../../../base/units.ts';
@@ -7,7 +8,7 @@ import type { ScenarioResult, Verdict } from '../result.ts';
 /** What stored seeds leave unchecked if they are not known to have run the current code. Only running them again helps. */
 const staleResults: string = 'the current specification, because these are stored results of an earlier run';
 
-/** Why the runs say nothing about a `leads_to` property. `accept unchecked` lines quote it, so it must not change. */
+/** Why the runs say nothing about a `leads_to` property. */
 export const neverTriggered: string = 'its condition never held once the faults were over and the network was stable';
 
 /** Whether an expectation or a property holds, breaks, or was not checked, whatever that does to the exit code. */
@@ -30,40 +31,52 @@ export function resultOfScenario(result: ScenarioResult): Result['kind'] {
   return stopped !== 'no' || isUnchecked ? 'not-checked' : 'holds';
 }
 
-/**
- * What a scenario or an exploration left out, as sentences for "not checked:".
- *
- * @param isJudgedElsewhere whether another scenario has judged a property that this one could not.
- */
-export function notCheckedIn(result: ScenarioResult, isJudgedElsewhere: (verdict: Verdict) => boolean = () => false): string[] {
+/** What a scenario or an exploration left out, as sentences for "not checked:". */
+export function notCheckedIn(result: ScenarioResult): string[] {
+  return listOpenItems(result).map(({ text }) => text);
+}
+
+/** @param isJudgedElsewhere whether another scenario has judged a property that this one could not. */
+export function listOpenItems(result: ScenarioResult, isJudgedElsewhere: (verdict: Verdict) => boolean = () => false): OpenItem[] {
   const { verdicts, explored, stopped } = result;
   if (explored) {
     // Its own list covers the verdicts.
     if (explored.hunt || explored.ending === 'all' || explored.ending === 'settled') return [...explored.notChecked];
     const runs = explored.depth === 0 ? 'any run' : `runs of more than ${counted(explored.depth, 'step')}`;
-    return [`${runs}, because the search didn't finish`, ...explored.notChecked];
+    return [openItem('unfinished-search', [], `${runs}, because the search didn't finish`), ...explored.notChecked];
   }
-  if (result.seeds.count === 0 && stopped === 'no') return ['the whole scenario, because no seed ran'];
-  if (result.isStale) return [staleResults];
+  if (result.seeds.count === 0 && stopped === 'no') return [openItem('no-seeds', [], 'the whole scenario, because no seed ran')];
+  if (result.isStale) return [openItem('stale-results', [], staleResults)];
   // A scenario that answers the user's own questions needn't also trigger every property of the library's protocols.
   const expectations = verdicts.filter(({ kind }) => kind === 'expectation');
   const isAnswered = expectations.length > 0 && expectations.every(({ notChecked }) => notChecked === undefined);
-  const sentences = verdicts.flatMap((verdict) =>
+  const items = verdicts.flatMap((verdict): OpenItem[] =>
     verdict.notChecked === undefined ||
     isJudgedElsewhere(verdict) ||
     (isAnswered && isLibraryUri(verdict.span.uri) && verdict.isUntriggered)
       ? []
-      : [describeOpen(verdict)],
+      : [{ gap: gapOf(verdict), text: describeOpen(verdict) }],
   );
-  for (const { text, early } of verdicts) if (early) sentences.push(`\`${text}\` before the last fault; ${early}`);
-  for (const value of result.leftOut ?? []) if (value.isDoubtful) sentences.push(`${nameValue(value)}, which the run leaves out`);
-  sentences.push(...listOpenRates(result));
+  for (const verdict of verdicts) {
+    const { text, early } = verdict;
+    if (early) items.push(openItem('early-violation', gapOf(verdict).subjects, `\`${text}\` before the last fault; ${early}`));
+  }
+  for (const value of result.leftOut ?? []) {
+    if (value.isDoubtful) items.push(openItem('left-out-value', subjectsOf(value), `${nameValue(value)}, which the run leaves out`));
+  }
+  items.push(...listOpenRates(result).map((text) => openItem('higher-rates', [], text)));
   const cause = stopped === 'limit' ? 'a limit stopped it' : 'not all of its seeds have run';
   // An undecided history counts as a limit too, and has its own sentence.
   const isUndecided = stopped === 'limit' && verdicts.some(({ passed, notChecked, seed }) => !passed && notChecked && seed !== null);
-  if (stopped !== 'no' && !isUndecided) sentences.push(`the rest of the scenario, because ${cause}`);
-  else if (verdicts.length === 0 && result.passed) sentences.push('what the runs did, because there is no `expect` line and no property');
-  return sentences;
+  if (stopped !== 'no' && !isUndecided) items.push(openItem('unfinished-runs', [], `the rest of the scenario, because ${cause}`));
+  else if (verdicts.length === 0 && result.passed)
+    items.push(openItem('no-property', [], 'what the runs did, because there is no `expect` line and no property'));
+  return items;
+}
+
+/** The text of an expectation or an action is the user's own code, so it serves as the subject. */
+function gapOf({ gap, kind, text }: Verdict): GapId {
+  return gap ?? gapId(kind === 'when' ? 'idle-action' : 'open-expectation', [text]);
 }
 
 /** The text of a verdict about the run is dsys's own, so it isn't quoted like the user's code. */

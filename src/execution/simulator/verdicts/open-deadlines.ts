@@ -1,7 +1,6 @@
 import type { Scenario } from '../../../language/model/scenario.ts';
 import { isOpenEnded } from '../network/scripted-order.ts';
 
-/** `accept unchecked` lines quote the text before the semicolon, so it must not change. */
 export function whyOpen(scenario: Scenario): string {
   return isOpenEnded(scenario)
     ? 'the scenario may list only some of the deliveries (add `schedule: written` if it lists them all)'

@@ -1,4 +1,5 @@
 import { injectedBy, limitsOfRuns, type RunLimit } from '../../../analysis/rules/gaps/run-limits.ts';
+import { type OpenItem, openItem } from '../../../base/gap-names.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { displayName } from '../../../language/model/product.ts';
 import { asksForOneRun, type Expectation, type Scenario } from '../../../language/model/scenario.ts';
@@ -34,9 +35,10 @@ function affects({ outcomes }: RunLimit, { expect }: Expectation): boolean {
   );
 }
 
-/** The limits under one of the system's fault models, as sentences for "not checked:". */
-export function limitsUnder(system: System, faults: number | null): string[] {
-  return limitsOfRuns(system, system.faultModels[faults ?? -1] ?? null).map((limit) => limitText(system, limit));
+/** The limits under one of the system's fault models. */
+export function limitsUnder(system: System, faults: number | null): OpenItem[] {
+  const limits = limitsOfRuns(system, system.faultModels[faults ?? -1] ?? null);
+  return limits.map((limit) => openItem('product-behavior', [limit.deployment.called], limitText(system, limit)));
 }
 
 function limitText(system: System, { deployment, cause }: RunLimit): string {

@@ -1,7 +1,6 @@
 import { formatCount, formatDuration } from '../../../base/units.ts';
 import type { SeedOutcome } from '../scenario-setup.ts';
 
-/** `accept unchecked` lines quote it, so it must not change. */
 const stillWaiting: string = 'some of its requests were answered, but others still wait at the end of the run';
 
 /** Who still waits for a `leads_to` property, in the first seed that leaves it open for that reason. Undefined if no seed does. */

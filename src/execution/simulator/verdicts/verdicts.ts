@@ -1,3 +1,4 @@
+import { gapId } from '../../../base/gap-names.ts';
 import { isLibraryUri } from '../../../base/source.ts';
 import { counted, formatDuration, listed } from '../../../base/units.ts';
 import { metrics } from '../../../language/model/builtins/metrics.ts';
@@ -311,15 +312,18 @@ function propertyVerdicts(system: System, scenario: Scenario, outcomes: readonly
         const why = stuck ?? explainOpen(scenario);
         const held = isAborted ? `not judged: ${aborted}` : heldDetail(open, idle && whyIdle, seeds, why, early) + cutShort;
         const gap = isAborted ? aborted : (stuck ?? unexercised(open, idle && whyIdle + ownersOf(system, property), seeds, scenario));
+        const name = nameIn(system, deployment, property.name);
+        const isUntriggered = idle && !isAborted && open < seeds;
         verdicts.push({
-          text: `${kind} ${nameIn(system, deployment, property.name)}`,
+          text: `${kind} ${name}`,
           span: property.nameSpan,
           kind,
           deployment: deployment.index,
           property: property.name,
           passed: violated.length === 0,
           notChecked: violated.length > 0 ? undefined : gap,
-          ...(idle && !isAborted && open < seeds && { isUntriggered: true }),
+          gap: gapId(isUntriggered ? 'vacuous-property' : 'open-property', [name]),
+          ...(isUntriggered && { isUntriggered }),
           ...(gap === whyOpen(scenario) && !isOpenEnded(scenario) && { due: Math.max(0, ...outcomes.map(({ due }) => due ?? 0)) }),
           early,
           detail: violation ? brokenDetail(violation, violated, outcomes) : held,
@@ -378,8 +382,8 @@ function unexercised(open: number, whyIdle: string | false, seeds: number, scena
 }
 
 /**
- * Says where a property comes from if the user didn't write it. `accept unchecked` ignores the text after a semicolon, and needs
- * a single sentence for properties with the same name, so this lists every deployment that has one.
+ * Says where a property comes from if the user didn't write it. Properties with the same name are one item, so this lists every
+ * deployment that has one.
  */
 function ownersOf({ deployments, protocols }: System, { name, nameSpan }: Pick<Property, 'name' | 'nameSpan'>): string {
   const owners = deployments.filter(({ protocol }) =>
@@ -451,9 +455,8 @@ function tornWriteVerdict({ faultModels, protocols }: System, { span, faults, ac
   const losesWrites = faultModels[faults ?? -1]?.budgets.some((budget) => 'loses' in budget && budget.loses === 'unsynced');
   if (!losesWrites || !actions.some(({ action }) => action.kind === 'chaos') || !protocols.some(mayTearWrites)) return [];
   const detail = "chaos doesn't try it; use an exploration, or `crash` with `after_syncs`";
-  return [
-    { text: 'a crash between two syncs of a handler is safe', span, kind: 'run', passed: true, notChecked: detail, detail, seed: null },
-  ];
+  const text = 'a crash between two syncs of a handler is safe';
+  return [{ text, span, kind: 'run', passed: true, notChecked: detail, gap: gapId('torn-writes'), detail, seed: null }];
 }
 
 /** Properties hold vacuously in runs that end before the first message arrives or, without messages, before the first timer fires. */
@@ -477,9 +480,8 @@ function idleVerdict(system: System, scenario: Scenario, { outcomes, runs }: Tal
   if (!handles('message', 2) && !(isOnlyStart && handles('timeout', 1))) return [];
   const detail = `${isOnlyStart ? 'no handler but `on start` ran' : 'no message was delivered'} in ${formatDuration(scenario.duration)}`;
   const notChecked = `${detail}, so the runs say little about the protocol`;
-  return [
-    { text: `${scenario.name} exercises the protocol`, span: scenario.span, kind: 'run', passed: true, notChecked, detail, seed: null },
-  ];
+  const text = `${scenario.name} exercises the protocol`;
+  return [{ text, span: scenario.span, kind: 'run', passed: true, notChecked, gap: gapId('idle-runs'), detail, seed: null }];
 }
 
 function errorVerdict(scenario: Scenario, outcomes: readonly TalliedOutcome[]): Verdict[] {

@@ -26,31 +26,15 @@ export function elaborateAcceptedGaps({ name, members }: System, system: SystemC
   return members.flatMap((node) => {
     if (node.$type !== 'AcceptUnchecked') return [];
     requireReason(node, system);
-    if (listNamedWorkloads(node, members).length > 0) return [];
     const { item, scenario = null, reason: because } = node;
-    if (scenario === null || scenarios.includes(scenario)) return [{ item, system: name, scenario, because, span: spanOf(node) }];
+    const itemSpan = spanOfProperty(node, 'item');
+    if (scenario === null || scenarios.includes(scenario)) return [{ item, system: name, scenario, because, span: spanOf(node), itemSpan }];
     const span = spanOfProperty(node, 'scenario');
     const known = scenarios.length > 0 ? `Name one of ${listed(scenarios)}.` : `Remove \`in ${scenario}\`.`;
     const help = didYouMean(nearest(scenario, scenarios), span, known);
     system.context.unknown('DS1267', span, `\`${name}\` has no scenario or exploration \`${scenario}\``, help);
     return [];
   });
-}
-
-/** Up to 0.7, the stop of a client was the gap `cut-off-clients`. The lines that accepted that gap accept the stop. */
-export function listAcceptedClients({ members }: System): Acceptance[] {
-  return members.flatMap((node) => {
-    if (node.$type !== 'AcceptUnchecked') return [];
-    const line = { outcome: 'stops', faultModel: null, because: node.reason, span: spanOf(node), wasGap: true } as const;
-    return listNamedWorkloads(node, members).map((deployment) => ({ ...line, deployment }));
-  });
-}
-
-function listNamedWorkloads({ item, scenario }: AcceptUnchecked, members: System['members']): string[] {
-  const words = item.replaceAll('`', '').replace(/\s+/g, ' ').trim();
-  const match = /^cut-off-clients(?: ?[:,] ?([^ .]+))?\.?$/.exec(words) ?? /^whether workload (\S+) keeps running\b/.exec(words);
-  if (match === null || scenario !== undefined) return [];
-  return listWorkloads(members).filter((name) => name === (match[1] ?? name));
 }
 
 function listWorkloads(members: System['members']): string[] {

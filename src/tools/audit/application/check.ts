@@ -5,7 +5,7 @@ import { counted, listed } from '../../../base/units.ts';
 import type { Judge } from '../judge.ts';
 import { signerFindings, signerGaps } from '../signers/check.ts';
 import { sizeFindings } from '../size.ts';
-import { type AuditStatement, assumedAt, clause, statementAt } from '../statements.ts';
+import { type AuditStatement, assumedAt, clause, statementAt, uncheckedAt } from '../statements.ts';
 import type { Application } from './application.ts';
 import { applicationsOf } from './application.ts';
 import { applicationText, importLines } from './application-text.ts';
@@ -144,7 +144,7 @@ function premisesOf({ name, entries, areEntriesGuessed, needed, singlePoints }: 
   const [{ at }] = entries;
   if (singlePoints === null) {
     const text = `whether \`${name}\` has a single point of failure, because dsys couldn't check its ${needed.size} workloads together`;
-    return [statementAt(at, 'not-checked', clause('too-many-workloads', [name], text))];
+    return [uncheckedAt(at, clause('too-many-workloads', [name], text))];
   }
   const found = singlePoints.length === 0 ? ', among which dsys found no single point of failure' : '';
   return [
@@ -171,6 +171,6 @@ function unknownStatements(unknown: readonly UnknownName[]): readonly AuditState
     if (kind === 'address') return assumed(`the hosts outside the input stay up: ${listed(names)}, used by ${listed(users)}`, at);
     const place = kind === 'observed' ? 'the service graph' : `the annotations of ${listed(users)}`;
     const text = `the dependencies on ${listed(names)} in ${place}, because no workload has such a name`;
-    return statementAt(at, 'not-checked', clause(`unknown-workloads ${kind}`, kind === 'observed' ? names : [...names, ...users], text));
+    return uncheckedAt(at, clause(`unknown-workloads ${kind}`, kind === 'observed' ? names : [...names, ...users], text));
   });
 }

@@ -6,10 +6,11 @@ import type { AuditOptions } from '../../../apps/cli/options.ts';
 import { Output } from '../../../apps/cli/output.ts';
 import type { Terminal } from '../../../apps/cli/terminal.ts';
 import type { Finding, Severity } from '../../../base/finding.ts';
+import { type GapId, gapId } from '../../../base/gap-names.ts';
 import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import { printableLine } from '../../../base/printable.ts';
 import type { Span } from '../../../base/source.ts';
-import type { Sentence, Statement } from '../../../base/statement.ts';
+import type { Statement } from '../../../base/statement.ts';
 import { counted, enumerated, listed } from '../../../base/units.ts';
 import { isSpecification } from '../../../language/frontend/library.ts';
 import { nodeLibrary } from '../../../language/frontend/node-library.ts';
@@ -61,10 +62,11 @@ export async function audit(terminal: Terminal, given: readonly string[], option
   const own = statementsOfAll(audits)
     .map(withAcceptedSource)
     .filter((statement) => !models?.answers(statement));
-  const { statements, hint } = withListingAcceptances(
+  const { statements, hint, mistakes } = withListingAcceptances(
     [...(models?.statements ?? managedCallStatements(found, input.files)), ...own, ...followedStatements(input)],
     input.files,
   );
+  for (const mistake of mistakes) terminal.complain(`dsys: ${printableLine(mistake)}\n`);
   const unrendered = options.failOn === 'warning' ? located(input.unrendered.map(unrenderedFinding)) : [];
   const ofModels = located(models?.findings ?? []).map((finding) => escalated(finding, options));
   const findings = [...ofModels, ...findingsOf(audits), ...unrendered];
@@ -216,13 +218,15 @@ function gapsOf(
   isEmpty: boolean,
   { strict, verbose, format, failOn }: AuditOptions,
 ): readonly Statement[] {
-  const gap = (text: string, uri: string = home): Sentence<'not-checked' | 'assumed'> => ({
+  const gap = (id: GapId, text: string, uri: string = home): Statement => ({
     kind: 'not-checked',
+    gap: id,
     text,
     subject: null,
     span: { uri, start: 0, end: 0 },
     lacksVerdict: true,
   });
+  const unread = (uris: readonly string[]): GapId => gapId('unread-input', uris.map(displayPath));
   const unrelated =
     foreign.length > 1
       ? [`${foreign.length} files that aren't in a format that dsys can audit: ${listed(foreign.map(displayPath), 3)}`]
@@ -231,19 +235,25 @@ function gapsOf(
   const unrendered = failOn === 'warning' ? [] : input.unrendered.map(({ text }) => text);
   const listings = input
     .skippedListings()
-    .map((uri) => `\`${displayPath(uri)}\`, which looks like a listing; name it on the command line to audit it`);
+    .map((uri) => gap(unread([uri]), `\`${displayPath(uri)}\`, which looks like a listing; name it on the command line to audit it`));
   const gaps = [
     ...uniqueBy(errors, ({ uri }) => uri).map(({ uri, line, message }) =>
-      gap(`\`${displayPath(uri)}\`, which has an error in line ${line}${readableNames.test(uri) ? `: ${message}` : ''}`, uri),
+      gap(
+        unread([uri]),
+        `\`${displayPath(uri)}\`, which has an error in line ${line}${readableNames.test(uri) ? `: ${message}` : ''}`,
+        uri,
+      ),
     ),
-    ...[...unrendered, ...input.gaps, ...(mindsUnrelated ? unrelated : []), ...listings].map((text) => gap(text)),
+    ...[...unrendered, ...input.gaps].map((text) => gap(unread([]), text)),
+    ...(mindsUnrelated ? unrelated : []).map((text) => gap(unread(foreign), text)),
+    ...listings,
   ];
-  if (!mindsUnrelated && foreign.length > 0)
-    gaps.push({
-      ...gap(`${counted(foreign.length, 'file in another format is', 'files in other formats are')} unrelated`),
-      kind: 'assumed',
-    });
-  return gaps.length === 0 && isEmpty ? [gap('fault tolerance, because these files deploy nothing by themselves')] : gaps;
+  if (!mindsUnrelated && foreign.length > 0) {
+    const text = `${counted(foreign.length, 'file in another format is', 'files in other formats are')} unrelated`;
+    gaps.push({ kind: 'assumed', text, subject: null, span: { uri: home, start: 0, end: 0 }, lacksVerdict: true });
+  }
+  if (gaps.length > 0 || !isEmpty) return gaps;
+  return [gap(gapId('no-deployment'), 'fault tolerance, because these files deploy nothing by themselves')];
 }
 
 /** A warning that fails the command becomes an error, so that every format shows the failure. `--strict` only minds outages and losses. */

@@ -1,3 +1,4 @@
+import type { AuditGapName } from '../../../base/gap-names.ts';
 import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
 import { enumerated, listed } from '../../../base/units.ts';
@@ -6,7 +7,7 @@ import { callsByAddress } from '../facts.ts';
 import type { InputFile } from '../input.ts';
 import { fileNameOf, InputError, uriNear } from '../input.ts';
 import type { Reader, ReadOptions } from '../reader.ts';
-import { type AuditStatement, assumedAt, clause, statementAt } from '../statements.ts';
+import { type AuditStatement, assumedAt, clause, uncheckedAt } from '../statements.ts';
 import { composeFacts } from './facts.ts';
 import type { ComposeProject } from './project.ts';
 import { projectOf, variablesFor } from './project.ts';
@@ -117,8 +118,8 @@ function isComplete({ refusal }: ComposeProject): boolean {
 }
 
 function limitsOf({ at, unset, decisive, missing, inactiveProfiles }: ComposeProject): readonly AuditStatement[] {
-  const gap = (name: string, subjects: readonly string[], text: string): AuditStatement =>
-    statementAt(at, 'not-checked', clause(name, subjects, text));
+  const gap = (name: AuditGapName, subjects: readonly string[], text: string): AuditStatement =>
+    uncheckedAt(at, clause(name, subjects, text));
   const variables = enumerated([...new Set(unset.values())]);
   return [
     assumedAt(at, 'the one machine on which Compose runs all containers stays up'),

@@ -18,6 +18,7 @@ import { type LinesOf, toDiagnostic, toRange } from '../../../../language-server
 import type { UriMapper } from '../../../../language-server/host/uris.ts';
 import { DebouncedQueue } from '../../../../language-server/state/debounced-queue.ts';
 import type { Finding } from '../../../base/finding.ts';
+import { gapId } from '../../../base/gap-names.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
 import { LineIndex } from '../../../base/source.ts';
 import type { Statement } from '../../../base/statement.ts';
@@ -248,7 +249,10 @@ export class Manifests {
 }
 
 function unchecked(uri: string, text: string): Audited {
-  return { ...nothing, notChecked: [{ kind: 'not-checked', text, subject: null, span: { uri, start: 0, end: 0 } }] };
+  return {
+    ...nothing,
+    notChecked: [{ kind: 'not-checked', gap: gapId('unread-input'), text, subject: null, span: { uri, start: 0, end: 0 } }],
+  };
 }
 
 /** A document that was never saved has no folder, and stands alone. */

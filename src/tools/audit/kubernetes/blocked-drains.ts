@@ -2,7 +2,7 @@ import type { Finding, Fix } from '../../../base/finding.ts';
 import { once } from '../../../base/once.ts';
 import { counted, listed } from '../../../base/units.ts';
 import type { Judge } from '../judge.ts';
-import { type AuditStatement, assumedAt, clause, statementAt } from '../statements.ts';
+import { type AuditStatement, assumedAt, clause, uncheckedAt } from '../statements.ts';
 import { type Budget, type Budgets, evictedOf } from './budgets.ts';
 import { canMeet, labelsOf, type Resource } from './documents.ts';
 import { releasedBudgetLabels } from './operators.ts';
@@ -78,19 +78,11 @@ function unused(budget: Budget, { inventory, workloads, budgets, hasUnknownPods 
     selects(selector, kind === 'Pod' ? labels : labelsOf(get('spec', 'template', 'metadata', 'labels')));
   const isCounted = resource.get('status', 'expectedPods') !== undefined && resource.get('metadata', 'uid') !== undefined;
   if (!isCounted && ['DaemonSet', 'Job', 'Pod'].some((kind) => inventory.ofKind(kind).some(isOther))) {
-    return [
-      statementAt(
-        at,
-        'not-checked',
-        clause('unreplicated-budget', [name], `the budget \`${name}\`, whose pods belong to no replicated workload`),
-      ),
-    ];
+    return [uncheckedAt(at, clause('unreplicated-budget', [name], `the budget \`${name}\`, whose pods belong to no replicated workload`))];
   }
   if (!isCounted && (hasUnknownPods || workloads.length === 0)) {
     if (!blocksAnything(budget))
-      return [
-        statementAt(at, 'not-checked', clause('budget-without-pods', [name], `the budget \`${name}\`, whose pods aren't in the input`)),
-      ];
+      return [uncheckedAt(at, clause('budget-without-pods', [name], `the budget \`${name}\`, whose pods aren't in the input`))];
     const reason = value === '' ? 'it has no number' : `\`${setting}: ${value}\` allows no eviction`;
     const message = `Draining a machine that runs a pod of the budget \`${name}\` never finishes: ${reason}.`;
     return [

@@ -1,6 +1,6 @@
 import operators from '../../../../library/operators.json' with { type: 'json' };
 import { groupBy } from '../../../base/group-by.ts';
-import { type AuditStatement, type Clause, clause, statementAt } from '../statements.ts';
+import { type AuditStatement, type Clause, clause, uncheckedAt } from '../statements.ts';
 import { Cursor, type Reads } from './cursor.ts';
 import { below, canMeet, type Field, type Labels, labelsOf, type Path, type Resource } from './documents.ts';
 import { surelySelects } from './selector.ts';
@@ -182,7 +182,7 @@ export function operatedParts(inventory: Inventory): OperatedParts {
       .map((part): AuditStatement => {
         const values = (part.what.match(/\{[^}]+\}/g) ?? []).map((placeholder) => cursor.text(placeholder));
         const gap = clause(`operator-part ${part.if}`, [cursor.resource.name], cursor.text(part.what), values);
-        return statementAt(cursor.resource.at('metadata', 'name'), 'not-checked', gap);
+        return uncheckedAt(cursor.resource.at('metadata', 'name'), gap);
       }),
   );
   const workloads = [...groupBy(made, ({ item }) => item.resource).values()].flatMap((same) => withUnread(same, reads));

@@ -10,7 +10,7 @@ import { callsByAddress, type SourceFacts } from '../facts.ts';
 import type { Judge } from '../judge.ts';
 import type { Cluster, Reader, Reading, ReadOptions } from '../reader.ts';
 import { withSpare } from '../size.ts';
-import { type AuditStatement, assumedAt, type Clause, clause, statementAt } from '../statements.ts';
+import { type AuditStatement, assumedAt, type Clause, clause, type GapTopic, uncheckedAt } from '../statements.ts';
 import { survivedPlaces, unreadTexts } from '../words.ts';
 import { budgetResults } from './blocked-drains.ts';
 import { absenceOf, versionAssumption } from './budgets.ts';
@@ -80,7 +80,7 @@ function readingOf(manifests: Manifests, home: Span, judge: Judge, options: Read
   ];
   if (services.length + findings.length + statements.length + unread.length === 0) {
     const text = 'fault tolerance, because these files contain no workload with more than one replica';
-    statements.push(statementAt(home, 'not-checked', clause('no-replicas', [], text)));
+    statements.push(uncheckedAt(home, clause('no-replicas', [], text)));
   }
   const needs = needsOf(
     edges.filter(({ isOptional }) => !isOptional),
@@ -208,9 +208,9 @@ function summaryOf(
   singlePoints: ReadonlySet<Cluster>,
   { followed, isModeled }: ReadOptions,
 ): AuditStatement[] {
-  const together = (topic: string, chosen: readonly Checked[], text: (names: string) => string): readonly AuditStatement[] => {
+  const together = (topic: GapTopic, chosen: readonly Checked[], text: (names: string) => string): readonly AuditStatement[] => {
     const names = chosen.map(({ cluster }) => cluster.name);
-    return chosen.slice(0, 1).map(({ cluster }) => statementAt(cluster.at, 'not-checked', clause(topic, names, text(listed(names)))));
+    return chosen.slice(0, 1).map(({ cluster }) => uncheckedAt(cluster.at, clause(topic, names, text(listed(names)))));
   };
   const assumedOnce = (chosen: readonly Checked[], text: string): readonly AuditStatement[] =>
     chosen.slice(0, 1).map(({ cluster }) => assumedAt(cluster.at, text));
@@ -249,7 +249,7 @@ function summaryOf(
     ...checked.flatMap(({ service: { missingVoters }, cluster: { name, at } }) => {
       if (!missingVoters) return [];
       const text = `the ${missingVoters} of \`${name}\`, which it can't work without, because none of its pods in the input has that role`;
-      return statementAt(at, 'not-checked', clause(`missing-voters ${missingVoters}`, [name], text));
+      return uncheckedAt(at, clause(`missing-voters ${missingVoters}`, [name], text));
     }),
     ...together(
       'unknown-budget',
@@ -299,7 +299,7 @@ function summaryOf(
           ? `${values.length > 0 ? ` (${values.join('; ')})` : ''}; pass its objects with \`helm get manifest NAME | dsys audit -\``
           : '';
       const text = `whether ${kind} ${listed(names)} ${same.length === 1 ? 'survives' : 'survive'} a failure${advice}`;
-      return statementAt(same[0]?.at('metadata', 'name') as Span, 'not-checked', clause(`unread-kind ${kind}`, names, text));
+      return uncheckedAt(same[0]?.at('metadata', 'name') as Span, clause(`unread-kind ${kind}`, names, text));
     }),
   ];
 }

@@ -2,7 +2,7 @@ import { groupBy } from '../../../base/group-by.ts';
 import { counted } from '../../../base/units.ts';
 import type { Cluster } from '../cluster.ts';
 import type { InputFile, Reading } from '../reader.ts';
-import { type AuditStatement, assumedAt, clause, statementAt } from '../statements.ts';
+import { type AuditStatement, assumedAt, clause, uncheckedAt } from '../statements.ts';
 import { errorAt, incomplete, type Line, type Listing, linesOf, machineOf, nameOf, requireDistinct } from './listing.ts';
 
 interface RingNode {
@@ -41,7 +41,7 @@ export const cassandraListing: Listing = {
       clusters: readings.flatMap(({ clusters }) => clusters),
       statements: [
         ...readings.flatMap(({ statements = [] }) => statements),
-        ...(datacenters.length > 1 ? [statementAt(last.heading.at, 'not-checked', between)] : []),
+        ...(datacenters.length > 1 ? [uncheckedAt(last.heading.at, between)] : []),
       ],
     };
   },
@@ -77,7 +77,7 @@ function ringOf(name: string, nodes: readonly RingNode[], isRackAware: boolean):
   if (shown === 0)
     return {
       clusters: [],
-      statements: [statementAt(at, 'not-checked', clause('no-keyspace', [name], `\`${name}\`, which stores none of this keyspace`))],
+      statements: [uncheckedAt(at, clause('no-keyspace', [name], `\`${name}\`, which stores none of this keyspace`))],
     };
   const copies = typeof shown === 'number' ? shown : Math.min(3, nodes.length);
   const hasRacks = new Set(nodes.map(({ rack }) => rack)).size > 1 || nodes.some(({ rack }) => !defaultRack.test(rack));
@@ -121,9 +121,8 @@ function ringOf(name: string, nodes: readonly RingNode[], isRackAware: boolean):
       ...(typeof shown === 'number' ? [] : [assumed(unknown)]),
       ...(unplaced
         ? [
-            statementAt(
+            uncheckedAt(
               at,
-              'not-checked',
               clause(
                 'default-rack',
                 [unplaced.id, unplaced.rack],

@@ -1,7 +1,7 @@
 import { uniqueBy } from '../../../base/group-by.ts';
 import { counted, listed } from '../../../base/units.ts';
 import type { Cluster, Member, ReplicaSet, Settings } from '../cluster.ts';
-import { type AuditStatement, assumedAt, clause, statementAt } from '../statements.ts';
+import { type AuditStatement, assumedAt, clause, statementAt, uncheckedAt } from '../statements.ts';
 import { type Brokers, brokersOf, brokersPattern } from './kafka-brokers.ts';
 import { errorAt, incomplete, type Line, type Listing, linesOf } from './listing.ts';
 
@@ -39,7 +39,7 @@ export const kafkaListing: Listing = {
         [],
         "Kafka, because its topics are missing; add the output of `kafka-topics --describe` to the brokers' list",
       );
-      return { clusters: [], statements: files.map(({ uri }) => statementAt({ uri, start: 0, end: 0 }, 'not-checked', gap)) };
+      return { clusters: [], statements: files.map(({ uri }) => uncheckedAt({ uri, start: 0, end: 0 }, gap)) };
     }
     const members = membersOf(topics, brokers);
     const positions = new Map([...members.keys()].map((id, index) => [id, index]));
@@ -72,20 +72,15 @@ function statementsOf({ at, members }: Cluster, topics: readonly Topic[], broker
   const unset = namesOf(({ minInSync }) => minInSync === undefined);
   const lagging = namesOf(({ partitions }) => partitions.some(({ replicas, inSync }) => inSync.length < replicas.length));
   const statements = [
-    statementAt(
+    uncheckedAt(
       at,
-      'not-checked',
       clause('unlisted-controllers', [name], `the controllers or ZooKeeper servers of \`${name}\`, which \`kafka-topics\` doesn't show`),
     ),
     assumedAt(at, `the producers of \`${name}\` use \`acks=all\``),
   ];
   if (brokers.byId.size === 0) {
     statements.push(
-      statementAt(
-        at,
-        'not-checked',
-        clause('unlisted-racks', [name], `the racks of \`${name}\`; add the output of \`kafka-broker-api-versions\``),
-      ),
+      uncheckedAt(at, clause('unlisted-racks', [name], `the racks of \`${name}\`; add the output of \`kafka-broker-api-versions\``)),
     );
   }
   if (members.some(({ zone }) => zone !== undefined)) statements.push(assumedAt(at, `each rack of \`${name}\` is a zone`));
@@ -93,11 +88,7 @@ function statementsOf({ at, members }: Cluster, topics: readonly Topic[], broker
   const moving = namesOf(({ partitions }) => partitions.some(({ line }) => /Removing Replicas: \d/.test(line.text)));
   if (moving.length > 0)
     statements.push(
-      statementAt(
-        at,
-        'not-checked',
-        clause('reassignment', [name, ...moving], `what \`${name}\` survives after the reassignment of ${listed(moving)}`),
-      ),
+      uncheckedAt(at, clause('reassignment', [name, ...moving], `what \`${name}\` survives after the reassignment of ${listed(moving)}`)),
     );
   if (lagging.length > 0)
     statements.push(statementAt(at, 'risk', clause('out-of-sync', lagging, `some replicas of ${listed(lagging)} are out of sync`)));

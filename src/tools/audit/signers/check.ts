@@ -2,7 +2,7 @@ import type { Finding } from '../../../base/finding.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { listed } from '../../../base/units.ts';
 import type { Cluster } from '../cluster.ts';
-import { type AuditStatement, clause, statementAt } from '../statements.ts';
+import { type AuditStatement, clause, uncheckedAt } from '../statements.ts';
 import type { Signer } from './signer.ts';
 
 /* Two processes that sign with one key can sign conflicting votes, for which the chain destroys stake. More copies are thus never safer. */
@@ -46,7 +46,7 @@ export function signerGaps(clusters: readonly Cluster[]): readonly AuditStatemen
       .map(({ name, at, copies }) => {
         const which = copies > 1 ? `the ${copies} copies of \`${name}\`` : `the old and the new pod in an update of \`${name}\``;
         const text = `whether ${which} sign with the same keys, which would get the stake slashed`;
-        return statementAt(at, 'not-checked', clause('signing-keys', [name], text, [copies]), accepted?.get('unsafe'));
+        return uncheckedAt(at, clause('signing-keys', [name], text, [copies]), accepted?.get('unsafe'));
       }),
   );
 }

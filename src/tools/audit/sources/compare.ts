@@ -1,4 +1,5 @@
 import { type Finding, type Fix, fixedFinding, type Severities } from '../../../base/finding.ts';
+import { type GapId, gapId } from '../../../base/gap-names.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { uniqueBy } from '../../../base/group-by.ts';
 import { distinct, type Statement } from '../../../base/statement.ts';
@@ -47,7 +48,7 @@ export function auditModel(file: CheckedFile, inventory: SourceInventory, option
     const { system, findings } = sound.has(code) ? expand(code) : { system: null, findings: [] };
     const skipped = (text: string): ModelAudit => ({
       findings: findings.filter(({ severity }) => severity === 'error').map(fixedFinding),
-      statements: [gapOf(code, text)],
+      statements: [gapOf(code, gapId('uncompared-model', [code.name]), text)],
       judged: [],
       isComplete: system !== null,
     });
@@ -58,6 +59,7 @@ export function auditModel(file: CheckedFile, inventory: SourceInventory, option
   });
   const empty: Statement = {
     kind: 'not-checked',
+    gap: gapId('uncompared-model'),
     text: 'the model, because it has no `system`',
     subject: null,
     span: { uri: file.uri, start: 0, end: 0 },
@@ -71,8 +73,8 @@ export function auditModel(file: CheckedFile, inventory: SourceInventory, option
   };
 }
 
-function gapOf({ name, nameSpan }: SystemCode, text: string): Statement {
-  return { kind: 'not-checked', text: `for \`${name}\`, ${text}`, subject: null, span: nameSpan, lacksVerdict: true };
+function gapOf({ name, nameSpan }: SystemCode, gap: GapId, text: string): Statement {
+  return { kind: 'not-checked', gap, text: `for \`${name}\`, ${text}`, subject: null, span: nameSpan, lacksVerdict: true };
 }
 
 /** The same for one problem under different facts. */
@@ -223,7 +225,8 @@ class Comparison {
     const missing = new Set(system.deployments.map(({ called }) => called).filter((called) => this.isMissing(called)));
     const gaps = unknown.flatMap(({ name, part, doubts }) => {
       const goals = usersOf(part).length > 0 ? `the goals of ${listed(usersOf(part))}` : 'its goals';
-      return [...new Set(doubts)].map((doubt) => gapOf(code, `${goals} with the real \`${name}\`, because ${doubt}`));
+      const gap = gapId('doubtful-source', [code.name, name]);
+      return [...new Set(doubts)].map((doubt) => gapOf(code, gap, `${goals} with the real \`${name}\`, because ${doubt}`));
     });
     const tooMany = `some placements, because its sources allow more than ${placementLimits.checked} or can use more than 7 zones`;
     return distinct([
@@ -231,7 +234,7 @@ class Comparison {
       ...summaries.flat().filter(({ kind, risk }) => kind !== 'holds' && kind !== 'breaks' && !missing.has(risk?.deployment ?? '')),
       ...this.assumptions(),
       ...gaps,
-      ...(isComplete ? [] : [gapOf(code, tooMany)]),
+      ...(isComplete ? [] : [gapOf(code, gapId('too-many-placements', [code.name]), tooMany)]),
     ]);
   }
 

@@ -1,6 +1,5 @@
 import type { Finding } from '../../../base/finding.ts';
 import { groupBy } from '../../../base/group-by.ts';
-import type { StatementKind } from '../../../base/statement.ts';
 import { listed } from '../../../base/units.ts';
 import { availabilityOf } from '../availability.ts';
 import { stopsOf } from '../catalogue.ts';
@@ -9,7 +8,7 @@ import { exactly, type Judge } from '../judge.ts';
 import { acceptancesIn } from '../kubernetes/annotations.ts';
 import { entriesOf, textOf } from '../kubernetes/values.ts';
 import { InputError, type InputFile, type Reader, type Reading } from '../reader.ts';
-import { type AuditStatement, assumedAt, type Clause, clause, explained, statementAt } from '../statements.ts';
+import { type AuditStatement, assumedAt, type Clause, clause, doubtAt, explained, statementAt, uncheckedAt } from '../statements.ts';
 import { consequence, neededText, survivedLoss } from '../words.ts';
 import { clusterOf, type Deployment, deployments, otherStores, retentionKeys, storesData } from './aws.ts';
 import { terraformFacts } from './facts.ts';
@@ -17,7 +16,7 @@ import { planStarts, ShownPlan } from './plan.ts';
 import { replicaStatements } from './replicas.ts';
 import { NotKnown, type Plan, type Resource, valueAt } from './resource.ts';
 
-export const noKnownResources: Clause = clause(
+export const noKnownResources: Clause<'no-known-resources'> = clause(
   'no-known-resources',
   [],
   "Terraform's resources, because none of them is a database or broker that dsys knows",
@@ -52,7 +51,7 @@ function readingsOf(file: InputFile, judge: Judge, plans: Plan[]): readonly Read
     if (readings.length > 0) return [steps, ...readings];
     const deletesData = steps.findings?.length || steps.statements?.some(({ kind }) => kind === 'accepted');
     if (deletesData && plan.resources.length === 0) return [steps];
-    return [steps, { clusters: [], statements: [statementAt({ uri: file.uri, start: 0, end: 0 }, 'not-checked', noKnownResources)] }];
+    return [steps, { clusters: [], statements: [uncheckedAt({ uri: file.uri, start: 0, end: 0 }, noKnownResources)] }];
   } catch (error) {
     if (error instanceof InputError) return [{ clusters: [], errors: [error] }];
     throw error;
@@ -68,7 +67,7 @@ function stepsOf({ changes, resources, source }: ShownPlan): Reading {
   for (const entry of changes) {
     const [name, type] = [String(entry.address), String(entry.type)];
     const get = (...keys: string[]): unknown => valueAt(entry.change, keys);
-    const note = (kind: StatementKind, said: Clause, reason?: string): number =>
+    const note = (kind: 'risk' | 'assumed', said: Clause, reason?: string): number =>
       statements.push(statementAt(source.at(entry, 'address'), kind, said, reason));
     const actions = [get('actions')].flat();
     const isReplaced = actions.includes('create');
@@ -108,7 +107,7 @@ function stepsOf({ changes, resources, source }: ShownPlan): Reading {
         });
     } else if (isReplaced && type.endsWith('_cluster_instance')) {
       const question = `whether the cluster of \`${name}\` stays up while the plan replaces this instance`;
-      note('not-checked', clause('replaced-instance', [name], question), accepted.get('stops'));
+      statements.push(uncheckedAt(source.at(entry, 'address'), clause('replaced-instance', [name], question), accepted.get('stops')));
     } else others.push(name);
   }
   statements.push(...backupRisks(resources.filter(({ address }) => !turnedOff.has(address))));
@@ -143,7 +142,7 @@ function readingOf(resource: Resource, judge: Judge): Reading | readonly Reading
   const skipped = (cause: Clause): Reading => {
     const gap = explained(resource.address, `\`${resource.address}\`, because `, cause);
     const reason = acceptedBy(resource.known('tags')).get('stops');
-    return { clusters: [], statements: [statementAt(resource.at(), 'not-checked', gap, reason)] };
+    return { clusters: [], statements: [doubtAt(resource.at(), gap, reason)] };
   };
   if (otherStores.test(resource.type))
     return skipped(clause('unknown-type', [], availabilityOf(resource.type) ? onlyCompared.text : 'dsys has no rules for this type'));
@@ -209,7 +208,7 @@ function checked(resource: Resource, deployment: Deployment, judge: Judge): Read
     clusters: [{ ...cluster, possible: { survives } }],
     findings,
     statements: [
-      ...(isOpen ? [statementAt(at, 'not-checked', clause('unknown-zones', [name], unplaced))] : []),
+      ...(isOpen ? [uncheckedAt(at, clause('unknown-zones', [name], unplaced))] : []),
       ...assumes.map((assumed) => assumedAt(at, `\`${resource.address}\` ${assumed}`)),
     ],
   };

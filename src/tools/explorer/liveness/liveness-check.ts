@@ -5,6 +5,7 @@
  * is violated if a fair run keeps one of its obligations open forever. Such a run either stops in a quiescent state, which is checked
  * during the search, or ends in a fair cycle, which is looked for afterwards (`fair-cycles.ts`).
  */
+import { type OpenItem, openItem } from '../../../base/gap-names.ts';
 import type { Obligation, Obligations } from '../properties/obligations.ts';
 import type { StateSet } from '../states/state-set.ts';
 import type { MessageFilter } from '../transitions/state-builder.ts';
@@ -93,8 +94,12 @@ export class LivenessCheck {
       const staysFalse = stops.has(true) || cycles.find(relapsed, postponed);
       if (staysFalse && staysFalse !== 'needs timeouts') undecided[property] ??= mayPrecedeGst;
       else if (staysFalse || stops.has(null) || postponed.size > 0)
-        obligations.gaps.add(
-          `whether \`${all[property].text}\` holds after \`gst\` in runs where it becomes false again; add a \`duration\``,
+        this.noteGap(
+          openItem(
+            'relapse-after-gst',
+            [all[property].text],
+            `whether \`${all[property].text}\` holds after \`gst\` in runs where it becomes false again; add a \`duration\``,
+          ),
         );
     }
   }
@@ -107,13 +112,21 @@ export class LivenessCheck {
       yield [obligation, statesWith(sets, new Set(setIds.filter((set) => obligations.of(set).includes(obligation))))];
   }
 
+  private noteGap(item: OpenItem): void {
+    this.obligations.gaps.set(item.text, item);
+  }
+
   private notePostponed(property: number, timer: string): void {
     const { all, undecided } = this.model.properties;
     const runs = `runs that keep restarting the timer \`${timer}\` before it fires`;
     if (all[property]?.shouldBreak) undecided[property] ??= `it breaks only in ${runs}, and the delays decide whether those exist`;
     else
-      this.obligations.gaps.add(
-        `${runs}, which would break \`${all[property]?.text}\`; if the delays rule them out, add \`fairness strong for ${timer}\``,
+      this.noteGap(
+        openItem(
+          'restarted-timer',
+          [timer, `${all[property]?.text}`],
+          `${runs}, which would break \`${all[property]?.text}\`; if the delays rule them out, add \`fairness strong for ${timer}\``,
+        ),
       );
   }
 }

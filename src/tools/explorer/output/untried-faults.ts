@@ -1,3 +1,5 @@
+import { type OpenItem, openItem } from '../../../base/gap-names.ts';
+import { uniqueBy } from '../../../base/group-by.ts';
 import { enumerated } from '../../../base/units.ts';
 import { canRelay, hasRelays } from '../../../execution/simulator/network/relays.ts';
 import { listDuctedLinks } from '../../../language/model/cut-links.ts';
@@ -9,11 +11,13 @@ import { membersOf } from '../environment/explored-code.ts';
 const withoutCuts = "because an exploration doesn't cut single links; run a scenario with `chaos`";
 
 /** The faults that a system declares and an exploration never injects, as in `ExplorationReport.notChecked`. */
-export function untriedFaults(system: System, exploration: Exploration): readonly string[] {
+export function untriedFaults(system: System, exploration: Exploration): readonly OpenItem[] {
   const model = system.faultModels[exploration.faults ?? -1];
   if (!model) {
     const choices = system.faultModels.filter(({ budgets, cuts }) => budgets.length > 0 || cuts).map(({ name }) => `\`under ${name}\``);
-    return choices.length === 0 ? [] : [`any fault, because the exploration runs without faults; add ${choices.join(' or ')}`];
+    return choices.length === 0
+      ? []
+      : [openItem('untried-faults', [], `any fault, because the exploration runs without faults; add ${choices.join(' or ')}`)];
   }
   const members = new Set(membersOf(system));
   const isRelaying = hasRelays(system);
@@ -21,24 +25,39 @@ export function untriedFaults(system: System, exploration: Exploration): readonl
     members.has(node) ||
     (isRelaying && canRelay(system, node)) ||
     ((kind === 'omission' || kind === 'loss') && exploration.calls.some(({ clients }) => clients.includes(node)));
-  const sentences = model.budgets.flatMap((budget) => {
+  const items = model.budgets.flatMap((budget) => {
     if ('count' in budget && budget.count === 0) return [];
-    const faults = `the \`${nameBudget(budget)}\` faults of \`${model.name}\``;
+    const verb = nameBudget(budget);
+    const subjects = [model.name, verb];
+    const faults = `the \`${verb}\` faults of \`${model.name}\``;
     const limit = limitOf(budget, exploration);
     if (limit && exploration[limit] === 0) {
-      return [`${limit === 'pauses' ? `the pauses of \`${model.name}\`` : faults}, because of \`${limit}: 0\``];
+      return [
+        openItem(
+          'untried-faults',
+          limit === 'pauses' ? [model.name, 'pause'] : subjects,
+          `${limit === 'pauses' ? `the pauses of \`${model.name}\`` : faults}, because of \`${limit}: 0\``,
+        ),
+      ];
     }
-    if (listDuctedLinks(system, { budgets: [budget] }).length > 0) return [`the links that fail in ${faults}, ${withoutCuts}`];
+    if (listDuctedLinks(system, { budgets: [budget] }).length > 0)
+      return [openItem('untried-cuts', subjects, `the links that fail in ${faults}, ${withoutCuts}`)];
     const nodes = targetsOf(system, budget);
     if (nodes === null || nodes.some((node) => matters(budget, node)))
       return untriedVariants(budget, model.name, exploration, members.size);
     const names = enumerated(nodes.map((node) => `\`${system.nodes[node]?.name}\``));
-    return [`${faults}, because they affect no node that runs a protocol${nodes.length > 0 ? `, only ${names}` : ''}`];
+    return [
+      openItem(
+        'untried-faults',
+        subjects,
+        `${faults}, because they affect no node that runs a protocol${nodes.length > 0 ? `, only ${names}` : ''}`,
+      ),
+    ];
   });
   if (model.cuts?.some(({ count }) => count > 0)) {
-    sentences.push(`the \`cut\` faults of \`${model.name}\`, ${withoutCuts}`);
+    items.push(openItem('untried-cuts', [model.name, 'cut'], `the \`cut\` faults of \`${model.name}\`, ${withoutCuts}`));
   }
-  return [...new Set(sentences)];
+  return uniqueBy(items, ({ text }) => text);
 }
 
 /**
@@ -50,14 +69,20 @@ function untriedVariants(
   model: string,
   { adversary, duration, liveness }: Exploration,
   members: number,
-): readonly string[] {
+): readonly OpenItem[] {
   const delayCoversFaults = duration === null && !liveness;
   if (kind === 'partition' && !delayCoversFaults && members > 2) {
-    return ['partitions with three or more sides, because an exploration splits the network only in two'];
+    return [
+      openItem('many-sided-partitions', [], 'partitions with three or more sides, because an exploration splits the network only in two'),
+    ];
   }
   if (kind !== 'byzantine' || (delayCoversFaults && adversary === 'any')) return [];
   return [
-    `runs in which a Byzantine node of \`${model}\` crashes instead; also explore under a fault model with \`crash\`, and then add \`accept unchecked\``,
+    openItem(
+      'byzantine-crashes',
+      [model],
+      `runs in which a Byzantine node of \`${model}\` crashes instead; also explore under a fault model with \`crash\`, and then add \`accept unchecked\``,
+    ),
   ];
 }
 

@@ -2,8 +2,11 @@
  * Vacuity detection. A property can hold only because the interesting case never occurs: no call is answered, a handler never runs, or a
  * fault is never injected. This file finds such cases, so that the result can list them as not checked.
  */
+
+import { type OpenItem, openItem } from '../../../base/gap-names.ts';
+import { uniqueBy } from '../../../base/group-by.ts';
 import { isLibraryUri } from '../../../base/source.ts';
-import { enumerated, formatDuration } from '../../../base/units.ts';
+import { enumerated, formatDuration, listed } from '../../../base/units.ts';
 import { limitsUnder } from '../../../execution/simulator/verdicts/product-limits.ts';
 import { isRefusable } from '../../../language/model/answers.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
@@ -17,8 +20,7 @@ import { Coverage } from './coverage.ts';
 import { untriedFaults } from './untried-faults.ts';
 
 export interface Vacuity {
-  /** Sentences for `ExplorationReport.notChecked`. */
-  readonly notChecked: readonly string[];
+  readonly notChecked: readonly OpenItem[];
   /** By property, the reason why no run gave it anything to check. It is undefined for the other properties. */
   readonly unjudged: readonly (string | undefined)[];
   /** Whether no handler but `on start` ran, so that the exploration tested nothing. */
@@ -44,17 +46,21 @@ export function vacuityOf(system: System, exploration: Exploration, explored: Ex
     ({ kind, span }, at) => undecided[at] ?? (isAnswered && kind === 'leads_to' && isLibraryUri(span.uri) ? undefined : unjudged[at]),
   );
   const open = [...new Set(reasons)].flatMap((reason) => {
-    const names = new Set(properties.filter((_, at) => reasons[at] === reason).map(({ text }) => `\`${text}\``));
-    return reason === undefined ? [] : [`${enumerated([...names], maxNames)}, because ${reason}`];
+    if (reason === undefined) return [];
+    const names = [...new Set(properties.filter((_, at) => reasons[at] === reason).map(({ text }) => text))];
+    const name = undecided.includes(reason) ? 'open-property' : 'vacuous-property';
+    return [openItem(name, names, `${listed(names, maxNames)}, because ${reason}`)];
   });
-  const errors = [...explored.conditionErrors].map(
-    ([name, error]) => `\`${name}\` in states where its condition ends in an error, which counts as false: ${error}`,
+  const errors = [...explored.conditionErrors].map(([name, error]) =>
+    openItem('condition-error', [name], `\`${name}\` in states where its condition ends in an error, which counts as false: ${error}`),
   );
   if (isBroken) return { notChecked: [...open, ...errors, ...latencies], unjudged, isIdle: false };
   const unchecked = [...open, ...errors, ...skippedProperties(exploration, explored)];
   const hasNothingToCheck = properties.length === 0 && unchecked.length === 0 && !hasAsserts(system);
-  const sentences = [
-    ...(hasNothingToCheck ? ['any property, because there is no `invariant`, `assert` or `expect`'] : unchecked),
+  const items = [
+    ...(hasNothingToCheck
+      ? [openItem('no-property', [], 'any property, because there is no `invariant`, `assert` or `expect`')]
+      : unchecked),
     // An exploration that only asks for runs proves nothing, so it needs no faults.
     ...(ending === 'settled' ? [] : [...untriedFaults(system, exploration), ...limitsUnder(system, exploration.faults)]),
     ...(coverage
@@ -69,7 +75,7 @@ export function vacuityOf(system: System, exploration: Exploration, explored: Ex
       : []),
     ...latencies,
   ];
-  return { notChecked: [...new Set(sentences)], unjudged, isIdle: explored.found.length === 0 && coverage?.isIdle === true };
+  return { notChecked: uniqueBy(items, ({ text }) => text), unjudged, isIdle: explored.found.length === 0 && coverage?.isIdle === true };
 }
 
 export function hasAsserts(system: System): boolean {
@@ -106,34 +112,52 @@ function whyUnjudged(
 }
 
 /** The properties that `Properties` leaves out, and the deadlines that it ignores. */
-function skippedProperties({ liveness }: Exploration, { cache, clock, properties }: ExplorationResult): readonly string[] {
+function skippedProperties({ liveness }: Exploration, { cache, clock, properties }: ExplorationResult): readonly OpenItem[] {
   return cache.programs.flatMap(({ deployment, persistences, eventualities, responses }) => {
     const isChecked = (name: string): boolean => properties.some((each) => each.deployment === deployment && each.text === name);
     const gst = cache.system.timing.gst ?? 0;
     const late = persistences
       .filter(({ name }) => !isChecked(name))
-      .map(({ name, after }) => `\`${name}\`, because it needs a \`duration\` of at least ${formatDuration(gst + after)}`);
-    const live = [...eventualities, ...responses].filter(({ within }) => !liveness || within !== null).map(({ name }) => `\`${name}\``);
+      .map(({ name, after }) =>
+        openItem('skipped-property', [name], `\`${name}\`, because it needs a \`duration\` of at least ${formatDuration(gst + after)}`),
+      );
+    const live = [...eventualities, ...responses].filter(({ within }) => !liveness || within !== null).map(({ name }) => name);
     if (live.length === 0) return late;
-    const names = enumerated(live, maxNames);
+    const names = listed(live, maxNames);
     if (liveness && clock) return late;
-    if (liveness) return [...late, `the \`within\` of ${names}, because \`liveness\` ignores time without a \`duration\``];
-    return [...late, `${names}, because \`eventually\` needs \`liveness: true\``];
+    if (liveness)
+      return [
+        ...late,
+        openItem('ignored-deadline', live, `the \`within\` of ${names}, because \`liveness\` ignores time without a \`duration\``),
+      ];
+    return [...late, openItem('skipped-property', live, `${names}, because \`eventually\` needs \`liveness: true\``)];
   });
 }
 
-function lateDeadlines({ clock, lateDeadlines: late, properties, undecided }: ExplorationResult): readonly string[] {
-  const names = properties.flatMap(({ text }, at) => (late.has(at) && undecided[at] === undefined ? [`\`${text}\``] : []));
+function lateDeadlines({ clock, lateDeadlines: late, properties, undecided }: ExplorationResult): readonly OpenItem[] {
+  const names = properties.flatMap(({ text }, at) => (late.has(at) && undecided[at] === undefined ? [text] : []));
   if (!clock || names.length === 0) return [];
-  return [`deadlines of ${enumerated([...new Set(names)], maxNames)} after ${formatDuration(clock.end)}, because the runs end there`];
+  return [
+    openItem(
+      'late-deadline',
+      names,
+      `deadlines of ${listed([...new Set(names)], maxNames)} after ${formatDuration(clock.end)}, because the runs end there`,
+    ),
+  ];
 }
 
-function unreachedTime({ clock }: ExplorationResult): readonly string[] {
+function unreachedTime({ clock }: ExplorationResult): readonly OpenItem[] {
   if (!clock || clock.latest >= clock.end) return [];
-  return [`the time after ${formatDuration(clock.latest)}, because no run gets closer to the \`duration\` of ${formatDuration(clock.end)}`];
+  return [
+    openItem(
+      'unreached-time',
+      [],
+      `the time after ${formatDuration(clock.latest)}, because no run gets closer to the \`duration\` of ${formatDuration(clock.end)}`,
+    ),
+  ];
 }
 
-function unansweredCalls({ nodes }: System, { calls }: ExplorationResult, coverage: Coverage): readonly string[] {
+function unansweredCalls({ nodes }: System, { calls }: ExplorationResult, coverage: Coverage): readonly OpenItem[] {
   const unanswered = calls.filter(({ handle }) => coverage.answers[handle.id]?.length === 0);
   if (unanswered.length === 0) return [];
   const names = unanswered.map(({ call, handle }) => {
@@ -141,23 +165,35 @@ function unansweredCalls({ nodes }: System, { calls }: ExplorationResult, covera
     if (sameOperation.every((other) => unanswered.includes(other))) return `\`${call.operation}\``;
     return `\`${call.operation}\` (call ${handle.id + 1}, from \`${nodes[handle.client]?.name}\`)`;
   });
+  const operations = unanswered.map(({ call }) => call.operation);
   const which = unanswered.length === 1 ? 'that call' : 'these calls';
   return [
-    `the ${unanswered.length === 1 ? 'result' : 'results'} of ${enumerated([...new Set(names)], maxNames)}, because no run answers ${which}`,
+    openItem(
+      'unanswered-calls',
+      operations,
+      `the ${unanswered.length === 1 ? 'result' : 'results'} of ${enumerated([...new Set(names)], maxNames)}, because no run answers ${which}`,
+    ),
   ];
 }
 
-function idleHandlers(system: System, coverage: Coverage): readonly string[] {
+function idleHandlers(system: System, coverage: Coverage): readonly OpenItem[] {
   return system.deployments.flatMap((deployment) => {
     const idle = coverage.idleHandlers(deployment);
     if (idle.length === 0) return [];
+    const subjects = [deployment.called, ...idle.map((handler) => handler.replaceAll('`', ''))];
     const handlers = idle.length === 1 ? 'a handler' : 'handlers';
-    return [`${handlers} of ${deploymentText(system, deployment)} that never ran: ${enumerated(idle, maxNames)}`];
+    return [
+      openItem(
+        'idle-handlers',
+        subjects,
+        `${handlers} of ${deploymentText(system, deployment)} that never ran: ${enumerated(idle, maxNames)}`,
+      ),
+    ];
   });
 }
 
 /** An abstraction can reach handlers and results that no real run reaches, which must not hide that a proof is vacuous. */
-function unconfirmedCoverage(system: System, { calls }: ExplorationResult, possible: Coverage, real: Coverage): readonly string[] {
+function unconfirmedCoverage(system: System, { calls }: ExplorationResult, possible: Coverage, real: Coverage): readonly OpenItem[] {
   const handlers = system.deployments.flatMap((each) =>
     real.idleHandlers(each).filter((name) => !possible.idleHandlers(each).includes(name)),
   );
@@ -168,7 +204,15 @@ function unconfirmedCoverage(system: System, { calls }: ExplorationResult, possi
     .filter(({ handle: { id } }) => progress(real.answers[id]) < progress(possible.answers[id]))
     .map(({ call }) => `the result of \`${call.operation}\``);
   const names = [...new Set([...handlers, ...results])];
-  return names.length === 0 ? [] : [`whether a real run reaches ${enumerated(names, maxNames)}, because only the abstraction got that far`];
+  return names.length === 0
+    ? []
+    : [
+        openItem(
+          'abstract-coverage',
+          [],
+          `whether a real run reaches ${enumerated(names, maxNames)}, because only the abstraction got that far`,
+        ),
+      ];
 }
 
 function deploymentText({ deployments, nodes }: System, { called, members }: Deployment): string {
@@ -178,7 +222,7 @@ function deploymentText({ deployments, nodes }: System, { called, members }: Dep
 }
 
 /** Byzantine nodes know a signature as soon as it is sent (`SeenSignatures.after`). That only adds runs, so a proof is unaffected. */
-function earlyReplays({ cache, clock, found }: ExplorationResult): readonly string[] {
+function earlyReplays({ cache, clock, found }: ExplorationResult): readonly OpenItem[] {
   const { actions, messages, outcomes } = cache;
   if (!clock) return [];
   let most = 0;
@@ -199,12 +243,16 @@ function earlyReplays({ cache, clock, found }: ExplorationResult): readonly stri
   }
   if (most === 0) return [];
   return [
-    `whether the run that was found can happen on your links, because a replayed signature arrives ${formatDuration(most)} sooner than their latencies allow; a written \`adversary\` respects them`,
+    openItem(
+      'early-replay',
+      [],
+      `whether the run that was found can happen on your links, because a replayed signature arrives ${formatDuration(most)} sooner than their latencies allow; a written \`adversary\` respects them`,
+    ),
   ];
 }
 
 /** A run can be slightly faster than its links (`MinimumLatencies.earliest`). That only adds runs, so a proof is unaffected. */
-function earlyArrivals({ cache: { actions, messages, outcomes }, clock, found }: ExplorationResult): readonly string[] {
+function earlyArrivals({ cache: { actions, messages, outcomes }, clock, found }: ExplorationResult): readonly OpenItem[] {
   const { minimumLatencies } = messages;
   if (!clock || !minimumLatencies) return [];
   let most = 0;
@@ -224,6 +272,10 @@ function earlyArrivals({ cache: { actions, messages, outcomes }, clock, found }:
   }
   if (most === 0) return [];
   return [
-    `whether the run that was found can happen on your links, because rounding to the \`step\` lets a message arrive ${formatDuration(most)} sooner than its link allows; a shorter \`step\` is more exact`,
+    openItem(
+      'early-arrival',
+      [],
+      `whether the run that was found can happen on your links, because rounding to the \`step\` lets a message arrive ${formatDuration(most)} sooner than its link allows; a shorter \`step\` is more exact`,
+    ),
   ];
 }

@@ -1,3 +1,4 @@
+import type { OpenItem } from '../../../base/gap-names.ts';
 import { type CompiledProperty, type CompiledResponse, type Program, RuntimeFailure } from '../../../compiler/program.ts';
 import { CannotExplore } from '../environment/cannot-explore.ts';
 import type { StepCache } from '../nodes/step-cache.ts';
@@ -38,8 +39,8 @@ export class Obligations {
   readonly triggered: Set<number> = new Set();
   /** For each `eventually` whose condition ended in a run-time error: the first such error. */
   readonly errors = new Map<string, string>();
-  /** Describes the runs that keep an obligation open, but that the liveness check can neither confirm nor rule out. */
-  readonly gaps = new Set<string>();
+  /** Describes the runs that keep an obligation open, but that the liveness check can neither confirm nor rule out. The keys are the texts. */
+  readonly gaps = new Map<string, OpenItem>();
 
   constructor(
     private readonly cache: StepCache,

@@ -1,4 +1,5 @@
-import { enumerated } from '../../../base/units.ts';
+import { type OpenItem, openItem } from '../../../base/gap-names.ts';
+import { listed } from '../../../base/units.ts';
 import { canRelay, hasRelays } from '../../../execution/simulator/network/relays.ts';
 import type { Budget } from '../../../language/model/budget.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
@@ -13,7 +14,7 @@ export function gapsOf(
   exploration: Exploration,
   model: TransitionSystem,
   prefix: readonly TraceStep[] = [],
-): readonly string[] {
+): readonly OpenItem[] {
   const budgets = budgetsOf(system, exploration);
   const recovers = budgets.some((budget) => budget.kind === 'byzantine' && budget.count > 0 && budget.recovers);
   const faulty = (kind: 'byzantine' | 'omission'): readonly number[] =>
@@ -23,34 +24,53 @@ export function gapsOf(
   const hasCrash = budgets.some((budget) => budget.kind === 'crash' && budget.count > 0);
   const hidesCrashes = hasCrash && !canTrackRefusing(system, exploration) && readsRefusing(system, exploration);
   const cutting = model.constraints?.cutting ?? [];
-  const adversaries = adversariesOf(system, exploration).map(({ name }) => `\`${name}\``);
+  const adversaries = adversariesOf(system, exploration).map(({ name }) => name);
   return [
-    ...(cutting.length > 0 ? [`what happens after a run violates ${constraintsText(cutting, 'or')}`] : []),
-    ...(model.obligations?.gaps ?? []),
+    ...(cutting.length > 0
+      ? [openItem('constrained-runs', [], `what happens after a run violates ${constraintsText(cutting, 'or')}`)]
+      : []),
+    ...(model.obligations?.gaps.values() ?? []),
     ...(missesDuplicates(model, prefix)
       ? [
-          "duplicates of the messages that arrived before the search's starting state; to try one, start from a scenario whose `deliver` has `again: true`",
+          openItem(
+            'early-duplicates',
+            [],
+            "duplicates of the messages that arrived before the search's starting state; to try one, start from a scenario whose `deliver` has `again: true`",
+          ),
         ]
       : []),
     ...(hasOmittingRelay
-      ? ['messages that a node with an `omission` fault drops while it relays them for others; add a `loss` budget']
+      ? [
+          openItem(
+            'relay-omissions',
+            [],
+            'messages that a node with an `omission` fault drops while it relays them for others; add a `loss` budget',
+          ),
+        ]
       : []),
-    ...(adversaries.length > 0 ? [`Byzantine attacks other than ${enumerated(adversaries)}, because of \`adversary: written\``] : []),
-    ...(hasByzantineClient ? ['calls that a Byzantine client makes up; add them as `call` lines'] : []),
-    ...(recovers ? ['runs in which a Byzantine node becomes honest again (`recovers`)'] : []),
-    ...(hasByzantineRelay(model) ? ['runs in which a Byzantine node alters a message that it relays for others'] : []),
-    ...(hidesCrashes ? ['runs in which `refusing` shows a crashed node; explore them without outages and liveness'] : []),
+    ...(adversaries.length > 0
+      ? [openItem('other-attacks', adversaries, `Byzantine attacks other than ${listed(adversaries)}, because of \`adversary: written\``)]
+      : []),
+    ...(hasByzantineClient ? [openItem('byzantine-clients', [], 'calls that a Byzantine client makes up; add them as `call` lines')] : []),
+    ...(recovers ? [openItem('recovering-attacker', [], 'runs in which a Byzantine node becomes honest again (`recovers`)')] : []),
+    ...(hasByzantineRelay(model)
+      ? [openItem('altering-relays', [], 'runs in which a Byzantine node alters a message that it relays for others')]
+      : []),
+    ...(hidesCrashes
+      ? [openItem('visible-crashes', [], 'runs in which `refusing` shows a crashed node; explore them without outages and liveness')]
+      : []),
     ...listLinkGaps(system, budgets),
   ];
 }
 
-function listLinkGaps({ network, demands }: System, budgets: readonly Budget[]): string[] {
+function listLinkGaps({ network, demands }: System, budgets: readonly Budget[]): OpenItem[] {
   const breaksRoutes = !network.complete && budgets.some(({ kind }) => kind === 'crash' || kind === 'outage' || kind === 'partition');
-  const causes = [
-    ...(breaksRoutes && network.classes.some(({ reroute }) => reroute) ? ['during the time to `reroute`'] : []),
-    ...(demands && network.classes.some(({ bandwidth }) => bandwidth) ? ['on links that `traffic` overloads'] : []),
+  const lost = (subject: string, cause: string): OpenItem =>
+    openItem('lost-messages', [subject], `messages that are lost ${cause}; run a scenario with \`chaos\``);
+  return [
+    ...(breaksRoutes && network.classes.some(({ reroute }) => reroute) ? [lost('reroute', 'during the time to `reroute`')] : []),
+    ...(demands && network.classes.some(({ bandwidth }) => bandwidth) ? [lost('traffic', 'on links that `traffic` overloads')] : []),
   ];
-  return causes.map((cause) => `messages that are lost ${cause}; run a scenario with \`chaos\``);
 }
 
 /** A message is duplicated by the step that delivers it, so a search can't duplicate the messages that its prefix has delivered. */

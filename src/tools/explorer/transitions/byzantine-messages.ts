@@ -1,3 +1,4 @@
+import { type OpenItem, openItem } from '../../../base/gap-names.ts';
 import { counted, enumerated, integerRanges } from '../../../base/units.ts';
 import type { CallHandle, Payload, Program } from '../../../compiler/program.ts';
 import type { FieldType, Type } from '../../../language/model/types.ts';
@@ -66,9 +67,9 @@ export class ByzantineMessages {
   }
 
   /** Describes the messages that are left out, for `ExplorationReport.notChecked`. */
-  get untried(): readonly string[] {
+  get untried(): readonly OpenItem[] {
     const late = this.sampledDepth === null ? null : counted(this.sampledDepth, 'step');
-    const never: string[] = [];
+    const never: OpenItem[] = [];
     const partly = new Set<string>();
     const integers = new Set<number>();
     const addIntegers = (program: Program, type: Type): void => {
@@ -80,28 +81,44 @@ export class ByzantineMessages {
         if (!handled) continue;
         if (this.triesAll(program, fields)) {
           if (fields.some(({ type }) => this.omitsNodes(type)))
-            never.push(`any \`${name}\` from a Byzantine node that names a node outside the protocol, such as a client`);
+            never.push(
+              openItem(
+                'untried-messages',
+                [name],
+                `any \`${name}\` from a Byzantine node that names a node outside the protocol, such as a client`,
+              ),
+            );
           continue;
         }
         const domains = this.domainsOf(program, fields, this.signatures && { byzantine: this.cache.nodes, signatures: new Map() });
         const unknown = fields.find((_, at) => domains[at]?.length === 0);
         if (!unknown) {
-          partly.add(`\`${name}\``);
+          partly.add(name);
           for (const { type } of fields) addIntegers(program, type);
         } else
           never.push(
-            `any \`${name}\` from a Byzantine node, because no honest node sends a value that it could use for \`${unknown.name}\`${late ? ` within ${late}` : ''}`,
+            openItem(
+              'untried-messages',
+              [name],
+              `any \`${name}\` from a Byzantine node, because no honest node sends a value that it could use for \`${unknown.name}\`${late ? ` within ${late}` : ''}`,
+            ),
           );
       }
     }
     for (const answer of this.answerTypes) addIntegers(...answer);
-    const others = [...partly, ...(this.triesAllAnswers ? [] : ['answers to calls'])];
+    const others = [...[...partly].map((name) => `\`${name}\``), ...(this.triesAllAnswers ? [] : ['answers to calls'])];
     const including = late ? `, including values that honest nodes send only after more than ${late}` : '';
     return [
       ...never,
       ...(others.length === 0
         ? []
-        : [`other values that a Byzantine node could put into ${enumerated(others)}${including}${integersText(integers)}`]),
+        : [
+            openItem(
+              'untried-values',
+              [...partly],
+              `other values that a Byzantine node could put into ${enumerated(others)}${including}${integersText(integers)}`,
+            ),
+          ]),
     ];
   }
 
@@ -231,7 +248,6 @@ export class ByzantineMessages {
   }
 }
 
-/** It follows a semicolon, because an `accept unchecked` line doesn't have to quote that part of a sentence. */
 function integersText(integers: ReadonlySet<number>): string {
   const sorted = [...integers].sort((a, b) => a - b);
   if (sorted[0] === undefined) return '';

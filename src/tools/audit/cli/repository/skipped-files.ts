@@ -5,6 +5,7 @@ import { acceptedFor } from '../../../../analysis/views/summary/accepted-gaps.ts
 import { acceptedUnread } from '../../../../apps/api/configuration.ts';
 import { UsageError } from '../../../../apps/api/exit-code.ts';
 import { displayPath } from '../../../../apps/api/files.ts';
+import { gapId } from '../../../../base/gap-names.ts';
 import { groupBy } from '../../../../base/group-by.ts';
 import type { Sentence, Statement } from '../../../../base/statement.ts';
 import { counted, listed } from '../../../../base/units.ts';
@@ -59,7 +60,13 @@ export function skippedStatements(
     if (isBehindPlan(format) && hasPlan) return say('assumed', `the plans and states in the input are up to date with ${names(all)}`);
     const advice = format.next ? `; ${format.next}` : '';
     return [...groupBy(all, reasonForUnread)].map(([reason, uris]) =>
-      acceptedFor(say('not-checked', `${names(uris)}, because dsys doesn't read ${format.name}${reason ? '' : advice}`), reason),
+      acceptedFor(
+        {
+          ...say('not-checked', `${names(uris)}, because dsys doesn't read ${format.name}${reason ? '' : advice}`),
+          gap: gapId('unread-input', uris.map(displayPath)),
+        },
+        reason,
+      ),
     );
   });
   const idle = say('assumed', `nobody deploys ${names(undeployed)}; name a file to audit it`);

@@ -3,7 +3,7 @@ import { listed } from '../../../../base/units.ts';
 import type { SourceFacts } from '../../facts.ts';
 import type { Judge } from '../../judge.ts';
 import type { InputFile, Reader, Reading } from '../../reader.ts';
-import { type AuditStatement, assumedAt, clause, explained, statementAt } from '../../statements.ts';
+import { type AuditStatement, assumedAt, clause, doubtAt, explained, uncheckedAt } from '../../statements.ts';
 import { deployments } from '../aws.ts';
 import { terraformFacts } from '../facts.ts';
 import { Unknown } from '../hcl/values.ts';
@@ -34,7 +34,7 @@ export const terraformSourceReader: Reader = {
       findings: readings.flatMap(({ findings = [] }) => findings),
       statements: [
         ...readings.flatMap(({ statements = [] }) => statements),
-        ...stray.map(({ uri }) => statementAt({ uri, start: 0, end: 0 }, 'not-checked', unused)),
+        ...stray.map(({ uri }) => uncheckedAt({ uri, start: 0, end: 0 }, unused)),
       ],
       errors: modules.errors,
     };
@@ -55,7 +55,7 @@ function readingsOf(root: Root, modules: Modules, judge: Judge): readonly Readin
   const readings = resourceReadings(resources, judge);
   const statements = [...backupRisks(resources), ...resources.flatMap(unknownBackups), ...hiddenStatements(hidden, root, modules)];
   const home = resources[0]?.at() ?? { uri: root.module.files[0]?.uri ?? root.module.folder, start: 0, end: 0 };
-  if (readings.length + hidden.length === 0) statements.push(statementAt(home, 'not-checked', noKnownResources));
+  if (readings.length + hidden.length === 0) statements.push(uncheckedAt(home, noKnownResources));
   if (readings.length > 0 && defaulted.size > 0)
     statements.push(
       assumedAt(
@@ -73,7 +73,7 @@ function readingsOf(root: Root, modules: Modules, judge: Judge): readonly Readin
 function unknownBackups(resource: Resource): readonly AuditStatement[] {
   const { address, type, doubt } = resource;
   const reason = deployments.has(type) && !doubt ? resource.pendingReason('backup_retention_period') : undefined;
-  return reason ? [statementAt(resource.at(), 'not-checked', explained(address, `the backups of \`${address}\`, because `, reason))] : [];
+  return reason ? [doubtAt(resource.at(), explained(address, `the backups of \`${address}\`, because `, reason))] : [];
 }
 
 function reasonOf({ reason }: HiddenPart): string {
@@ -90,6 +90,6 @@ function hiddenStatements(hidden: readonly HiddenPart[], root: Root, modules: Mo
     const names = first.address === '' ? 'some resources' : listed(parts.map(({ address }) => address));
     // `dsys diff` looks for the first subject in the files, to tell a deleted gap from a closed one.
     const subjects = parts.map(({ name }) => `module "${name}"`);
-    return statementAt(first.at, 'not-checked', clause('unread-module', subjects, `${names}, because ${reason}`));
+    return uncheckedAt(first.at, clause('unread-module', subjects, `${names}, because ${reason}`));
   });
 }
