@@ -1,6 +1,7 @@
 // A Debug Adapter Protocol server that replays a finished run. Each node is a thread, and each handler invocation is a
-// step, which can be taken forwards or backwards. The protocol's messages are few and simple, so no library is used.
+// step, which can be taken forwards or backwards.
 
+import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatMoment } from '../../base/units.ts';
 import { type Evaluated, type EvaluateParams, runKey } from '../../output/editor-api/messages.ts';
 import type { RunView } from '../../output/editor-api/view-model.ts';
@@ -8,19 +9,9 @@ import { joinParts } from '../../words/violations.ts';
 import { type Breakpoint, Replay, type Stop, type Values } from './replay.ts';
 import { inside, partsOf } from './shown-value.ts';
 
-export interface ProtocolMessage {
-  readonly seq: number;
-  readonly type: string;
-}
-
-interface Request extends ProtocolMessage {
-  readonly command: string;
-  readonly arguments?: Readonly<Record<string, unknown>>;
-}
-
 /** The services that the editor provides to a debug session. */
 export interface DebugHost {
-  readonly send: (message: object) => void;
+  readonly send: (message: DebugProtocol.Response | DebugProtocol.Event) => void;
   /** Called when the session has moved to another step. */
   readonly moved: (timeMs: number, node: number, message: number) => void;
   /** Convert between the debugger's paths and URIs. */
@@ -60,14 +51,14 @@ export class DebugSession {
   }
 
   /** Requests are answered in order, although some wait for the language server. */
-  handle(message: ProtocolMessage): Promise<void> {
+  handle(message: DebugProtocol.ProtocolMessage): Promise<void> {
     this.answered = this.answered.then(() => this.answer(message));
     return this.answered;
   }
 
-  private async answer(message: ProtocolMessage): Promise<void> {
+  private async answer(message: DebugProtocol.ProtocolMessage): Promise<void> {
     if (message.type !== 'request') return;
-    const { seq, command, arguments: given = {} } = message as Request;
+    const { seq, command, arguments: given = {} } = message as DebugProtocol.Request;
     const answer = { seq: this.next(), type: 'response', request_seq: seq, command };
     const action = this.actions[command];
     if (!action) {
@@ -84,7 +75,7 @@ export class DebugSession {
   }
 
   /** The request handlers. Each returns the response body and an optional action to run after the response is sent. */
-  private readonly actions: Readonly<Record<string, (given: Readonly<Record<string, unknown>>) => readonly [Body, (() => unknown)?]>> = {
+  private readonly actions: Readonly<Record<string, (given: DebugProtocol.Request['arguments']) => readonly [Body, (() => unknown)?]>> = {
     initialize: (given) => [this.initialize(given), () => this.event('initialized')],
     launch: ({ startAt }) => {
       this.startAt = startAt as DebugSession['startAt'];
@@ -108,7 +99,7 @@ export class DebugSession {
     disconnect: () => [undefined],
   };
 
-  private initialize({ linesStartAt1, columnsStartAt1, pathFormat }: Readonly<Record<string, unknown>>): Body {
+  private initialize({ linesStartAt1, columnsStartAt1, pathFormat }: DebugProtocol.InitializeRequestArguments): DebugProtocol.Capabilities {
     this.client = {
       firstLine: linesStartAt1 === false ? 0 : 1,
       firstColumn: columnsStartAt1 === false ? 0 : 1,
@@ -131,18 +122,17 @@ export class DebugSession {
     this.host.send({ seq: this.next(), type: 'event', event, ...(body ? { body } : {}) });
   }
 
-  private setBreakpoints({ source, breakpoints }: Readonly<Record<string, unknown>>): readonly object[] {
+  private setBreakpoints({ source, breakpoints: wanted = [] }: DebugProtocol.SetBreakpointsArguments): DebugProtocol.Breakpoint[] {
     const { client, host } = this;
-    const path = String((source as { path?: unknown }).path);
+    const path = String(source.path);
     // A file has several spellings as a URI. Converting it to a path and back gives the one that the run uses.
     const uri = host.uriOf(client.usesUris ? host.pathOf(path) : path);
-    const wanted = (breakpoints ?? []) as readonly { readonly line: number; readonly condition?: string }[];
     const set = wanted.map(({ line, condition = '' }): Breakpoint => ({ uri, line: line - client.firstLine, condition }));
     return this.replay
       .setBreakpoints(uri, set)
       .map((line, at) =>
         line === undefined
-          ? { verified: false, line: wanted[at]?.line, message: 'No handler of this run is here.' }
+          ? { verified: false, line: (wanted[at] as DebugProtocol.SourceBreakpoint).line, message: 'No handler of this run is here.' }
           : { verified: true, line: line + client.firstLine },
       );
   }
@@ -185,7 +175,7 @@ export class DebugSession {
   }
 
   /** Each node has a single stack frame: the handler that is running, or else its most recent one. */
-  private stack(node: number): object {
+  private stack(node: number): DebugProtocol.StackTraceResponse['body'] {
     const { client, replay, run } = this;
     const step = replay.node() === node ? replay.at : run.steps.node.findLastIndex((other, at) => other === node && at < replay.at);
     const handler = step < 0 ? undefined : replay.handler(step);
@@ -194,7 +184,7 @@ export class DebugSession {
     const code = (this.lastStop?.step === step && this.lastStop.place) || handler?.place;
     const place = code && {
       source: {
-        name: code.uri.split('/').at(-1),
+        name: code.uri.slice(code.uri.lastIndexOf('/') + 1),
         path: client.usesUris ? code.uri : this.host.pathOf(code.uri),
       },
       line: code.line + client.firstLine,
@@ -204,7 +194,7 @@ export class DebugSession {
     return { stackFrames: [frame], totalFrames: 1 };
   }
 
-  private scopesOf(frame: number): readonly object[] {
+  private scopesOf(frame: number): DebugProtocol.Scope[] {
     const isActing = frame - 1 === this.replay.node();
     // An idle node has only its state to show.
     return scopes.flatMap((name, at) => {
@@ -215,7 +205,7 @@ export class DebugSession {
     });
   }
 
-  private variables(reference: number): readonly object[] {
+  private variables(reference: number): DebugProtocol.Variable[] {
     if (reference >= this.firstOpened) {
       const value = this.opened[reference - this.firstOpened] ?? '';
       return partsOf(inside(value) ?? '').map((part, at) => {
@@ -236,15 +226,15 @@ export class DebugSession {
     return new Map([...replay.state(node, true)].filter(([name, value]) => before.get(name) !== value));
   }
 
-  private variable(name: string, value: string): { readonly name: string; readonly value: string; readonly variablesReference: number } {
+  private variable(name: string, value: string): DebugProtocol.Variable {
     const holdsParts = partsOf(inside(value) ?? '').length > 0;
     const variablesReference = holdsParts ? this.firstOpened + this.opened.push(value) - 1 : 0;
     return { name, value, variablesReference };
   }
 
   /** Evaluates a watch expression on the node of the selected frame. */
-  private async evaluated(expression: string, frame: unknown): Promise<object> {
-    const node = frame === undefined ? {} : { node: Number(frame) - 1 };
+  private async evaluated(expression: string, frame: number | undefined): Promise<DebugProtocol.EvaluateResponse['body']> {
+    const node = frame === undefined ? {} : { node: frame - 1 };
     const [result] = await this.host.evaluate({ run: runKey(this.run), expression, isCondition: false, steps: [this.replay.at], ...node });
     if (!result || 'error' in result) throw new Error(result?.error);
     const { value, variablesReference } = this.variable('', result.value);

@@ -1,7 +1,8 @@
+import type { DebugProtocol } from '@vscode/debugprotocol';
 import * as vscode from 'vscode';
 import { requests } from '../../output/editor-api/messages.ts';
 import type { RunView } from '../../output/editor-api/view-model.ts';
-import { DebugSession, type ProtocolMessage } from '../debugger/debug-session.ts';
+import { DebugSession } from '../debugger/debug-session.ts';
 import { matchesLaunch } from '../debugger/launch.ts';
 import { fileOf } from './active-file.ts';
 import type { RunChoice } from './run.ts';
@@ -75,7 +76,7 @@ class Adapter implements vscode.DebugAdapter {
   }
 
   handleMessage(message: vscode.DebugProtocolMessage): void {
-    void this.session.handle(message as unknown as ProtocolMessage);
+    void this.session.handle(message as DebugProtocol.ProtocolMessage);
   }
 
   dispose(): void {
