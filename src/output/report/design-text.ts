@@ -1,5 +1,5 @@
-import stringWidth from 'fast-string-width';
 import type { DesignPoint, DesignRequest } from '../../analysis/design/request.ts';
+import { alignColumns } from '../../base/columns.ts';
 import { printable } from '../../base/printable.ts';
 import { counted, enumerated, formatDuration, formatNumber, formatRate, formatRatio, listed, roundTo } from '../../base/units.ts';
 import type { DesignedSystem } from '../../pipeline/design.ts';
@@ -38,10 +38,9 @@ export function renderDesign(design: DesignedSystem, request: DesignRequest, sty
     ...choices('write to', best, 'writes'),
     ['proof', proofOf(design)],
   ];
-  const label = Math.max(...rows.map(([name]) => name.length));
-  for (const [name, value] of rows) {
-    wrapped(printable(value), Math.max(30, width - label - 4)).forEach((line, i) => {
-      lines.push(`  ${(i === 0 ? name : '').padEnd(label)}  ${line}`);
+  for (const [name, value] of alignColumns(rows)) {
+    wrapped(printable(value), Math.max(30, width - name.length - 4)).forEach((line, i) => {
+      lines.push(`  ${i === 0 ? name : ' '.repeat(name.length)}  ${line}`);
     });
   }
   for (const message of breaks) lines.push('', `  ${style.yellow('But then:')} ${message}`);
@@ -94,15 +93,15 @@ export function proofOf({ goal, isProved, best, bound }: DesignedSystem): string
 function table(points: readonly DesignPoint[], [reads, writes]: readonly [string, string], width: number, style: Style): string[] {
   const columns = designColumns.filter(({ of }) => points.some((point) => of(point) !== null));
   const rows = points.map((point) => columns.map(({ of }) => of(point) ?? '–'));
-  const widths = columns.map(({ title }, at) => Math.max(title.length, ...rows.map((row) => stringWidth(row[at] ?? ''))));
-  const line = (cells: readonly string[]): string => `  ${cells.map((cell, at) => cell.padEnd(widths[at] ?? 0)).join('  ')}  `;
-  const head = line(columns.map(({ title }) => title));
+  const titles = columns.map(({ title }) => title);
+  // The quorums follow as a last column.
+  const [head = '', ...starts] = alignColumns([titles, ...rows].map((row) => [...row, ''])).map((row) => `  ${row.join('  ')}`);
   const room = Math.max(40, width - head.length);
   return [
     style.dim(`${head}quorums`),
     ...points.flatMap((point, i) => {
       const quorums = [`${reads} = ${point.reads}`, `${writes} = ${point.writes}`].flatMap((text) => wrapped(text, room));
-      return quorums.map((text, at) => (at === 0 ? line(rows[i] ?? []) : ' '.repeat(head.length)) + text);
+      return quorums.map((text, at) => (at === 0 ? starts[i] : ' '.repeat(head.length)) + text);
     }),
   ];
 }

@@ -3,6 +3,7 @@ import { coalitionLists } from '../../analysis/views/overview/coalition-words.ts
 import { loadTable } from '../../analysis/views/overview/load.ts';
 import type { Headline, OverviewCell, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
 import { wordTopology } from '../../analysis/views/overview/topology-words.ts';
+import { alignColumns } from '../../base/columns.ts';
 import { isMapStandIn } from '../../base/map-stand-in.ts';
 import { printable } from '../../base/printable.ts';
 import type { AnalysisTextOptions } from './analysis-text.ts';
@@ -171,9 +172,8 @@ class OverviewPrinter {
   private topology(): string[] {
     if (!this.overview.topology) return [];
     const { title, rows } = wordTopology(this.overview.topology);
-    const width = Math.max(...rows.map(([label]) => label.length));
     if (rows.length === 0) return [];
-    return [...this.lines('', title), ...rows.flatMap(([label, text]) => this.lines(`  ${label.padEnd(width)}  `, text))];
+    return [...this.lines('', title), ...alignColumns(rows).flatMap(([label, text]) => this.lines(`  ${label}  `, text))];
   }
 
   private loads(): string[][] {
@@ -197,11 +197,10 @@ class OverviewPrinter {
     return shown.slice(0, this.limits.downtimes).flatMap((yearly, at) => {
       const sentence = this.lines('', downtimeSentence(yearly), yearly.goal?.holds === false ? style.red : String);
       if (at > 0 && !verbose) return sentence;
-      const rows = causeRows(yearly, this.limits);
-      const width = Math.max(...rows.map(([time]) => time.length));
+      const rows = alignColumns(causeRows(yearly, this.limits));
       return [
         ...sentence,
-        ...rows.flatMap(([time, text]) => this.lines(`  ${time.padEnd(width)}  `, text)),
+        ...rows.flatMap(([time, text]) => this.lines(`  ${time}  `, text)),
         // What the figure of a goal leaves out is listed as not checked.
         ...(yearly.omissions.length === 0 || yearly.goal ? [] : this.note(`This leaves out ${yearly.omissions.join('; ')}.`)),
       ];

@@ -1,4 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs';
+import { alignColumns } from '../../../base/columns.ts';
 import { printableLine } from '../../../base/printable.ts';
 import { suggestion } from '../../api/checker.ts';
 import { UsageError } from '../../api/exit-code.ts';
@@ -10,8 +11,8 @@ import type { Terminal } from '../terminal.ts';
 /** `dsys init [TEMPLATE]` */
 export function init(terminal: Terminal, name: string | undefined, { out = `${name?.split('/').at(-1)}.dsys` }: InitOptions): void {
   if (name === undefined) {
-    const width = Math.max(...Object.keys(templates).map(({ length }) => length));
-    const list = Object.entries(templates).map(([each, { summary }]) => `  ${each.padEnd(width)}  ${summary}\n`);
+    const rows = Object.entries(templates).map(([each, { summary }]) => [each, summary]);
+    const list = alignColumns(rows).map((row) => `  ${row.join('  ')}\n`);
     terminal.print(
       `Templates:\n${list.join('')}\nAny other product of "dsys/products" works too, such as mongodb or zookeeper.\nTo test your own program, copy a system such as maelstrom/lin-kv.\n\nTo start with one, run for example: dsys init etcd\n`,
     );

@@ -1,3 +1,4 @@
+import { alignColumns } from '../../../base/columns.ts';
 import { counted, formatDuration } from '../../../base/units.ts';
 import { RuntimeFailure } from '../../../compiler/program.ts';
 import { isRefusable } from '../../../language/model/answers.ts';
@@ -211,8 +212,7 @@ function timeline(kernel: Kernel, host: DeploymentHost, operations: readonly His
       `from ${from} to ${to}`,
     ];
   });
-  const widths = [0, 1, 2].map((column) => Math.max(0, ...cells.map((row) => row[column]?.length ?? 0)));
-  const rows = cells.map((row) => row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('  '));
+  const rows = alignColumns(cells).map((row) => row.join('  '));
   const more = operations.length - cells.length;
   return more > 0 ? [...rows, `and ${more} more`] : rows;
 }

@@ -5,6 +5,7 @@ import { isFolder, readData, singleFile } from '../../../apps/api/files.ts';
 import type { JudgeOptions } from '../../../apps/cli/options.ts';
 import { listErrors } from '../../../apps/cli/show-errors.ts';
 import type { Terminal } from '../../../apps/cli/terminal.ts';
+import { alignColumns } from '../../../base/columns.ts';
 import { jsonText, printableLine } from '../../../base/printable.ts';
 import type { Result } from '../../../base/statement.ts';
 import { counted } from '../../../base/units.ts';
@@ -164,14 +165,7 @@ function detailsOf(judgement: Judgement): readonly string[] {
   const rows = shown
     .slice(0, listed)
     .map((call) => [placeOf(call), callerOf(call, shown), call.call, call.result, call.when ?? ''].map(printableLine));
-  const widths = [0, 1, 2, 3].map((column) => Math.max(0, ...rows.map((row) => row[column]?.length ?? 0)));
-  const lines = rows.map(
-    (row) =>
-      `  ${row
-        .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-        .join('  ')
-        .trimEnd()}`,
-  );
+  const lines = alignColumns(rows).map((row) => `  ${row.join('  ').trimEnd()}`);
   if (shown.length > listed) lines.push(`  and ${shown.length - listed} more`);
   if (verdict === 'broken' && anomaly === undefined) lines.push(`  ${why}`);
   lines.push(...cycle.slice(0, listed).map(({ text }) => `  ${text}`));
