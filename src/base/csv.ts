@@ -27,18 +27,36 @@ export function delimiterOf(text: string): { readonly delimiter: string; readonl
   return { delimiter, start: line.length };
 }
 
+export interface SplitCsv {
+  readonly records: readonly (readonly string[])[];
+  /** Whether the last record ends at a quote that isn't closed at the end of its cell. */
+  readonly hasOpenQuote: boolean;
+}
+
+/** d3-dsv takes any character after a closing quote for a delimiter, so quoted cells are checked and freed of their padding first. */
+export function splitCsv(text: string, delimiter: string): SplitCsv {
+  const mark = `\\u${delimiter.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  const quotedCell = new RegExp(`(?<=^|[${mark}\\r\\n]) *("[^"]*(?:""[^"]*){0,9999})(" *(?=[${mark}\\r\\n]|$))?`, 'g');
+  let end = text.length;
+  for (const { 2: closing, index } of text.matchAll(quotedCell)) {
+    if (closing !== undefined) continue;
+    end = index;
+    break;
+  }
+  const hasOpenQuote = end < text.length;
+  const sound = text.slice(0, end).replace(quotedCell, '$1"');
+  return { records: dsvFormat(delimiter).parseRows(hasOpenQuote ? `${sound}""` : sound), hasOpenQuote };
+}
+
 /** The rows that aren't empty. Throws TableError. */
 export function readCsv(written: string): { readonly rows: readonly Row[]; readonly delimiter: string } {
   const whole = written.replace(/^\uFEFF+/, '');
   const { delimiter, start } = delimiterOf(whole);
-  const text = whole.slice(start);
-  // A quote that is never closed swallows this extra row.
-  const parsed = dsvFormat(delimiter).parseRows(`${text.replace(/([\t;|,]) +"|" +(?=[\t;|,]|$)/gm, (_, mark) => `${mark ?? ''}"`)}\nend`);
-  const all = parsed.map((cells, at): Row => ({ number: at + 1, cells: cells.map(cleaned) }));
-  const last = all.pop() as Row;
+  const { records, hasOpenQuote } = splitCsv(whole.slice(start), delimiter);
+  const all = records.map((cells, at): Row => ({ number: at + 1, cells: cells.map(cleaned) }));
   const rows = all.filter(({ cells }) => cells.some((cell) => cell !== ''));
   const swallows = ({ cells }: Row): boolean => cells.some((cell) => cell.includes(delimiter) && /\d\r?\n/.test(cell));
-  const unclosed = rows.find(swallows) ?? (last.cells.join() === 'end' ? undefined : last);
+  const unclosed = rows.find(swallows) ?? (hasOpenQuote ? all.at(-1) : undefined);
   if (unclosed) failAtRow(unclosed.number, "has a quote that isn't closed");
   return { rows, delimiter };
 }

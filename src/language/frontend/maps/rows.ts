@@ -1,11 +1,9 @@
-import { cleaned, delimiterOf, type Row } from '../../../base/csv.ts';
+import { cleaned, delimiterOf, type Row, type SplitCsv, splitCsv } from '../../../base/csv.ts';
+import { once } from '../../../base/once.ts';
 import type { RowSource } from '../../../base/table.ts';
 import { failAtLine } from './map-error.ts';
 
-/*
- * Splits edge lists and CSV into rows, which are numbered by their lines. Unlike `readCsv`, it yields one row at a time, so that a map
- * with too many nodes is refused early.
- */
+/* Splits edge lists and CSV into rows, which are numbered by their lines. */
 
 export const wordTable = (text: string): RowSource => ({ rows: () => wordRows(text), delimiter: ' ' });
 
@@ -28,22 +26,18 @@ function wordsOf(whole: string): string[] {
 
 export function csvTable(text: string): RowSource {
   const { delimiter, start } = delimiterOf(text.slice(0, 100_000));
-  return { rows: () => csvRows(text, delimiter, start), delimiter };
+  const split = once(() => splitCsv(text.slice(start), delimiter));
+  return { rows: () => csvRows(split(), start > 0 ? 2 : 1), delimiter };
 }
 
-function* csvRows(text: string, delimiter: string, start: number): Iterable<Row> {
-  const mark = `\\u${delimiter.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  const pattern = new RegExp(`(?: *"([^"]*(?:""[^"]*){0,9999})"[ \\r]*?|(?! *")([^${mark}\\n]*))(${mark}|\\n|$)`, 'y');
-  pattern.lastIndex = start;
-  for (let line = start > 0 ? 2 : 1; pattern.lastIndex < text.length; line++) {
+function* csvRows({ records, hasOpenQuote }: SplitCsv, firstLine: number): Iterable<Row> {
+  let line = firstLine;
+  for (const record of records) {
     const number = line;
-    const cells: string[] = [];
-    for (let end: string | undefined = delimiter; end === delimiter; ) {
-      const found = pattern.exec(text) ?? failAtLine(line, "has a quote that isn't closed at the end of its cell");
-      cells.push(cleaned(found[1]?.replaceAll('""', '"') ?? (found[2] as string)));
-      if (found[1]?.includes('\n')) line += found[1].split('\n').length - 1;
-      end = found[3];
-    }
+    for (const cell of record) if (cell.includes('\n')) line += cell.split('\n').length - 1;
+    if (hasOpenQuote && record === records.at(-1)) failAtLine(line, "has a quote that isn't closed at the end of its cell");
+    line++;
+    const cells = record.map(cleaned);
     const isComment = cells[0]?.startsWith(cells.length === 1 ? '#' : '# ');
     if (!isComment && cells.some((cell) => cell !== '')) yield { number, cells };
   }
