@@ -63,7 +63,8 @@ function acceptStops(line: AcceptUnchecked, { members }: System, workload: strin
   if (names.length === 0) return [];
   const reason = spanOfProperty(line, 'reason');
   const because = ` because ${text.slice(reason.start, reason.end)} `;
-  const head = { ...fixedSpan(spanOf(line)), end: spanOfProperty(line, 'item').end };
+  const { uri, start } = spanOf(line);
+  const head = { uri, start, end: spanOfProperty(line, 'item').end };
   return [replaceInPlace(head, names.map((name) => `accept stops of ${name}`).join(because), text)];
 }
 
