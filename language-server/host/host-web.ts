@@ -8,7 +8,7 @@ import {
 import { bundledLibrary, bundledPages } from '../../src/language/frontend/bundled.ts';
 import { isSpecification } from '../../src/language/frontend/library.ts';
 import { isDataFile } from '../../src/language/frontend/maps/formats.ts';
-import { type FileTexts, fileNotifications, type WantedFile } from '../../src/output/editor-api/web-start.ts';
+import { type FileText, type FileTexts, fileNotifications, type WantedFile } from '../../src/output/editor-api/web-start.ts';
 import { setScript } from '../../src/pipeline/workers/threads-web.ts';
 import type { Host } from './host.ts';
 import { start } from './web-start.ts';
@@ -17,7 +17,7 @@ declare const self: ConstructorParameters<typeof BrowserMessageReader>[0];
 
 setScript(start.script);
 /** File contents sent by the extension. Null means that the file has been requested or was deleted. */
-const texts = new Map<string, string | null>();
+const texts = new Map<string, FileText[1]>();
 let connection: Connection | undefined;
 
 export const host: Host = {

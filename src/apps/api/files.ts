@@ -76,7 +76,7 @@ function reading(uri: string, read: (source: string | typeof standardInput) => s
     return read(piped.has(uri) ? standardInput : fileURLToPath(uri));
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    throw new UsageError(`can't read ${piped.has(uri) ? 'standard input' : `\`${displayPath(uri)}\``}: ${reason(error)}`);
+    throw new UsageError(`can't read ${piped.has(uri) ? 'standard input' : `\`${displayPath(uri)}\``}: ${reason(error)}`, { cause: error });
   }
 }
 

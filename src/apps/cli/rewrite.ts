@@ -14,65 +14,18 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { decodeText, decodeWindows1252 } from '../../base/decode-text.ts';
+import { encodingOf } from '../../base/decode-text.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { outFailure } from './out-file.ts';
 
-const mark = '\ufeff';
-const wide = (text: string): Buffer => Buffer.from(text, 'utf16le');
+const utf8Mark = Buffer.from('\ufeff');
 
-type Encoder = (text: string, old: Buffer) => Buffer;
-
-/** The encodings that `decodeText` reads. */
-const encoders: readonly Encoder[] = [
-  (text) => Buffer.from(text),
-  (text) => Buffer.from(mark + text),
-  (text) => wide(mark + text),
-  (text) => wide(text),
-  (text) => wide(mark + text).swap16(),
-  (text) => wide(text).swap16(),
-  encodeWindows1252,
-  encodeGb18030,
-  (text, old) => encodeGb18030(mark + text, old),
-  keepOldLines((text) => Buffer.from(text)),
-  keepOldLines(encodeGb18030),
-];
-
-/** For a damaged file. Unchanged lines keep their bytes, and a changed line with damage can't be encoded. */
-function keepOldLines(encode: Encoder): Encoder {
-  return (text, old) => {
-    const oldBytes = old.toString('latin1').split('\n');
-    const oldLines = decodeText(old).split('\n');
-    const known = new Map(oldLines.map((line, at) => [line, oldBytes[at]]));
-    const lines = text.split('\n').map((line) => known.get(line) ?? encode(line.replaceAll('\ufffd', '?'), old).toString('latin1'));
-    return Buffer.from(lines.join('\n'), 'latin1');
-  };
-}
-
-/** Undefined if no encoding both gives the old file and can express the new text. */
-function encodeLike(old: Buffer, before: string, text: string): Buffer | undefined {
-  for (const encode of encoders) {
-    if (!encode(before, old).equals(old)) continue;
-    const bytes = encode(text, old);
-    if (decodeText(bytes) === text) return bytes;
-  }
-  return undefined;
-}
-
-/** Node has no encoder for it, so each character gets the bytes that it has in the old file. */
-function encodeGb18030(text: string, old: Buffer): Buffer {
-  const decoder = new TextDecoder('gb18030', { ignoreBOM: true });
-  const sequences = new Set(old.toString('latin1').match(/\x80|[\x81-\xfe](?:\d..|.)/g));
-  const known = new Map(Array.from(sequences, (bytes) => [decoder.decode(Buffer.from(bytes, 'latin1')), bytes]));
-  return Buffer.from(
-    text.replace(/\P{ASCII}/gu, (character) => known.get(character) ?? '?'),
-    'latin1',
-  );
-}
-
-function encodeWindows1252(text: string): Buffer {
-  const characters = decodeWindows1252(Uint8Array.from({ length: 256 }, (_, at) => at));
-  return Buffer.from(Array.from(text, (character) => characters.indexOf(character)));
+/** The text in the encoding of the old file, and with a byte order mark if that has one. */
+function encodeLike(old: Buffer, text: string): Buffer {
+  const encoding = encodingOf(old);
+  if (encoding === 'utf-8') return Buffer.from(old.subarray(0, utf8Mark.length).equals(utf8Mark) ? `\ufeff${text}` : text);
+  const bytes = Buffer.from(`\ufeff${text}`, 'utf16le');
+  return encoding === 'utf-16be' ? bytes.swap16() : bytes;
 }
 
 /**
@@ -81,11 +34,8 @@ function encodeWindows1252(text: string): Buffer {
  */
 export function rewrite(path: string, before: string, text: string): void {
   const old = readFileSync(path);
-  const bytes = encodeLike(old, before, text);
-  if (!bytes) {
-    const why = decodeText(old) === before ? "it isn't encoded as UTF-8; save it as UTF-8 first" : 'it was changed meanwhile';
-    throw new UsageError(`can't write \`${path}\`: ${why}`);
-  }
+  if (!encodeLike(old, before).equals(old)) throw new UsageError(`can't write \`${path}\`: it was changed meanwhile`);
+  const bytes = encodeLike(old, text);
   let file: number | undefined;
   try {
     file = openSync(path, 'r+');

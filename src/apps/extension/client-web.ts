@@ -8,7 +8,7 @@ import {
   type LanguageClientOptions,
   State,
 } from 'vscode-languageclient/browser';
-import { decodeText } from '../../base/decode-text.ts';
+import { decodeOrExplain } from '../../base/decode-text.ts';
 import { hasWorkload, manifestFiles, manifestLanguage, manifestLimits } from '../../output/editor-api/manifests.ts';
 import { type FileText, type FileTexts, fileNotifications, type WantedFile, type WebStart } from '../../output/editor-api/web-start.ts';
 import { bundledTexts } from './bundled-texts.ts';
@@ -86,7 +86,7 @@ function filesIn(files: vscode.GlobPattern): Thenable<vscode.Uri[]> {
 
 async function fileText(uri: vscode.Uri): Promise<FileText> {
   try {
-    return [uri.toString(), decodeText(await vscode.workspace.fs.readFile(uri))];
+    return [uri.toString(), decodeOrExplain(await vscode.workspace.fs.readFile(uri))];
   } catch {
     return [uri.toString(), null];
   }

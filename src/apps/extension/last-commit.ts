@@ -51,7 +51,10 @@ export class LastCommit {
     if (!repository || commit === undefined) return [];
     const committed = async (file: string): Promise<ChangesParams['earlier'][number]> => ({
       uri: file,
-      text: await repository.buffer(commit, this.editor.Uri.parse(file).fsPath).then(decodeText, () => null),
+      text: await repository
+        .buffer(commit, this.editor.Uri.parse(file).fsPath)
+        .then(decodeText)
+        .catch(() => null),
     });
     if (this.known?.uri !== uri || this.known.commit !== commit) {
       this.known = { uri, commit, files: [await committed(uri)] };

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Diagnostic } from 'vscode-languageserver';
 import { toDiagnostic, toRange } from '../../../language-server/host/convert.ts';
+import type { Decoded } from '../../base/decode-text.ts';
 import type { Span } from '../../base/source.ts';
 import { failsStrict } from '../../base/statement.ts';
 import { isLibraryUri, libraryPath, libraryUri, PRODUCTS_PATH, resolveImport } from '../../language/frontend/library.ts';
@@ -20,7 +21,7 @@ import { withoutByteOrderMark } from './byte-order-mark.ts';
 
 export interface DocumentHost {
   /** The current text of a document, or undefined if there is none. */
-  textOf(uri: string): string | undefined;
+  textOf(uri: string): Decoded | undefined;
   /** Langium's spelling of a URI. */
   canonicalUri(uri: string): string;
 }
@@ -41,7 +42,7 @@ export class DocumentChecker {
   private readonly libraryFolder: string;
   private readonly workspace: Workspace;
   /** The texts that the workspace has read, to notice when one changes. */
-  private readonly read = new Map<string, string | undefined>();
+  private readonly read = new Map<string, Decoded | undefined>();
 
   constructor(private readonly host: DocumentHost) {
     this.libraryFolder = `${host.canonicalUri(pathToFileURL(join(packageFolder(import.meta.url) ?? '', 'library')).href)}/`;

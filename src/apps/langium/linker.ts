@@ -10,7 +10,7 @@ import {
   type LangiumDocument,
   URI,
 } from 'langium';
-import { decodeText } from '../../base/decode-text.ts';
+import { type Decoded, decodeOrExplain } from '../../base/decode-text.ts';
 import { DocumentChecker } from './checker.ts';
 
 /** A range of text with the node that it refers to. */
@@ -34,7 +34,7 @@ export class DsysLinker extends DefaultLinker {
   private readonly linked = new WeakMap<LangiumDocument, LinkedDocument>();
 
   /** The texts of the tables that `latencies` lines name. They aren't documents. */
-  private readonly tables = new Map<string, string | undefined>();
+  private readonly tables = new Map<string, Decoded | undefined>();
   private readonly files: FileSystemProvider;
 
   constructor(services: LangiumCoreServices) {
@@ -90,9 +90,9 @@ export class DsysLinker extends DefaultLinker {
     }
   }
 
-  private async readTable(uri: string): Promise<string | undefined> {
+  private async readTable(uri: string): Promise<Decoded | undefined> {
     try {
-      return decodeText(await this.files.readBinary(URI.parse(uri)));
+      return decodeOrExplain(await this.files.readBinary(URI.parse(uri)));
     } catch {
       // The checker reports a table that has no text.
       return undefined;

@@ -2,7 +2,7 @@ import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import ignore, { type Ignore } from 'ignore';
 import picomatch from 'picomatch';
-import { isSpecialFile, readSourceFile } from './read-file.ts';
+import { isSpecialFile, readGitFile } from './read-file.ts';
 
 export interface FileSearch {
   wanted(name: string): boolean;
@@ -85,11 +85,7 @@ function rulesAround(folder: string): Rules[] {
 }
 
 function rulesIn(folder: string): Rules[] {
-  try {
-    return [{ folder, patterns: ignore({ ignorecase: false }).add(readSourceFile(join(folder, '.gitignore')) ?? '') }];
-  } catch {
-    return [];
-  }
+  return [{ folder, patterns: ignore({ ignorecase: false }).add(readGitFile(join(folder, '.gitignore'))) }];
 }
 
 /** The innermost `.gitignore` that matches a path decides. */

@@ -73,6 +73,15 @@ export function readSourceFile(path: string): string | undefined {
   }
 }
 
+/** Git takes its own files as bytes, so a comment in another encoding must not cancel their other lines. Empty if it can't be read. */
+export function readGitFile(path: string): string {
+  try {
+    return isSpecialFile(path) ? '' : new TextDecoder().decode(readAtMost(path, maxSourceBytes));
+  } catch {
+    return '';
+  }
+}
+
 /** Spells a file's URI as Node does. Which characters Node escapes depends on its version. */
 export function canonicalUri(uri: string): string {
   if (!uri.startsWith('file:')) return uri;

@@ -10,8 +10,8 @@ export interface WebStart {
   readonly texts: BundledTexts;
 }
 
-/** A file with its text, which is null if the file no longer exists. */
-export type FileText = readonly [uri: string, text: string | null];
+/** A file with its text, or with the reason why it can't be decoded. Null if the file no longer exists. */
+export type FileText = readonly [uri: string, text: string | { readonly error: string } | null];
 
 export interface FileTexts {
   readonly files: readonly FileText[];

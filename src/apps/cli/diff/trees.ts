@@ -72,7 +72,14 @@ export function treeOf(commit: Commit, revision: string): Tree {
     realPath: (path) => (commit.contains(commit.realPath(path)) ? commit.realPath(path) : disk.realPath(commit.realPath(path))),
     copyInto: (folder) => ({ root: commit.root, copy: copyOf(commit, folder) }),
     readSource,
-    readInput: (path) => (readSource(path) ?? '').replace(/\r\n?/g, '\n'),
+    readInput: (path) => {
+      try {
+        return (readSource(path) ?? '').replace(/\r\n?/g, '\n');
+      } catch (error) {
+        if (error instanceof UsageError) throw error;
+        throw new UsageError(`can't read \`${relative('.', path)}\` in \`${revision}\`: ${reason(error)}`);
+      }
+    },
     find(path, wanted) {
       const { base, glob } = kindOf(path) === null ? picomatch.scan(slashed(path)) : { base: path, glob: '' };
       const folder = commit.realPath(resolve(base));

@@ -5,6 +5,7 @@ import ignore from 'ignore';
 import picomatch from 'picomatch';
 import { trackedButIgnored } from '../../../../apps/cli/tracked-files.ts';
 import { filesBelow, repositoryOf } from '../../../../language/project/find-files.ts';
+import { readGitFile } from '../../../../language/project/read-file.ts';
 import type { Delivery } from '../../kubernetes/delivery.ts';
 import { textAt } from './overlays.ts';
 
@@ -46,7 +47,7 @@ export function deliveredFolder(
 function isOtherRepository(address: string | undefined, root: string): boolean {
   if (!address || repositoryOf(root) !== root) return false;
   const nameOf = (url: string): string => (/([^/:]+?)(\.git)?\/*$/.exec(url)?.[1] ?? '').toLowerCase();
-  const remotes = [...(textAt(join(root, '.git', 'config')) ?? '').matchAll(/^\s*url\s*=\s*(\S+)/gm)];
+  const remotes = [...readGitFile(join(root, '.git', 'config')).matchAll(/^\s*url\s*=\s*(\S+)/gm)];
   return remotes.length > 0 && !remotes.some(([, url = '']) => nameOf(url) === nameOf(address));
 }
 

@@ -2,6 +2,7 @@ import { existsSync, realpathSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { readData } from '../../../../apps/api/files.ts';
+import { EncodingError } from '../../../../base/decode-text.ts';
 import { isRemote, kustomizationNames, kustomizationOf } from '../../kubernetes/kustomization.ts';
 import { dig, entriesOf, itemsOf, textOf } from '../../kubernetes/values.ts';
 
@@ -151,11 +152,12 @@ function stringsIn(value: unknown, around: readonly unknown[] = []): readonly st
   return inner.includes(null) ? null : inner.flatMap((each) => each ?? []);
 }
 
-/** The text of a regular file. Undefined if there is none, or if it can't be read. */
+/** The text of a regular file. Undefined if there is none, or if it can't be read. A wrong encoding is a usage error. */
 export function textAt(path: string | undefined): string | undefined {
   try {
     return path !== undefined && statSync(path).isFile() ? readData(path).text : undefined;
-  } catch {
+  } catch (error) {
+    if ((error as Error).cause instanceof EncodingError) throw error;
     return undefined;
   }
 }
