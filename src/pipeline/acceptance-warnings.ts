@@ -34,7 +34,7 @@ type OpenLists = readonly [readonly Gap[], readonly Gap[]];
 
 function checkUncheckedLines(checked: CheckedSystem): Finding[] {
   const lines = checked.code.acceptedGaps;
-  if (lines.length === 0) return [];
+  if (lines.length === 0 || checked.system === null) return [];
   const lists: OpenLists = [notCheckedIn(checked, 'skipped'), notCheckedIn(checked, 'run')];
   const [items] = lists;
   const accepted = lines.flatMap((line) => (line.scenario === null ? findOnlyMatch(line.item, items) : []));
@@ -46,7 +46,7 @@ function checkUncheckedLines(checked: CheckedSystem): Finding[] {
     if (!isOfCheck && !runGapNames.some((known) => known === name)) return [reportUnknownName(line, lists, others)];
     if (isOfCheck !== (line.scenario === null)) return [reportMisplaced(line, name)];
     // Only a run can tell what a scenario leaves out, and only a variation which values are unused.
-    if (!isOfCheck || (name === 'unused-value' && !checked.unused) || checked.leftOpen || checked.system === null) return [];
+    if (!isOfCheck || (name === 'unused-value' && !checked.unused) || checked.leftOpen) return [];
     if (lists.some((list) => matchedBy(line.item, list).length === 1)) return [];
     return [reportIneffective(line, items, others)];
   });

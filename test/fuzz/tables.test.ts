@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { TableError } from '../../src/base/csv.ts';
-import { decodeText } from '../../src/base/decode-text.ts';
+import { decodeOrExplain } from '../../src/base/decode-text.ts';
 import { readDemands } from '../../src/language/frontend/demands/read-demands.ts';
 import { readLatencyTable } from '../../src/language/frontend/latency-table.ts';
 import { MapError } from '../../src/language/frontend/maps/map-error.ts';
@@ -47,7 +47,11 @@ it('mutated encodings of a validator set keep its rows, and become a file that p
   const pair = fc.uint8Array({ min: 0xa1, max: 0xf7, minLength: 2, maxLength: 2 });
   const character = fc.string({ unit: 'binary', maxLength: 2 }).map((text) => Buffer.from(text.replace(/\p{ASCII}/gu, 'a')));
   fuzz(fc.array(fc.oneof(pair, character, fc.uint8Array({ min: 0x30, maxLength: 4 })), { maxLength: 3 }), 2000, (parts) => {
-    const text = decodeText(Buffer.concat([Buffer.from('operator,stake\n'), ...parts, Buffer.from(',1\n')]));
+    const text = decodeOrExplain(Buffer.concat([Buffer.from('operator,stake\n'), ...parts, Buffer.from(',1\n')]));
+    if (typeof text !== 'string') {
+      expect(text.error).toMatch(/^line 2 /);
+      return;
+    }
     expect(text).toMatch(/^operator,stake\n[^\n]*,1\n$/);
     const source = imported(text);
     if (source !== null) expectPlainSource(source);

@@ -60,9 +60,11 @@ describe('a file is the same however the client spells its URI', () => {
     expect(uri).toBe(escaped(store));
   });
 
-  test('a file in another encoding is read as the command line reads it', async () => {
+  test('a file in another encoding is refused, as on the command line', async () => {
     const text = 'import Café from "./latin"\nsystem S { node a  run Café on a }\n';
-    expect(await client.open(uriOf(join(folder, 'user.dsys')), text)).toEqual([]);
+    expect(await client.open(uriOf(join(folder, 'user.dsys')), text)).toMatchObject([
+      { code: 'DS1203', message: expect.stringContaining('line 1') },
+    ]);
   });
 });
 

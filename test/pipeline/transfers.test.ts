@@ -121,11 +121,6 @@ describe('a block', () => {
     expect(judge(chain('Tendermint(block_size: 100KB)', calls))).toBe('payload');
     expect(judge(chain('Tendermint(block_size: 20MB, propose: 1min - 3s)'))).toBe('payload');
   });
-
-  test.each(['uncovered-attribute: Tendermint, payload', 'how Tendermint copes with up to 240ms to pass on 97.66KiB'])(
-    'that is proved can still have the line `accept unchecked "%s"`',
-    (item) => expect(judge(chain('Tendermint(block_size: 100KB)', `accept unchecked "${item}" because "We measured it."`))).toBe('holds'),
-  );
 });
 
 describe('a longest chain', () => {

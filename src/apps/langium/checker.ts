@@ -52,7 +52,7 @@ export class DocumentChecker {
       readText: (uri) => {
         this.read.set(uri, host.textOf(uri));
         const text = this.read.get(uri);
-        return text && withoutByteOrderMark(text);
+        return typeof text === 'string' ? withoutByteOrderMark(text) : text;
       },
     });
   }

@@ -112,6 +112,8 @@ const sentencesOfChecks: readonly Sentence[] = [
   ['(?:for .+, )?other (?:choices of |ring orders|partitions or shards).*', 'chosen-nodes', unlisted],
   ['the load of \\S+?', 'unknown-load', unlisted],
   ["what clients see of a scenario's fault", 'silenced-clients', unlisted],
+  ['the effect of (\\w+)(?:: \\S+)? of a link', 'unused-value', adding('links')],
+  ['the effect of (\\w+)(?:: \\S+)? of (\\S+?)', 'unused-value'],
   ['other networks than .+', 'other-draws'],
   ['in change \\S+, .+', 'change', unlisted],
 ];
@@ -139,6 +141,8 @@ const sentencesOfRuns: readonly Sentence[] = [
     'open-expectation',
     verbatim,
   ],
+  ['(\\w+)(?:: \\S+)? of a link', 'left-out-value', adding('links')],
+  ['(\\w+): \\S+ of (\\S+?)', 'left-out-value'],
   ['any run|runs of more than \\S+ steps?', 'unfinished-search'],
   ['the runs that the hunt did not try', 'hunt'],
   ['runs that loop forever', 'endless-runs'],

@@ -116,23 +116,16 @@ test('a target needs its own dependencies', () => {
   expect(check(text).messages).toEqual([expect.stringMatching(/^DS3902 `w` can stop if `db\[0\]` crashes: `web\[0\]` is up, but cut off/)]);
 });
 
-test.each([
-  'stops of asks',
-  'stops of asks under F',
-  'unchecked "cut-off-clients"',
-  'unchecked "cut-off-clients: asks"',
-  'unchecked "whether workload `asks` keeps running"',
-  'unchecked "whether workload asks keeps running, because requirements cover only members, not their clients"',
-])('`accept %s` accepts it', (line) => {
+test.each(['stops of asks', 'stops of asks under F'])('`accept %s` accepts it', (line) => {
   const { messages, listTexts } = check(pinned(undefined, undefined, `accept ${line} because "It is a test."`));
   expect([...messages, ...listTexts('risk')]).toEqual([]);
   expect(listTexts('accepted')).toEqual([expect.stringContaining('`asks` can stop')]);
 });
 
-test('only a line for the old gap stays silent once the caller is served', () => {
+test('the line is reported once the caller is served', () => {
   const codesWith = (line: string) =>
     check(pinned(undefined, 'any(server)', `accept ${line} because "Why not."`)).findings.map(({ code }) => code);
-  expect(['unchecked "cut-off-clients"', 'stops of asks', 'lost_writes of asks'].map(codesWith)).toEqual([[], ['DS2091'], ['DS1267']]);
+  expect(['stops of asks', 'lost_writes of asks'].map(codesWith)).toEqual([['DS2091'], ['DS1267']]);
 });
 
 test("an accepted caller takes its service's goal out of the scenarios", () => {

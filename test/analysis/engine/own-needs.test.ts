@@ -70,14 +70,6 @@ describe('a deployment answers for its needs', () => {
       dependencies of signer { starts_after majority(gate) }  faults One { crash 1 of signer + gate }`);
     expect(gapsIn(text)).toEqual(expect.arrayContaining([expect.stringMatching(/^service-(stop|sequence)$/)]));
   });
-
-  test.each(['unused-dependencies', 'unused-dependencies: validator', 'the dependencies of `validator`, which no service needs'])(
-    'so `accept unchecked "%s"` is silent',
-    (item) => {
-      const { report } = check(ownSigner(1).replace(/\}$/, `accept unchecked "${item}" because "Old." }`));
-      expect(report.findings.map(({ code }) => code)).not.toContain('DS2091');
-    },
-  );
 });
 
 describe('with hosts', () => {

@@ -123,7 +123,7 @@ test.each([
   expect(open.verdict).toMatchObject({ holds: 'undecided', [kind]: { holds: 'undecided' } });
   expect(open.summary).toContain(`\n${gap}`);
   expect(open.mark()).toBe('not-checked');
-  const accepted = checked(`accept unchecked "${gap}" because "known"`);
+  const accepted = checked(`accept unchecked "${kind}-risks: S, db" because "known"`);
   expect(accepted.summary).toContain(`not checking ${gap}`);
   expect(accepted.mark()).toBe('accepted');
 });

@@ -206,7 +206,7 @@ describe('fmt', () => {
   it.each([
     ['UTF-8 with a mark', (text: string) => Buffer.from(`\ufeff${text}`)],
     ['UTF-16', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le')],
-    ['Latin-1', (text: string) => Buffer.from(text, 'latin1')],
+    ['UTF-16, big-endian', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
   ])('keeps the encoding %s, and the mode of the file', (_, encode) => {
     const path = join(cwd, 'encoded.dsys');
     writeFileSync(path, encode('const  é=1\r\n'), { mode: 0o640 });

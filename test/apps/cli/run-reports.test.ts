@@ -59,7 +59,7 @@ describe('a violation before a later fault', () => {
 
   test('fails --strict unless it is accepted', async () => {
     expect((await run(late(always, crash), '--strict')).code).toBe(1);
-    const accepted = late(always, crash, 'accept unchecked "always A before the last fault" in C because "it warms up"');
+    const accepted = late(always, crash, 'accept unchecked "early-violation: A" in C because "it warms up"');
     expect((await run(accepted, '--strict')).code).toBe(0);
   });
 });

@@ -101,7 +101,9 @@ describe('an exploration with `abstraction`', () => {
   });
 
   test('names the handlers that only the abstraction reached', () => {
-    expect(resultFor(ladder(below(13))).explored?.notChecked).toEqual([expect.stringContaining('whether a real run reaches `on Top`')]);
+    expect(resultFor(ladder(below(13))).explored?.notChecked.map(({ text }) => text)).toEqual([
+      expect.stringContaining('whether a real run reaches `on Top`'),
+    ]);
   });
 
   test.each([

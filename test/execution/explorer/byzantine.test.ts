@@ -146,5 +146,5 @@ test.each([
     }
     system S { node r[2]  faults F { byzantine 1 of r[1] }  run P on r  explore E under F { timeouts t: unlimited } }`).results[0]!;
   expect(explored?.ending).toBe('all');
-  expect(/honest nodes send only after more than [\d,]+ steps/.test(explored!.notChecked.join())).toBe(isListed);
+  expect(/honest nodes send only after more than [\d,]+ steps/.test(explored!.notChecked.map(({ text }) => text).join())).toBe(isListed);
 });

@@ -175,7 +175,7 @@ system S {
 
   test('a pass lists the deadlines that fall after the end', () => {
     const { explored } = resultOf(news('within 25ms', '50ms', { faults: 'partition with (for: 30ms)', again }));
-    expect(explored?.notChecked).toContain('deadlines of `Spread` after 50ms, because the runs end there');
+    expect(explored?.notChecked.map(({ text }) => text)).toContain('deadlines of `Spread` after 50ms, because the runs end there');
   });
 
   test('is refused for a client that retries', () => {

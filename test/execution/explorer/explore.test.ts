@@ -309,7 +309,7 @@ system S {
   explore Q under F (timeouts: 1) { }
 }`).results;
     expect(result?.explored?.found).toEqual([]);
-    expect(result?.explored?.notChecked.filter((gap) => gap.includes('`refusing`'))).toHaveLength(gaps);
+    expect(result?.explored?.notChecked.map(({ text }) => text).filter((gap) => gap.includes('`refusing`'))).toHaveLength(gaps);
   });
 
   test('a partition hides that a node has crashed', () => {

@@ -15,7 +15,7 @@ function verdictOf(text: string) {
   const [plain, reduced] = [1_000_000, 1].map((maxUnreducedStates) => {
     const { found, gaps, undecided } = exploredText(text, { maxUnreducedStates }).explored;
     const isBroken = found.length > 0;
-    return { isBroken, gaps: isBroken ? [] : [...gaps].sort(), undecided: undecided.filter(Boolean) };
+    return { isBroken, gaps: isBroken ? [] : gaps.map(({ text }) => text).sort(), undecided: undecided.filter(Boolean) };
   });
   expect(reduced, text).toEqual(plain);
   return plain!;

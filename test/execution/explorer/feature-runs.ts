@@ -181,7 +181,7 @@ export function featureRuns(wanted: ReadonlySet<Feature>, trap: Trap | null, see
     wrong.add('`check` is not judged');
   if (hasFailed) return outcome('fully');
   // The simulated runs have these gaps as well, so they must still agree with the exploration.
-  const gaps = explored.gaps.filter((gap) => !/drops while it relays|Byzantine client makes up|attacks other than/.test(gap));
+  const gaps = explored.gaps.filter(({ gap }) => !['relay-omissions', 'byzantine-clients', 'other-attacks'].includes(gap.name));
   if (explored.hasUntriedMessages || gaps.length > 0) return outcome('no proof');
 
   const undecided = explored.properties.flatMap(({ text }, at) => (explored.undecided[at] ? [text] : []));

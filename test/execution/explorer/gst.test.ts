@@ -35,5 +35,5 @@ test('an `eventually` that always comes true again holds for any GST', () => {
 test('a run that ends without timeouts while the property is false again is listed as not checked', () => {
   const { explored } = resultOf('ok = not ok  set t after 10ms', '20ms', ', timeouts: 1');
   expect(explored!.isProof).toBe(false);
-  expect(explored!.notChecked.join()).toContain('whether `Fine` holds after `gst`');
+  expect(explored!.notChecked.map(({ text }) => text).join()).toContain('whether `Fine` holds after `gst`');
 });

@@ -48,7 +48,9 @@ test('a start in the middle names the duplicates that it leaves out', () => {
       scenario One under D (duration: 5ms, seeds: 1) { at 1ms fire(r[0], t)  at 2ms deliver(r[0], r[1], M, again: ${again}) }
       explore E under D from One { }`,
     );
-  expect(from(false).explored?.notChecked).toContainEqual(expect.stringContaining('duplicates of the messages that arrived before'));
+  expect(from(false).explored?.notChecked.map(({ text }) => text)).toContainEqual(
+    expect.stringContaining('duplicates of the messages that arrived before'),
+  );
   expect(from(true).passed).toBe(false);
 });
 

@@ -35,6 +35,8 @@ test.each([
 test('ducts, `reroute` and `traffic` are not checked', () => {
   const lines = `node middle  link north = end -- middle with (reroute: 1s, bandwidth: 1Gbps)
     domain duct d = north  traffic end -> middle with (rate: 2Gbps)`;
-  const gaps = explore('routers', lines, 'outage 1 of [d]').explored!.notChecked.join();
+  const gaps = explore('routers', lines, 'outage 1 of [d]')
+    .explored!.notChecked.map(({ text }) => text)
+    .join();
   for (const word of ['the links that fail', '`reroute`', '`traffic`']) expect(gaps).toContain(word);
 });

@@ -72,7 +72,7 @@ describe('a Byzantine node', () => {
     expect(brokenByPastedRun(permits({ check: 'm.proof.value.door == 2' }))).toEqual(['Permitted', 'Closed']);
     const { explored } = reportOf(permits({ check: `m.proof.value.door == 2 and ${byIssuer('m.proof')}` })).results[0]!;
     expect(explored).toMatchObject({ ending: 'all', found: [], isProof: false });
-    expect(explored?.notChecked).toContain('other values that a Byzantine node could put into `Issued` and `Open`');
+    expect(explored?.notChecked.map(({ text }) => text)).toContain('other values that a Byzantine node could put into `Issued` and `Open`');
   });
 
   const certificate = { field: 'List<Signed<Permit>>', sent: '[permit]' };
@@ -147,7 +147,11 @@ system S {
 
   test('may replay it faster than the links allow, and the result says so', () => {
     const text = echo({ attributes: '(duration: 20ms, step: 1ms)', links: 'channel a -- b with (latency: 8ms)' });
-    expect(reportOf(text).results[0]?.explored?.notChecked?.join()).toContain('a replayed signature arrives 8ms sooner');
+    expect(
+      reportOf(text)
+        .results[0]?.explored?.notChecked.map(({ text }) => text)
+        .join(),
+    ).toContain('a replayed signature arrives 8ms sooner');
   });
 
   test.each([

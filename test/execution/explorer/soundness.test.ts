@@ -161,7 +161,7 @@ system S {
   test('passes in an endless system, and says how far errors were looked for', () => {
     const { passed, explored } = resultOf(counter('count += 1  send Step to self'));
     expect(passed).toBe(true);
-    expect(explored?.notChecked.join()).toMatch(/handler errors in runs of more than \d+ steps/);
+    expect(explored?.notChecked.map(({ text }) => text).join()).toMatch(/handler errors in runs of more than \d+ steps/);
   });
 
   test('proves no assert of an endless system', () => {
@@ -265,7 +265,7 @@ function expectWithstood(text: string) {
   const { passed, explored, verdicts } = resultOf(text);
   expect({ passed, ...explored }).toMatchObject({ passed: true, ending: 'all', found: [], isProof: false });
   expect(verdicts.map(({ detail }) => detail)).toEqual(['holds in every run that was tried']);
-  expect(explored?.notChecked.filter((each) => !/crashes instead|never ran/.test(each))).toEqual([
+  expect(explored?.notChecked.map(({ text }) => text).filter((each) => !/crashes instead|never ran/.test(each))).toEqual([
     'Byzantine attacks other than `Traitor`, because of `adversary: written`',
   ]);
 }

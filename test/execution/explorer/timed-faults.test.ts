@@ -132,7 +132,12 @@ test.each([
 ])('an omission of %s is listed as not checked if it relays messages: %s', (node, isListed) => {
   const [result] = reportOf(`protocol P { message M  ${calm} }
     system S { node a  node b  node c  link a -- c  link c -- b  faults F { omission 1 of ${node} }  run P on x: a, y: b  explore E under F { } }`).results;
-  expect(result!.explored!.notChecked.join().includes('while it relays them')).toBe(isListed);
+  expect(
+    result!
+      .explored!.notChecked.map(({ text }) => text)
+      .join()
+      .includes('while it relays them'),
+  ).toBe(isListed);
   expect(result!.explored!.isProof).toBe(!isListed);
 });
 

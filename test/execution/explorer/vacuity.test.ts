@@ -1,12 +1,11 @@
 /** What the result of an exploration says that it left out. */
 import { describe, expect, test } from 'vitest';
-import { quotedBy } from '../../../src/analysis/views/summary/accepted-gaps.ts';
 import { notCheckedIn, resultOfVerdict } from '../../../src/execution/simulator/verdicts/not-checked.ts';
 import { resultOf } from '../../../src/tools/explorer/output/result.ts';
 import { exploredText, reportOf } from './kit.ts';
 
 const outcome = (text: string) => reportOf(text).results[0]!;
-const notChecked = (text: string) => outcome(text).explored?.notChecked;
+const notChecked = (text: string) => outcome(text).explored?.notChecked.map(({ text }) => text);
 
 const system = (protocol: string, exploration: string, more = '') => `protocol P {
 ${protocol}
@@ -41,7 +40,7 @@ describe('calls', () => {
   test.each(['', '(duration: 20ms, step: 10ms)'])('a criterion is not proved if no call is answered %s', (limits) => {
     const result = outcome(system(elected, `${limits} ${asking}`));
     const { explored, verdicts, passed } = result;
-    expect(explored?.notChecked).toEqual([
+    expect(explored?.notChecked.map(({ text }) => text)).toEqual([
       '`linearizable(Cell)`, because no call is answered in any run',
       'the result of `Get`, because no run answers that call',
       'a handler of `P` that never ran: `on timeout election`',
@@ -49,7 +48,7 @@ describe('calls', () => {
     expect(explored?.claims).toEqual([expect.stringMatching(/^No run breaks Calm\. Bounds: /)]);
     expect({ passed, isProof: explored?.isProof }).toEqual({ passed: true, isProof: false });
     expect(verdicts.map((verdict) => resultOfVerdict(verdict, result))).toEqual(['holds', 'not-checked']);
-    expect(notCheckedIn(result)).toEqual(explored?.notChecked);
+    expect(notCheckedIn(result)).toEqual(explored?.notChecked.map(({ text }) => text));
   });
 
   test('one run with an answer is enough', () => {
@@ -58,7 +57,7 @@ describe('calls', () => {
 
   test('a criterion needs a call', () => {
     const { results } = reportOf(system(elected, `${asking}  explore NoCalls (timeouts: 1) { expect linearizable(Cell) }`));
-    expect(results[1]?.explored?.notChecked).toEqual([
+    expect(results[1]?.explored?.notChecked.map(({ text }) => text)).toEqual([
       '`linearizable(Cell)`, because the exploration calls no operation of `Cell`',
       'a handler of `P` that never ran: `on Get`',
     ]);
@@ -130,7 +129,9 @@ system S { node r  run Low on r  run P on r  explore Q { } }`;
   on m: Never { heard = true }`;
     for (const maxUnreducedStates of [3, 10_000]) {
       const { system: made, exploration, explored } = exploredText(system(chain, '{ }'), { maxUnreducedStates });
-      expect(resultOf(made, exploration, explored).explored?.notChecked).toEqual(['a handler of `P` that never ran: `on Never`']);
+      expect(resultOf(made, exploration, explored).explored?.notChecked.map(({ text }) => text)).toEqual([
+        'a handler of `P` that never ran: `on Never`',
+      ]);
     }
   });
 });
@@ -257,7 +258,6 @@ describe('lies with records', () => {
       on m: Count { low = m.n.or(0) < -2 }  invariant NeverLow { forall a in members: not a.low }`;
     const [sentence = ''] = notChecked(system(body, 'under F { }', 'faults F { byzantine 1 of r }')) ?? [];
     expect(sentence).toBe(`other values that a Byzantine node could put into \`Count\`; in \`Int\` fields, dsys tried only ${tried}`);
-    expect(quotedBy({ item: 'other values that a Byzantine node could put into Count' }, [sentence])).toEqual([sentence]);
   });
 });
 

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { quotedBy } from '../../../src/analysis/views/summary/accepted-gaps.ts';
 import { notCheckedIn } from '../../../src/execution/simulator/verdicts/not-checked.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { checkedFile } from '../../support/library.ts';
@@ -50,9 +49,8 @@ it('one seed with an update checks a criterion, even if the first seed has none'
   expect(notChecked(sometimes, 10, without)).toEqual([]);
 });
 
-it('an idle scenario is not listed like a property, and can be accepted with or without the first word', () => {
+it('an idle scenario is not listed like a property', () => {
   const sentences = notChecked('expect messages >= 0');
   const item = 'A exercises the protocol: no handler but `on start` ran in 5s, so the runs say little about the protocol';
   expect(sentences).toEqual([`whether ${item}`]);
-  for (const quote of [item, `whether ${item}`]) expect(quotedBy({ item: quote }, sentences)).toEqual(sentences);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { gapId, gapNames } from '../../../src/base/gap-names.ts';
+import { checkGapNames, gapId } from '../../../src/base/gap-names.ts';
 import { adviseOnGap } from '../../../src/output/report/gap-advice.ts';
 import { notCheckedIn } from '../../../src/pipeline/summary.ts';
 import { check } from '../../analysis/engine/commands.ts';
@@ -17,7 +17,7 @@ const withoutLine = `errors blocked-runs work-limit change moving-attacker undec
   availability-inputs availability-risks spread-estimate flow-control partial-reach exceeded-budget other-draws unused-value`;
 
 test('every gap names the line that would check it, if there is one', () => {
-  const silent = gapNames.filter((name) => adviseOnGap(gapId(name, ['a'])) === null);
+  const silent = checkGapNames.filter((name) => adviseOnGap(gapId(name, ['a'])) === null);
   expect(silent.toSorted()).toEqual(`${selfExplaining} ${withoutLine}`.split(/\s+/).sort());
 });
 

@@ -8,6 +8,7 @@ import { listCounts, summaryAt, summaryOf as summaryInEditor } from '../../../la
 import { Session } from '../../../language-server/runs/session.ts';
 import { shortReport } from '../../../src/apps/cli/agent/short-report.ts';
 import type { Severities } from '../../../src/base/finding.ts';
+import { openItem } from '../../../src/base/gap-names.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import type { Pages } from '../../../src/language/frontend/pages.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
@@ -97,7 +98,7 @@ describe('one item that was not checked reaches every format', () => {
     const report = reportOf(bank('run Vote on db  explore All { }'), { runs: true });
     const scenarios = report.scenarios.map(({ result, repeat }) => ({
       repeat,
-      result: { ...result, explored: result.explored && { ...result.explored, notChecked: ['the second timeout'] } },
+      result: { ...result, explored: result.explored && { ...result.explored, notChecked: [openItem('hunt', [], 'the second timeout')] } },
     }));
     expect(render({ ...report, scenarios })).toContain('the second timeout');
   });
@@ -291,7 +292,7 @@ protocol P {
         { runs: true },
       );
     expect(etcd('')).toContain(`Not checked in \`S.A\`: ${gap}; the library declares this property for \`kv\``);
-    expect(etcd('', `accept unchecked "${gap}" in A because "No reads."`)).toContain(`not checking ${gap}`);
+    expect(etcd('', `accept unchecked "vacuous-property: ReadAnswered" in A because "No reads."`)).toContain(`not checking ${gap}`);
     expect(etcd('expect downtime(W) <= 1s')).not.toContain('ReadAnswered');
   });
 
@@ -340,9 +341,9 @@ describe('`accept unchecked`', () => {
   const spared = (line: string, run = 'run Vote on db + arbiter') => bank(`${withArbiter}  faults F { crash 1 of db }  ${run}  ${line}`);
   const of = (kind: string, report: Report) => statementsOf(report).flatMap((each) => (each.kind === kind ? [each.text] : []));
   const warnings = ({ files }: Report) => files.flatMap(({ findings }) => findings.filter(({ code }) => /^DS(209|1267)/.test(code)));
-  const line = 'accept unchecked "the failure of arbiter" because "It is a managed service."';
+  const line = 'accept unchecked "node-failure: arbiter" because "It is a managed service."';
 
-  it('accepts the quoted item, which stays in the summary with its reason', () => {
+  it('accepts the named item, which stays in the summary with its reason', () => {
     const report = reportOf(spared(`${line}  scenario Calm (duration: 1s) { }`));
     expect(of('accepted', report)).toEqual([
       'not checking the failure of `arbiter`, which no fault model allows to crash. Reason: "It is a managed service"',
@@ -359,15 +360,15 @@ describe('`accept unchecked`', () => {
 
   it('accepts the gap of one deployment only', () => {
     const runs = 'faults F { crash 1 of db  duplicate 1% }  run Vote as one on db  run Vote as two on db';
-    const report = reportOf(bank(`${runs}  accept unchecked "how one copes with duplicated messages" because "Idempotent."`));
+    const report = reportOf(bank(`${runs}  accept unchecked "uncovered-fault: one, duplicate" because "Idempotent."`));
     expect(of('not-checked', report)).toEqual([expect.stringMatching(/^how `two` copes/)]);
   });
 
   it('accepts what a run left out only in the scenario that it names', () => {
     const runs = 'faults F { crash 1 of db }  run Vote on db  scenario A (duration: 1s) { }  scenario B (duration: 1s) { }';
-    const report = reportOf(bank(`${runs}  accept unchecked "what the runs did" in A because "A smoke test."`), { runs: true });
+    const report = reportOf(bank(`${runs}  accept unchecked "no-property" in A because "A smoke test."`), { runs: true });
     expect(statementsOf(report).flatMap(({ kind, subject }) => (kind === 'not-checked' ? [subject] : []))).toEqual(['Bank.B']);
-    expect(strictFailure(statementsOf(report))[1]).toContain('accept unchecked "what the runs did" in B because');
+    expect(strictFailure(statementsOf(report))[1]).toContain('accept unchecked "no-property" in B because');
     expect(warnings(reportOf(bank(`${runs}  accept unchecked "x" in C because "y"`)))).toMatchObject([{ code: 'DS1267' }]);
   });
 
@@ -376,13 +377,13 @@ describe('`accept unchecked`', () => {
     ['TODO: say why', 'DS2093'],
     ['…', 'DS2093'],
   ])('reports the reason "%s"', (reason, code) => {
-    expect(warnings(reportOf(spared(`accept unchecked "the failure of arbiter" because "${reason}"`)))).toMatchObject([{ code }]);
+    expect(warnings(reportOf(spared(`accept unchecked "node-failure: arbiter" because "${reason}"`)))).toMatchObject([{ code }]);
   });
 
   it('suggests no line that would also match an accepted item', () => {
     const about = { subject: 'S', span: { uri: 'file:///s.dsys', start: 0, end: 0 }, gap: { name: 'cut-links', subjects: ['F'] } } as const;
     const accepted = { ...about, kind: 'accepted', text: 'not checking the links of `a`', openText: 'the links of `a`' } as const;
-    expect(strictFailure([accepted, { ...about, kind: 'not-checked', text: 'the links of `b`' }])[1]).toContain('"the links of b"');
+    expect(strictFailure([accepted, { ...about, kind: 'not-checked', text: 'the links of `b`' }])[1]).toContain('"cut-links: F, 2 of 2"');
   });
 
   it('suggests no line for a system that has errors', () => {

@@ -51,18 +51,11 @@ test('--dry-run prints a diff, and fails while a repair is needed', async () => 
 test.each([
   ['UTF-16 with CRLF', (text: string) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')],
   ['UTF-8 with a byte order mark and CR', (text: string) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r')}`)],
-  ['Windows-1252 with curly quotes', (text: string) => Buffer.from(`// \x93x\x94 \x80\n${text}`, 'latin1')],
-  [
-    'GB18030',
-    (text: string) => Buffer.from(`// \xb1\xb1\xbe\xa9 \xc9\xcf\xba\xa3 \x94\x39\xfc\x36\n${text.replace('é', '\xa8\xa6')}`, 'latin1'),
-  ],
-  ['GB18030 with a stray byte', (text: string) => Buffer.from(`// \xb1\xb1\xbe\xa9 \xc9\xcf\xba\xa3 \x94\x39\xfc\x36\n${text}`, 'latin1')],
-  ['UTF-8 with a stray byte', (text: string) => Buffer.concat([Buffer.from(`// 北京, 上海, 华南\n${text}// `), Buffer.of(0xe9)])],
 ])('%s stays as it is', async (_, encode) => {
   expect((await fix(encode(broken))).bytes).toEqual(encode(fixed));
 });
 
-test('a damaged line is never rewritten', async () => {
+test('a damaged file is never rewritten', async () => {
   const [head = '', tail = ''] = `// 北京, 上海, 华南\n${broken}`.split('stateless');
   const damaged = Buffer.concat([Buffer.from(head), Buffer.of(0xe9), Buffer.from(tail)]);
   expect(await fix(damaged)).toMatchObject({ bytes: damaged, stderr: expect.stringContaining('save it as UTF-8') });

@@ -83,6 +83,7 @@ const mistakes: Case[] = [
   ['edges', 'no node has a `Country`', 'a b', { zones: 'Country' }],
   ['csv', 'line 1 lacks the headings `source` and `target`', 'Device,Port,Peer\na,1,b'],
   ['csv', "line 5 has a quote that isn't closed at the end of its cell", 'sep=,\nfrom,to\n"a\nb",c\n"d,e'],
+  ['csv', "line 2 has a quote that isn't closed at the end of its cell", 'from,to\n"a,b\n"c,d'],
   ['csv', 'line 2 has more cells than there are headings', 'from,to,latency\na,b,1,5'],
   ['csv', 'line 2 has `1.234`, whose mark may separate thousands', 'from;to;dist\na;b;1.234'],
   ['csv', 'line 2 has `1.234`, whose mark may separate thousands', 'from\tto\tlatency\na\tb\t1.234\nb\tc\t2,5'],
