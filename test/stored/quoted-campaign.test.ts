@@ -16,8 +16,9 @@ beforeAll(() => {
 afterAll(() => dsys.remove());
 
 function resultsOf({ scenarios }: Report) {
-  return scenarios.map(({ seeds, verdicts }) => ({
-    seeds,
+  return scenarios.map(({ result, runs, verdicts }) => ({
+    result,
+    runs,
     verdicts: verdicts.map(({ text, passed, measured, range }) => ({ text, passed, measured, range })),
   }));
 }
@@ -32,6 +33,6 @@ it.each([
   const { stdout } = await dsys.runNext(['merge', campaign, '--format', 'json'], folder);
   const report: Report = JSON.parse(stdout);
   expect(resultsOf(report)).toEqual(resultsOf(released));
-  expect(report.scenarios[0]?.seeds.count).toBe(3);
+  expect(report.scenarios[0]?.runs).toHaveLength(3);
   expect(readFileSync(join(folder, campaign))).toEqual(readFileSync(join(stored, campaign)));
 });

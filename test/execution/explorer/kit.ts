@@ -73,7 +73,7 @@ export function outcomeOf({
   cutBy,
 }: ExplorationResult) {
   const activity = new Coverage(cache, limits.timeouts !== 0);
-  const idle = cache.system.deployments.map((deployment) => activity.idleHandlers(deployment));
+  const idle = cache.system.deployments.map((deployment) => activity.idleHandlers(deployment).map(({ text }) => text));
   const covered = { idle, answers: activity.answers.map(({ length }) => length > 0), latest: clock?.latest, cutBy };
   const broken = found.map(({ property, detail, failure, path, time }) => ({
     what: properties[property]?.text ?? failure?.message,

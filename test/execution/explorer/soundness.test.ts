@@ -309,9 +309,9 @@ describe('a node that follows a written adversary', () => {
     const { explored } = resultOf(betrayed('on start { }').replace('of r[0]', 'of r[0] with (recovers: true)'));
     expect(explored).toMatchObject({
       isProof: false,
-      notChecked: ['crashes instead', '`on timeout again`', 'attacks other than', 'becomes honest again'].map((part) =>
-        expect.stringContaining(part),
-      ),
+      notChecked: ['crashes instead', '`on timeout again`', 'attacks other than', 'becomes honest again'].map((part) => ({
+        text: expect.stringContaining(part),
+      })),
     });
   });
 });
@@ -423,7 +423,10 @@ system S {
 
   test('is not altered by a Byzantine relay, and the result says so', () => {
     const { explored } = resultOf(line('byzantine 1 of b').replace('liveness: true', 'timeouts: 0'));
-    expect(explored).toMatchObject({ isProof: false, notChecked: expect.arrayContaining([expect.stringContaining('relays')]) });
+    expect(explored).toMatchObject({
+      isProof: false,
+      notChecked: expect.arrayContaining([expect.objectContaining({ text: expect.stringContaining('relays') })]),
+    });
   });
 });
 

@@ -87,7 +87,12 @@ test.each([
   ['Bool', false],
 ])('a forged %s that could name the client is listed as not checked: %s', (type, isListed) => {
   const { isProof, notChecked } = explored(`record Boxed(v: Node?)  message N(v: ${type})  on m: N { }  ${calm}`, 'byzantine 1 of a');
-  expect(notChecked.join().includes('names a node outside the protocol')).toBe(isListed);
+  expect(
+    notChecked
+      .map(({ text }) => text)
+      .join()
+      .includes('names a node outside the protocol'),
+  ).toBe(isListed);
   expect(isProof).toBe(!isListed);
 });
 
@@ -98,7 +103,7 @@ test('the calls of a Byzantine client are listed as not checked', () => {
     '',
     'call Do() from c to b',
   );
-  expect(notChecked.join()).toContain('calls that a Byzantine client makes up');
+  expect(notChecked.map(({ text }) => text).join()).toContain('calls that a Byzantine client makes up');
   expect(isProof).toBe(false);
 });
 

@@ -161,7 +161,7 @@ describe('properties and time', () => {
   test('a protocol without properties proves none', () => {
     expect(outcome(system('var n = 0  on start { n = 1 }', '{ }')).explored).toMatchObject({
       claims: ['No run ends in an error, but no property was checked'],
-      notChecked: ['any property, because there is no `invariant`, `assert` or `expect`'],
+      notChecked: [{ gap: { name: 'no-property' } }],
     });
     expect(outcome(system('var n = 0  on start { assert n == 0  n = 1 }', '{ }')).explored).toMatchObject({
       claims: ['No run fails an `assert` or ends in an error'],
@@ -229,7 +229,7 @@ describe('lies with records', () => {
     expect(explored?.found[0]?.scenario?.adversaries).toContain('Reason(urgent: true, level: Level.High');
     expect(outcome(guard(fields, 'false')).explored).toMatchObject({
       isProof: false,
-      notChecked: ['any `Abort` from a Byzantine node that names a node outside the protocol, such as a client'],
+      notChecked: [{ gap: { name: 'untried-messages', subjects: ['Abort'] }, text: expect.stringContaining('outside the protocol') }],
     });
   });
 
@@ -239,7 +239,7 @@ describe('lies with records', () => {
       notChecked: [
         'a handler of `P` that never ran: `on Abort`',
         'any `Abort` from a Byzantine node, because no honest node sends a value that it could use for `reason`',
-      ],
+      ].map((text) => ({ text })),
     });
   });
 
@@ -316,8 +316,14 @@ describe('an error in a liveness property', () => {
 
   test('is named whether an `eventually` holds, breaks or is expected to break', () => {
     const first = (value: number) => `forall m in members: m.log[0] == ${value}`;
-    expect(outcome(live(first(1)))).toMatchObject({ passed: true, explored: { notChecked: [error] } });
-    expect(outcome(live(first(2)))).toMatchObject({ passed: false, explored: { notChecked: [error] } });
+    expect(outcome(live(first(1)))).toMatchObject({
+      passed: true,
+      explored: { notChecked: [{ gap: { name: 'condition-error' }, text: error }] },
+    });
+    expect(outcome(live(first(2)))).toMatchObject({
+      passed: false,
+      explored: { notChecked: [{ gap: { name: 'condition-error' }, text: error }] },
+    });
     expect(notChecked(live(first(2), 'expect violated(First)'))).toEqual([error]);
     expect(notChecked(live('forall m in members: m.log.size > 0 and m.log[0] == 1'))).toEqual([]);
   });
@@ -340,7 +346,13 @@ describe('a `leads_to` whose left side never holds', () => {
     '(liveness: true) { expect reachable(exists m in members: not m.heard) }',
   ])('is not checked: %s', (exploration) => {
     const result = responding('m.heard', exploration);
-    expect(result).toMatchObject({ passed: true, explored: { isProof: false, notChecked: [`\`Served\`, because ${reason}`] } });
+    expect(result).toMatchObject({
+      passed: true,
+      explored: {
+        isProof: false,
+        notChecked: [{ gap: { name: 'vacuous-property', subjects: ['Served'] }, text: `\`Served\`, because ${reason}` }],
+      },
+    });
     expect(result.explored?.claims.join()).not.toContain('Served');
     // An obligation that is fulfilled at once still counts.
     expect(responding('not m.heard', exploration).explored).toMatchObject({ isProof: true, notChecked: [] });

@@ -1,8 +1,16 @@
+import { uniqueBy } from '../../../base/group-by.ts';
 import type { Handler } from '../../../language/model/code.ts';
 import type { ExplorationRules } from '../../../language/model/exploration-rules.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import { triggerHead } from '../../../language/model/trigger-names.ts';
 import type { StepCache } from '../nodes/step-cache.ts';
+
+export interface IdleHandler {
+  /** Such as "on Ping", with its role if another role runs that handler. */
+  readonly name: string;
+  /** The same for a sentence. */
+  readonly text: string;
+}
 
 /**
  * The handlers and answers that occurred in at least one run of a finished search. They are read from the step cache afterwards, so they
@@ -43,7 +51,7 @@ export class Coverage {
   }
 
   /** The handlers that no honest node ran, as they are written: `on timeout beat`. Those of a role without nodes are left out. */
-  idleHandlers({ index, protocol, members, roles }: Deployment): readonly string[] {
+  idleHandlers({ index, protocol, members, roles }: Deployment): readonly IdleHandler[] {
     const handlers = this.cache.system.protocols[protocol]?.handlers ?? [];
     const isIdle = ({ trigger, role, implied }: Handler): boolean => {
       if (implied || trigger.kind === 'start') return false;
@@ -53,10 +61,12 @@ export class Coverage {
     };
     const isShared = (handler: Handler): boolean =>
       handlers.some((other) => triggerHead(other.trigger) === triggerHead(handler.trigger) && !other.implied && !isIdle(other));
-    const texts = handlers
-      .filter(isIdle)
-      .map((each) => `\`on ${triggerHead(each.trigger)}\`${isShared(each) ? ` in \`${each.role}\`` : ''}`);
-    return [...new Set(texts)];
+    const idle = handlers.filter(isIdle).map((each): IdleHandler => {
+      const head = `on ${triggerHead(each.trigger)}`;
+      if (!isShared(each)) return { name: head, text: `\`${head}\`` };
+      return { name: `${head} in ${each.role}`, text: `\`${head}\` in \`${each.role}\`` };
+    });
+    return uniqueBy(idle, ({ name }) => name);
   }
 
   /** Whether the nodes did nothing but start, although they have handlers for messages, calls or timers. */

@@ -180,13 +180,14 @@ function idleHandlers(system: System, coverage: Coverage): readonly OpenItem[] {
   return system.deployments.flatMap((deployment) => {
     const idle = coverage.idleHandlers(deployment);
     if (idle.length === 0) return [];
-    const subjects = [deployment.called, ...idle.map((handler) => handler.replaceAll('`', ''))];
+    const subjects = [deployment.called, ...idle.map(({ name }) => name)];
+    const texts = idle.map(({ text }) => text);
     const handlers = idle.length === 1 ? 'a handler' : 'handlers';
     return [
       openItem(
         'idle-handlers',
         subjects,
-        `${handlers} of ${deploymentText(system, deployment)} that never ran: ${enumerated(idle, maxNames)}`,
+        `${handlers} of ${deploymentText(system, deployment)} that never ran: ${enumerated(texts, maxNames)}`,
       ),
     ];
   });
@@ -195,7 +196,7 @@ function idleHandlers(system: System, coverage: Coverage): readonly OpenItem[] {
 /** An abstraction can reach handlers and results that no real run reaches, which must not hide that a proof is vacuous. */
 function unconfirmedCoverage(system: System, { calls }: ExplorationResult, possible: Coverage, real: Coverage): readonly OpenItem[] {
   const handlers = system.deployments.flatMap((each) =>
-    real.idleHandlers(each).filter((name) => !possible.idleHandlers(each).includes(name)),
+    real.idleHandlers(each).flatMap(({ name, text }) => (possible.idleHandlers(each).some((other) => other.name === name) ? [] : text)),
   );
   // A result counts for more than a refusal, and a refusal for more than no answer.
   const progress = (answers: readonly unknown[] = []): number =>
