@@ -16,8 +16,7 @@ beforeAll(() => {
 afterAll(() => dsys.remove());
 
 function resultsOf({ scenarios }: Report) {
-  return scenarios.map(({ result, runs, verdicts }) => ({
-    result,
+  return scenarios.map(({ runs, verdicts }) => ({
     runs,
     verdicts: verdicts.map(({ text, passed, measured, range }) => ({ text, passed, measured, range })),
   }));
