@@ -48,8 +48,10 @@ export function uncheckedAt(span: Span, item: Clause<GapTopic>, because?: string
 
 /** An item about a cluster or resource, whose topic is the reason why dsys can't judge it. See `explained`. */
 export function doubtAt(span: Span, item: Clause, because?: string): AuditStatement {
-  const { name, subjects } = item.topic;
-  return gapAt(span, gapId('doubtful-cluster', subjects.toSpliced(1, 0, name)), item, because);
+  // Reports print the subjects of an item, whereas the rest of the topic may have values with secrets.
+  const [cluster = ''] = item.topic.subjects;
+  const [kind = ''] = item.topic.name.split(' ');
+  return gapAt(span, gapId('doubtful-cluster', [cluster, kind]), item, because);
 }
 
 function gapAt(span: Span, gap: GapId, { text, topic }: Clause, because: string | undefined): AuditStatement {
