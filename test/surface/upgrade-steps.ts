@@ -17,6 +17,10 @@ export const upgradeSteps: readonly UpgradeStep[] = [
     phrase: 'a `pause` or `skew` budget',
   },
   { items: ['language > keyword formerly', 'finding DS1233', 'finding DS1234'], phrase: 'Positional ones follow the declared order' },
+  {
+    items: ['JSON of campaign file, first line > .correctedCalls', 'JSON of campaign file, first line > .correctedRuns'],
+    phrase: 'Its header has no `corrected…` flags',
+  },
   { items: ['command dsys fmt > alias format'], phrase: 'write `dsys fmt`' },
   {
     items: ['NetworkGoal', 'FormerOrder', 'FormerParameter'].flatMap((name) => [

@@ -1,4 +1,5 @@
 import type { GapName } from '../../base/gap-names.ts';
+import { oldWords } from '../../language/frontend/old-words.ts';
 
 /*
  * The "Not checked" sentences of 0.8, which `accept unchecked` lines could quote. The patterns are frozen: they describe stored text, so
@@ -47,14 +48,12 @@ function readHandlers([deployment = '', list = '']: readonly string[]): string[]
   return isComplete && !deployment.includes(' ') ? [deployment, ...handlers] : null;
 }
 
-const verbs: Readonly<Record<string, string>> = { timing: 'slow', disconnect: 'cut', lose: 'loss', omit: 'omission' };
-
 function readBudget([verb = '', model = '']: readonly string[]): string[] {
-  return [model, verbs[verb] ?? verb];
+  return [model, oldWords.get(verb) ?? verb];
 }
 
 function readAction([action = '']: readonly string[]): string[] {
-  return [action.replace(/\b(?:disconnect|lose|omit)(?=\()/g, (verb) => verbs[verb] as string)];
+  return [action.replace(/\b(?:disconnect|lose|omit)(?=\()/g, (verb) => oldWords.get(verb) ?? verb)];
 }
 
 const verbatim: SubjectReader = (parts) => parts;

@@ -9,6 +9,7 @@ import { libraryUri } from '../../language/frontend/library.ts';
 import { parseText } from '../../language/frontend/parser.ts';
 import { allowances } from '../../language/frontend/try-fixes.ts';
 import { Workspace, type WorkspaceHost } from '../../language/frontend/workspace.ts';
+import { nameAcceptedItems } from './accepted-items.ts';
 import { nameArguments, qualifyNames, renameMembers } from './library-names.ts';
 import { type FormerOrders, replaceOldKeywords } from './old-keywords.ts';
 import { listRespellings } from './respellings.ts';
@@ -25,7 +26,7 @@ export function upgradeText(uris: readonly string[], host: WorkspaceHost): Map<s
   const respell = (uri: string, text: string): string => {
     if (workspace.hasTable(uri)) return text;
     const file = replaceOldKeywords(uri, withLineFeeds(text), orders);
-    return withEdits(file.text, listRespellings(file.ast));
+    return withEdits(file.text, [...listRespellings(file.ast), ...nameAcceptedItems(file)]);
   };
   const workspace: Workspace = new Workspace({ ...withEditedTexts(host, respell), fixAllowance: allowances.none });
   const specifications = new Set(uris.flatMap((uri) => workspace.withImports(uri)).filter((uri) => !workspace.hasTable(uri)));

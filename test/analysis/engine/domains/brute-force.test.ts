@@ -50,7 +50,7 @@ function generate(seed: number) {
       kind,
       count,
       parts: listed.map(({ nodes }) => maskOf(nodes)),
-      text: `${kind} ${count} domain of [${listed.map(({ name }) => name)}]`,
+      text: `${kind === 'crash' ? `outage ${count}` : `${kind} ${count} domain`} of [${listed.map(({ name }) => name)}]`,
     };
   });
   const total = weights.reduce((sum, weight) => sum + weight);
