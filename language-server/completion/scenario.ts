@@ -156,8 +156,8 @@ function ofMany(words: readonly ExpectationWord[]): ExpectationWord[] {
 }
 
 function wordItem(word: ExpectationWord, names: NamesAt): CompletionItem {
-  const { declaration, of } = word;
-  if (of === null) return declarationItem(declaration, CompletionItemKind.Variable);
+  const { declaration, of, isOptional } = word;
+  if (of === null || isOptional) return declarationItem(declaration, CompletionItemKind.Variable);
   const known = subjectsOf(of === 'Durations' ? expectationWord('latency') : word, names).map(({ name }) => name);
   const stop = of === 'Durations' ? `latency(${choiceOf(1, known, 'Operation')})` : choiceOf(1, known, of);
   const second: Record<string, string> = { time_to_reach: ', ${2:95%}', time_between: `, ${choiceOf(2, known, of)}` };

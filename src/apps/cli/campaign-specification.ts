@@ -8,6 +8,7 @@ import { canonicalUri } from '../../language/project/read-file.ts';
 import type { CampaignHeader, StoredSource } from '../../stored/campaign/campaign-file.ts';
 import { lacksGoals, releaseText } from '../../stored/campaign/releases.ts';
 import { hasSameMeaning } from '../../stored/same-code.ts';
+import { keepReading } from '../../stored/text/former-readings.ts';
 import { type RewrittenBudget, withStoredBudgets } from '../../stored/text/rewritten-budgets.ts';
 import { upgradeText, withEditedTexts } from '../../stored/text/upgrade-text.ts';
 import { Checker, disk, type FileSource } from '../api/checker.ts';
@@ -110,8 +111,9 @@ function loaded(campaign: string, header: CampaignHeader, named?: string): Campa
 /** The one way in which the text of a stored file reaches the front end. `tool` is the version that stored it. */
 function openStored(uri: string, files: FileSource, tool: string): { checker: Checker; rewritten: readonly RewrittenBudget[] } {
   if (tool === toolVersion()) return { checker: new Checker([uri], files), rewritten: [] };
-  const upgraded = upgradeText([uri], files.host);
-  const host = withEditedTexts(files.host, (each, text) => upgraded.get(each)?.text ?? text);
+  const asRead = keepReading(files.host, tool);
+  const upgraded = upgradeText([uri], asRead);
+  const host = withEditedTexts(asRead, (each, text) => upgraded.get(each)?.text ?? text);
   const readNamed = (each: string): string => upgraded.get(each)?.text ?? files.readNamed(each);
   return { checker: new Checker([uri], { readNamed, host }), rewritten: upgraded.get(uri)?.rewritten ?? [] };
 }

@@ -109,10 +109,8 @@ export function allRead(_unread: Readonly<Record<string, never>>): void {}
 /** Returns whether a number is within its bounds. If it is not, reports DS2002 with the number in the unit of its type. */
 export function checked(context: ExpandContext, name: string, value: number, allowed: Bounds, span: Span, type?: Type): boolean {
   if (allowed.holds(value)) return true;
-  const lacksPercent = name === 'availability' && value >= 50 && value <= 100;
   context.report('DS2002', 'error', span, `\`${name}\` must be ${allowed.allowed}, but it is ${withUnit(value, allowed, type)}.`, {
     numbers: { [name]: value },
-    ...(lacksPercent && { fixes: [{ title: `Change to \`${value}%\``, edits: [{ span, text: `${value}%` }], preferred: true }] }),
   });
   return false;
 }

@@ -42,14 +42,14 @@ export function isNetworkMetric(metric: Metric): metric is NetworkMetric {
 export type SpreadMetric =
   | (MeasuredRun & { readonly kind: 'time_to_reach'; readonly event: string; readonly share: string; readonly statistic: Statistic })
   | (MeasuredRun & { readonly kind: 'repeats' | 'time_to_all'; readonly event: string })
-  | (MeasuredRun & { readonly kind: 'duplicates' | 'hops'; readonly message: string })
+  | (MeasuredRun & { readonly kind: 'duplicates' | 'hops' | RunMetric; readonly message: string })
   | (MeasuredRun & { readonly kind: 'time_between'; readonly event: string; readonly second: string; readonly statistic: Statistic })
   | { readonly kind: NodeMetric; readonly on: string };
 
 export type NodeMetric = 'upload' | 'uplink_use' | 'cpu_use';
 
 export function isSpreadMetric(metric: Metric): metric is SpreadMetric {
-  return Object.hasOwn(spreadMetrics, metric.kind);
+  return 'message' in metric || Object.hasOwn(spreadMetrics, metric.kind);
 }
 
 /** What an `expect` measures over a run. */

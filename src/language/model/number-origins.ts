@@ -7,8 +7,11 @@ import { childrenOf, walkExpression, walkStatements } from './walk.ts';
 
 /* Follows a number back through constants, parameters, variables and functions to the places where it is written. */
 
-/** How a number is written. A `fraction` is a plain number between 0 and 1. */
-export type Origin = 'percentage' | 'fraction' | 'number';
+/** A literal above 1 without `%`. */
+export type PlainNumber = Extract<Expression, { kind: 'literal' }>;
+
+/** How a number is written. A `fraction` is a plain number between 0 and 1. A `number` comes with its literal, if it is above 1. */
+export type Origin = 'percentage' | 'fraction' | 'number' | PlainNumber;
 
 /** A protocol, an adversary or a system. */
 export type Unit = Partial<Pick<ProtocolCode, 'functions' | 'state' | 'records'>> & {
@@ -116,9 +119,10 @@ export class NumberOrigins {
     switch (expression.kind) {
       case 'literal':
         if (typeof expression.value !== 'number') return [];
-        return [expression.hasPercentSign ? 'percentage' : classifyPlain(expression.value)];
+        if (expression.hasPercentSign) return ['percentage'];
+        return expression.value > 1 ? ['number', expression] : [classifyPlain(expression.value)];
       case 'binary':
-        return this.traceArithmetic(expression);
+        return this.traceArithmetic(expression).filter((origin) => expression.operator === '..' || typeof origin === 'string');
       case 'conditional':
         return this.traceAll([expression.then, expression.otherwise]);
       case 'index':
@@ -147,7 +151,7 @@ export class NumberOrigins {
     if (operator === '/' && isFirst && !isSecond) return first;
     if (operator !== '+' && operator !== '-' && operator !== '..') return [classifyPlain(multiplyOut(expression))];
     if (isFirst && isAtMostOne(right)) return first;
-    return isSecond && isAtMostOne(left) ? second : [...new Set<Origin>(['number', ...first, ...second].filter(isNoFraction))];
+    return isSecond && isAtMostOne(left) ? second : [...new Set(['number' as const, ...first, ...second].filter(isNoFraction))];
   }
 }
 
@@ -155,7 +159,7 @@ const selectingMethods: ReadonlySet<string> = new Set(['or', 'first', 'last', 'm
 const selectingFunctions: ReadonlySet<string> = new Set(['min', 'max', 'abs', 'choose', 'random']);
 
 const classifyPlain = (value: number): Origin => (value > 0 && value < 1 ? 'fraction' : 'number');
-const isNoFraction = (origin: string): origin is Origin => origin !== 'fraction';
+const isNoFraction = (origin: Origin): boolean => origin !== 'fraction';
 const isAtMostOne = (operand: Expression): boolean => isPlainLiteral(operand) && Number(operand.value) <= 1;
 
 function isPlainLiteral(expression: Expression): expression is Extract<Expression, { kind: 'literal' }> {

@@ -4,6 +4,7 @@ import type { Span } from '../../base/source.ts';
 import type { Expression, ProtocolCode } from './code.ts';
 import { holdsCode, NumberOrigins, type Origin, type Unit, walkUnit } from './number-origins.ts';
 import { protocolIndexOf } from './product.ts';
+import { findPlainShares, listShareUses } from './shares.ts';
 import type { RunCode, SystemCode } from './system-code.ts';
 import { someExpression } from './walk.ts';
 
@@ -15,9 +16,13 @@ import { someExpression } from './walk.ts';
 const thresholdUses = new WeakMemo<Unit, readonly Expression[]>();
 const comparisons: ReadonlySet<string> = new Set(['<', '<=', '>', '>=', '==', '!=']);
 
-/** Sets `isShare` on each `weighted` whose threshold is a percentage, and reports the percentages that stand for counts or weights. */
-export function resolvePercentages(code: SystemCode, report: (finding: Finding) => void): SystemCode {
-  return new PercentageResolver(code, report).resolve();
+/**
+ * Sets `isShare` on each `weighted` whose threshold is a percentage. Reports the percentages that stand for counts or weights, and the
+ * plain numbers that stand for shares.
+ * @param shares the values of the system's attributes and goals that are shares.
+ */
+export function resolvePercentages(code: SystemCode, report: (finding: Finding) => void, shares: readonly Expression[] = []): SystemCode {
+  return new PercentageResolver(code, report).resolve(shares);
 }
 
 class PercentageResolver {
@@ -38,10 +43,12 @@ class PercentageResolver {
       .flatMap(({ value }) => (value.kind === 'list' ? value.items : [value]));
   }
 
-  resolve(): SystemCode {
+  resolve(shares: readonly Expression[]): SystemCode {
     const { code } = this;
     this.checkWeights();
+    this.checkShares([...shares, ...listShareUses(code)], this.ofSystem, code.nameSpan);
     const protocols = [...this.ofProtocols].map(([protocol, origins]) => {
+      this.checkShares(listShareUses(protocol), origins, (this.listRuns(protocol)[0] ?? code).nameSpan);
       const isInFile = protocol.uri === code.uri && !protocol.product;
       return this.resolveUnit(protocol, origins, isInFile ? undefined : (this.listRuns(protocol)[0] ?? code).nameSpan);
     });
@@ -51,6 +58,10 @@ class PercentageResolver {
       return this.resolveUnit(adversary, origins, code.nameSpan);
     });
     return { ...this.resolveUnit(code, this.ofSystem), protocols, adversaries };
+  }
+
+  private checkShares(uses: readonly Expression[], origins: NumberOrigins, place: Span): void {
+    for (const finding of findPlainShares(uses, origins, this.code.uri, place)) this.report(finding);
   }
 
   private listRuns(protocol: ProtocolCode): RunCode[] {

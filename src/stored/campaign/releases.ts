@@ -14,7 +14,11 @@ export function isSameRelease(a: CampaignHeader, b: CampaignHeader): boolean {
 
 /** Whether the seeds have no results for the goals of the system. Runs judge goals since 0.8, which flagged the files that have some. */
 export function lacksGoals(header: CampaignHeader): boolean {
-  return /^0\.[0-8]\./.test(header.tool) && !listFlags(header).includes('correctedCalls');
+  return isUpTo08(header.tool) && !listFlags(header).includes('correctedCalls');
+}
+
+export function isUpTo08(tool: string): boolean {
+  return /^0\.[0-8]\./.test(tool);
 }
 
 function listFlags(header: CampaignHeader): string[] {

@@ -92,6 +92,14 @@ function watch(kernel: Kernel, { metric, argument }: Asked): () => Estimate {
   const value = (argument && valueIfAny(argument, systemEnvironment(kernel.system))) ?? null;
   if ('on' in metric) return () => measureNodes(kernel, metric.kind, nodesOf(value) ?? []);
   const host = kernel.hosts[metric.deployment] as DeploymentHost;
+  if (metric.kind === 'messages' || metric.kind === 'bytes') {
+    const { kind, message } = metric;
+    const sent = kernel.network.watchType(
+      host.index,
+      host.program.messages.findIndex(({ name }) => name === message),
+    );
+    return () => ({ value: sent[kind], doubt: null });
+  }
   host.spreads ??= new SpreadLog(host.program);
   if ('message' in metric) {
     const copies = host.spreads.watchMessage(metric.message);

@@ -17,11 +17,19 @@ import { AccessLines } from './access-lines.ts';
 import { Broadcasts } from './broadcasts.ts';
 import { PairTable } from './links.ts';
 
+interface TypeTally {
+  readonly deployment: number;
+  readonly type: number;
+  messages: number;
+  bytes: number;
+}
+
 /**
  * Transports messages. A latency is drawn for each link that a message crosses. In flight it can be lost, duplicated,
  * cut off by a partition, or dropped by a relay that is down. Times are in nanoseconds.
  */
 export class Network {
+  private readonly tallies: TypeTally[] = [];
   /** Protocol messages sent, by deployment. */
   readonly sentBy: Float64Array;
   /** Messages sent by each node since chaos last picked a target. */
@@ -100,7 +108,7 @@ export class Network {
     const { kernel, numbers: number } = this;
     const { store, now } = kernel;
     this.numbers = (number + 1) | 0;
-    if (category === Category.protocol) this.count(deployment, from, 1, bytes);
+    if (category === Category.protocol) this.count(deployment, index, from, 1, bytes);
     if (kernel.recorder !== null) kernel.recorder.sent(category, deployment, from, to, index, number, payload);
     const slot = store.take();
     store.write(slot, EventCode.arrive | (category << 4) | (deployment << 8), from, to, index, number, payload);
@@ -122,7 +130,7 @@ export class Network {
   broadcast(host: DeploymentHost, from: number, index: number, payload: Payload, bytes: number): void {
     const { members } = host;
     if (this.isUnaffected(from) && this.broadcasts.send(host, from, index, payload, this.numbers)) {
-      this.count(host.index, from, members.length - 1, bytes);
+      this.count(host.index, index, from, members.length - 1, bytes);
       this.numbers = (this.numbers + members.length - 1) | 0;
       return;
     }
@@ -139,10 +147,22 @@ export class Network {
     return this.access === null && kernel.scripted === null && kernel.cut.active === false && this.linkFaults.active === false;
   }
 
-  private count(deployment: number, from: number, messages: number, bytes: number): void {
+  /** Counts the messages of one type from now on. */
+  watchType(deployment: number, type: number): Readonly<TypeTally> {
+    const tally = { deployment, type, messages: 0, bytes: 0 };
+    this.tallies.push(tally);
+    return tally;
+  }
+
+  private count(deployment: number, type: number, from: number, messages: number, bytes: number): void {
     this.sentByNode[from] = (this.sentByNode[from] as number) + messages;
     this.sentBy[deployment] = (this.sentBy[deployment] as number) + messages;
     this.bytes += messages * bytes;
+    for (const tally of this.tallies) {
+      if (tally.deployment !== deployment || tally.type !== type) continue;
+      tally.messages += messages;
+      tally.bytes += messages * bytes;
+    }
   }
 
   /** Whether a failing sender gets this message out. */

@@ -2,7 +2,7 @@ import type { TextEdit } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
 import { bursty } from '../../model/builtins/attributes.ts';
 import { placementPolicies } from '../../model/builtins/shards.ts';
-import { type Choice, type ValueWord, valueEntry } from '../../model/builtins/value-word.ts';
+import { type Choice, takesShare, type ValueWord, valueEntry } from '../../model/builtins/value-word.ts';
 import type { Expression } from '../../model/code.ts';
 import type { AttributeCode } from '../../model/system-code.ts';
 import type { Type } from '../../model/types.ts';
@@ -130,7 +130,9 @@ export function elaborateNamedValues(
     }
     // Message and timer names are resolved by `elaborateAction`.
     if (takes === 'Message' || takes === 'Timer') continue;
-    found.set(name, { name, value: elaborateWordValue(item.value, takes, name, scope, context), span: spanOf(item) });
+    const value = elaborateWordValue(item.value, takes, name, scope, context);
+    if (takesShare(word)) context.shares.push(value);
+    found.set(name, { name, value, span: spanOf(item) });
   }
   for (const name in words) {
     const { required, summary, example } = words[name] as ValueWord;
@@ -187,6 +189,7 @@ function elaborateBursts(node: NameUse, scope: Scope, context: Elaboration): Att
   context.use(nameSpanOf(node), wordDeclaration('bursty', bursty));
   const values = elaborateArguments(BURSTS, node.arguments, '`bursty`', spanOf(node), scope, context);
   const [loss, length] = values ?? [];
+  if (loss) context.shares.push(loss);
   return loss && length
     ? [
         { name: 'loss', value: loss, span: spanOf(node) },

@@ -65,6 +65,7 @@ export function addCalculatedGoal(all: CalculatedGoals, read: CalculatedClause, 
   const measure = (statistic?.name ?? (metric.name === 'success' ? 'failures' : metric.name)) as Goal['measure'];
   const type = metricTable.get(metric.name)?.unit === 'duration' ? DURATION : REAL;
   const limit = elaborateExpression(comparison.right, type, scope, context);
+  if (type === REAL) context.shares.push(limit);
   reportMistakes(read, system);
   if (subject === null) return;
   const measured = chooseNodes(metricExpression({ kind: 'downtime', ...subject }, 'downtime', spanOf(metric)), clause, system);

@@ -129,6 +129,8 @@ export class Elaboration implements NameIndex {
   readonly missing = new Set<Finding>();
   readonly declarations: Declaration[] = [];
   readonly uses: Use[] = [];
+  /** The values of attributes and the limits of goals that are shares, since the last system. */
+  readonly shares: Expression[] = [];
   readonly hovers: Hover[] = [];
   /** Records and enums of all protocols that the file declares or imports, by qualified name. */
   readonly types = new TypeTable();

@@ -78,6 +78,7 @@ function elaborateBudget(node: Budget, system: SystemContext): BudgetCode | null
   if (verb === 'loss' || verb === 'duplicate') {
     const { scope, context } = system;
     const probability = node.probability ? elaborateExpression(node.probability, REAL, scope, context) : errorExpression(span);
+    context.shares.push(probability);
     return { kind: verb, probability, targets: node.targets ? elaborateNodes(node.targets, system) : null, span };
   }
   const counted = countedTargets(node, verb, system);

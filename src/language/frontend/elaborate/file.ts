@@ -1,5 +1,6 @@
 import type { Finding } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
+import { contains } from '../../../base/source.ts';
 import type { Expression } from '../../model/code.ts';
 import { resolvePercentages } from '../../model/percentages.ts';
 import type { SystemCode } from '../../model/system-code.ts';
@@ -10,6 +11,7 @@ import { capFindings, type ParsedFile } from '../parser.ts';
 import { nameSpanOf, spanOfProperty } from '../syntax.ts';
 import { elaborateAdversary } from './adversary.ts';
 import { elaborateAlternatives } from './alternatives.ts';
+import { checkArgumentNames } from './argument-names.ts';
 import { withoutCascadingErrors } from './cascading-errors.ts';
 import { elaborateConstant, inlineConstants } from './constants.ts';
 import { type Declaration, Elaboration } from './context.ts';
@@ -128,7 +130,9 @@ class FileElaboration {
         this.exports.set(node.name, { kind: 'system', declaration });
         const elaborate = (choice: RunChoice | null): SystemCode => {
           const system = this.withLemmas(elaborateSystem(node, this.constants, baseScope('system'), names, this.context, choice));
-          return resolvePercentages(system, (finding) => this.context.report(finding));
+          checkArgumentNames(node, this.context);
+          const shares = this.context.shares.splice(0).filter(({ span }) => contains(system.span, span));
+          return resolvePercentages(system, (finding) => this.context.report(finding), shares);
         };
         systems.push(...elaborateAlternatives(node, this.context, elaborate));
       });

@@ -52,13 +52,21 @@ const durationPer: Readonly<Record<keyof typeof durations, string>> = {
 
 const has = <Table extends object>(table: Table, name: PropertyKey): name is keyof Table => Object.hasOwn(table, name);
 
-const words: Readonly<Record<string, WordEntry>> = { violated, reachable, ...criteria, ...metrics, ...yearlyMetrics, ...statistics };
+export const expectationEntries: Readonly<Record<string, WordEntry>> = {
+  violated,
+  reachable,
+  ...criteria,
+  ...metrics,
+  ...yearlyMetrics,
+  ...statistics,
+};
 
 /** The editor's information about a built-in of `expect` lines. */
 export interface ExpectationWord {
   readonly declaration: Declaration;
-  /** The type of its argument: `Event`, `Operation`, `Property`, `Specification` or `Durations`. Null if it needs none. */
+  /** The type of its argument: `Event`, `Operation`, `Property`, `Specification` or `Durations`. Null if it names nothing. */
   readonly of: string | null;
+  readonly isOptional: boolean;
   /** Whether it yields a sample of durations, which a statistic must reduce to one value. */
   readonly isMany: boolean;
 }
@@ -76,7 +84,7 @@ const choices = {
 } as const;
 
 function declaredWord(name: string): ExpectationWord {
-  const { signature, summary, example } = metricTable.get(name) ?? words[name]!;
+  const { signature, summary, example } = metricTable.get(name) ?? expectationEntries[name]!;
   const { parameters } = signaturePattern(signature);
   const documentation = isCriterion(name)
     ? withExample(`${summary} With \`not\`, at least one run must fail this.`, `${example}\n${example.replace('expect', 'expect not')}`)
@@ -84,12 +92,13 @@ function declaredWord(name: string): ExpectationWord {
   return {
     declaration: builtinDeclaration(name, signature, documentation),
     of: has(networkMetrics, name) ? null : (parameters[0]?.type.name ?? null),
+    isOptional: parameters[0]?.optional ?? true,
     isMany: has(durations, name),
   };
 }
 
 export function expectationWords(): ExpectationWord[] {
-  return Object.keys(words).map(expectationWord);
+  return Object.keys(expectationEntries).map(expectationWord);
 }
 
 /** What the metrics of a line are about if they have no argument. */
@@ -108,8 +117,8 @@ export function isOfNodes(name: string): name is keyof typeof networkMetrics | N
 export function expectationScope(system: SystemContext, defaults: MetricDefaults): Scope {
   const scope = system.scope.child('expectation');
   const declare = (name: string, use: NamedSymbol['use']): void => {
-    const { declaration, of } = expectationWord(name);
-    scope.declare({ name, declaration, callable: of !== null || has(networkMetrics, name), isBuiltin: true, use });
+    const { declaration } = expectationWord(name);
+    scope.declare({ name, declaration, callable: true, isBuiltin: true, use });
   };
   for (const name of ['violated', 'reachable', ...Object.keys(criteria)]) declare(name, standsAlone);
   for (const name of Object.keys(metrics) as MetricName[]) {
@@ -130,7 +139,7 @@ export function expectationScope(system: SystemContext, defaults: MetricDefaults
   }
   // A system's names aren't callable, so `downtime(Write) <= downtime` finds both the metric and the constant.
   const inner = scope.child();
-  for (const name of Object.keys(words)) {
+  for (const name of Object.keys(expectationEntries)) {
     const own = system.scope.find(name);
     const builtin = scope.find(name);
     if (own && !own.isBuiltin && builtin && yieldsToSystem(builtin)) inner.declare(own);
@@ -175,7 +184,9 @@ function timeToReachOf(statistic: Statistic, node: NameUse, span: Span, system: 
   if (!share?.value || surplus) return context.invalid('DS1260', spanOf(node), '`time_to_reach` needs an event and a share', { help });
   const event = resolveMember(node, 'events', system, 2);
   const metric: Metric | null = event && { kind: 'time_to_reach', event: event.name, ...event.run, share: textOf(share.value), statistic };
-  return Object.assign(metricExpression(metric, statistic, span), { share: elaborateExpression(share.value, REAL, scope, context) });
+  const value = elaborateExpression(share.value, REAL, scope, context);
+  context.shares.push(value);
+  return Object.assign(metricExpression(metric, statistic, span), { share: value });
 }
 
 function timeBetweenOf(statistic: Statistic, node: NameUse, span: Span, system: SystemContext): Expression {
@@ -239,8 +250,8 @@ function metricOf(
   defaults: MetricDefaults,
   system: SystemContext,
 ): Metric | null {
-  if (has(runMetrics, name)) return { kind: name };
-  if (name === 'duplicates' || name === 'hops') {
+  if (has(runMetrics, name) && !node.arguments?.items.length) return { kind: name };
+  if (has(runMetrics, name) || name === 'duplicates' || name === 'hops') {
     const message = resolveMember(node, 'messages', system);
     return message && { kind: name, message: message.name, ...message.run };
   }
@@ -269,6 +280,6 @@ function durationOf(
 
 /** `word` names the built-in whose signature gives the result type. */
 export function metricExpression(metric: Metric | null, word: string, span: Span): Expression {
-  const type = simpleType(signaturePattern(words[word]!.signature).result.name)!;
+  const type = simpleType(signaturePattern(expectationEntries[word]!.signature).result.name)!;
   return metric ? { kind: 'metric', metric, type, span } : errorExpression(span);
 }

@@ -54,6 +54,7 @@ export const numberFunctions = {
   log10: { signature: 'log10(x: Real): Real', summary: 'The logarithm to base 10.', example: 'log10(1000) == 3' },
   normal_tail: {
     signature: 'normal_tail(x: Number, mean: Number, sd: Number): Real',
+    unit: 'ratio',
     summary:
       'The probability that a normal distribution gives more than `x`. It is never 0, so `-log10(normal_tail(…))` works as the φ of an accrual failure detector.',
     example: 'normal_tail(20ms, mean: 20ms, sd: 3ms) == 0.5',

@@ -141,14 +141,14 @@ export const yearlyMetrics = {
 
 export const runMetrics = {
   messages: {
-    signature: 'messages: Int',
-    summary: 'Messages sent in a run.',
+    signature: 'messages(message?: Message): Int',
+    summary: 'Messages sent in a run, or only those of one type.',
     example: 'expect messages in 1..10000',
     unit: 'number',
   },
   bytes: {
-    signature: 'bytes: Size',
-    summary: 'Bytes sent in a run.',
+    signature: 'bytes(message?: Message): Size',
+    summary: 'Bytes sent in a run, or only in messages of one type.',
     example: 'expect bytes <= 10MB',
     unit: 'size',
   },

@@ -110,6 +110,7 @@ export const quorumQuestions = {
   },
   load: {
     signature: 'load(quorum: Quorum, writes?: Quorum, reads?: Real): Real',
+    unit: 'ratio',
     summary:
       'The share of operations that the busiest node takes part in with no faults, if quorums are chosen optimally. With `writes`, the first quorums are for reads, and `reads` is the share of reads (default: half).',
     example: 'requires liveness load(Majority) <= 60%',
@@ -185,6 +186,7 @@ export const timeQuestions = {
   },
   rival_share: {
     signature: 'rival_share(size: Size, every: Duration): Real',
+    unit: 'ratio',
     summary:
       'The share of the weight that gets the later of two competing broadcasts of this size first. Like `transfer_time`, it is judged at two bounds. The upper one is a half. So is the lower one, unless a broadcast reaches all members at once and in less than `every`, which leaves the later sender alone.',
     example: 'requires safety rival_share(1MB, every: 10s) <= 50%',
@@ -236,6 +238,7 @@ export const networkQuestions = {
   },
   gossip_reach: {
     signature: 'gossip_reach(fanout: Real, rounds?: Int): Real',
+    unit: 'ratio',
     summary:
       'The probability that a rumor reaches all members left after the worst allowed faults, if each tells this many random others once, or in each of `rounds` rounds despite `message_loss`. Without `rounds`, it is exact up to 1,000 members, and e^(−e^(−c)) beyond (Kermarrec, Massoulié & Ganesh 2003).',
     example: 'requires liveness gossip_reach(n) >= 90%',
@@ -247,12 +250,14 @@ export const networkQuestions = {
   },
   loss_in_a_row: {
     signature: 'loss_in_a_row(messages: Int): Real',
+    unit: 'ratio',
     summary:
       'The probability that a link between two members loses this many messages in a row, for the worst link, including bursts and the fault model.',
     example: 'requires liveness loss_in_a_row(5) <= 0.001%',
   },
   random_connectivity: {
     signature: 'random_connectivity(degree: Real): Real',
+    unit: 'ratio',
     summary:
       'The probability that a random graph of all members is connected, if a member has this many neighbors on average. It is exact up to 1,000 members (Gilbert 1959), and e^(−e^(−c)) beyond (Erdős & Rényi 1959).',
     example: 'requires liveness random_connectivity(n - 1) >= 99%',

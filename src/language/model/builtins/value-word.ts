@@ -118,6 +118,10 @@ function valueText(word: WrittenWord, value: unknown): string {
   }
 }
 
+export function takesShare(word: ValueWord): boolean {
+  return word.takes === 'Real | bursty(share, length)' || ('allowed' in word && word.allowed.isRatio === true);
+}
+
 /** The summary, followed by the default. */
 export function summaryText(word: ValueWord): string {
   const otherwise = word.otherwise ?? (word.default === undefined ? undefined : valueText(word, word.default));
