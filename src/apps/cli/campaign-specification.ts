@@ -151,14 +151,14 @@ export function queuedSystem(
   if (!code) throw new Error(`there is no system \`${system}\` in it`);
   // A command with several files may set constants that only other systems declare.
   const own = settings.filter((setting) => code.constants.some(({ name }) => name === /^\s*([^\s=]+)/.exec(setting)?.[1]));
-  return { code, constants: checker.override(own), rewritten };
+  return { code, constants: checker.override(own, true), rewritten };
 }
 
 function systemOf(checker: Checker, header: CampaignHeader, path: string): Omit<CampaignSpecification, 'isCurrent' | 'today'> | null {
   const [uri = ''] = checker.uris;
   const found = checker.check(uri).systems.find(({ code }) => code.name === header.system);
   if (!found?.code.scenarios.some(({ name }) => name === header.scenario)) return null;
-  const constants = checker.override(header.settings);
+  const constants = checker.override(header.settings, true);
   return found.runnable ? { checker, uri, path, code: found.code, constants } : null;
 }
 

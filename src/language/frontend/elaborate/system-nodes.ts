@@ -10,7 +10,7 @@ import { elaborateAttributes, elaborateNamedValues } from './attributes.ts';
 import type { elaborateConstant } from './constants.ts';
 import { withArticle } from './context.ts';
 import { elaborateExpression } from './expressions.ts';
-import { elaborateInternet } from './internet-zones.ts';
+import { elaborateInternet, isInternet } from './internet-zones.ts';
 import { elaborateMap, isMapOption } from './maps.ts';
 import { valueSymbol } from './symbols.ts';
 import type { SystemContext } from './system-context.ts';
@@ -22,9 +22,10 @@ export function elaborateZones(nodes: readonly Zone[], parent: string | null, sy
     const attributes = elaborateAttributes(node.attributes, zoneAttributes, 'a zone', nameSpanOf(node), system.scope, system.context);
     const below = elaborateZones(node.zones, declaration ? node.name : parent, system);
     if (!declaration) return below;
+    const region = node.region && !isInternet(node.region) && { hasRegion: true as const };
     declareValue(node, 'zone', system, () => valueSymbol(declaration, (span) => ({ kind: 'zone', name: node.name, type: NODES, span })));
     return [
-      { name: node.name, parent, attributes, ...shared, span: spanOf(node), nameSpan: nameSpanOf(node) },
+      { name: node.name, parent, attributes, ...shared, ...region, span: spanOf(node), nameSpan: nameSpanOf(node) },
       ...below,
       ...elaborateInternet(node, attributes, system),
     ];

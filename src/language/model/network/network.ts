@@ -49,7 +49,7 @@ export interface LinkAttributes {
   /** Where the latency comes from (the link's or channel's text), null for the default. */
   readonly span: Span | null;
   /** Set if the latency comes from regions or a `latencies` file: the two zones, and the `text` of their `ZoneLatency`. */
-  readonly origin?: { readonly from: string; readonly to: string; readonly text: string };
+  readonly origin?: { readonly from: string; readonly to: string; readonly text: string; readonly isAssumed?: true };
 }
 
 /** The nodes that may pass on the messages of a deployment. */

@@ -151,6 +151,10 @@ export const stepChanges: readonly StepChange[] = [
     reason: 'dsys derives the bound on delays from the routes',
     affects: (system, exploration) => exploration.duration !== null && followsRoutes(system),
   },
+  {
+    reason: 'a zone without a region counts as far away',
+    affects: ({ network }, { duration }) => duration !== null && network.classes.some(({ origin }) => origin?.isAssumed),
+  },
 ];
 
 /** The version that new saves record. */

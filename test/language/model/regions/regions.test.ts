@@ -6,8 +6,10 @@ import { decodeText } from '../../../../src/base/decode-text.ts';
 import { emptyLibrary } from '../../../../src/language/frontend/library.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import { expand } from '../../../../src/language/model/expand/expand.ts';
+import { farthestLatency } from '../../../../src/language/model/expand/unknown-places.ts';
 import { estimatedRoundTrip, publishedRoundTrip, regions } from '../../../../src/language/model/regions/regions.ts';
 import type { System } from '../../../../src/language/model/system.ts';
+import { checkFile } from '../../../../src/pipeline/check.ts';
 import { RunningCode } from '../../../../src/stored/running-code.ts';
 import { arcsOf } from '../../../../src/theory/paths/arcs.ts';
 
@@ -101,6 +103,53 @@ describe('regions', () => {
   });
 });
 
+describe('a zone without a region', () => {
+  const zones = 'zone eu = aws.eu_west_1 { zone a, b }  zone home { zone h1, h2 }  zone colo  node v[5] in [a, b, h1, h2, colo]';
+  const warningsOf = (lines: string) => expand(load(lines).file.systems[0]!).findings.map(({ code }) => code);
+
+  test.each(['', 'link mesh(v)', 'link v -- v with (bandwidth: 1Gbps)'])('is far from all others, with `%s`', (links) => {
+    const system = load(`${zones}  ${links}`).system();
+    const pairs = [
+      [0, 1],
+      [2, 3],
+      [0, 2],
+      [4, 1],
+      [3, 4],
+    ] as const;
+    expect(pairs.map(([from, to]) => latency(system, from, to))).toEqual([1, 1, 171, 171, 171]);
+    expect(warningsOf(`${zones}  ${links}`)).toEqual(['DS2025']);
+  });
+
+  test('is as far as any two places can be', () => {
+    const all = [...regions().values()];
+    const [one] = all;
+    const opposite = { ...one!, latitude: -one!.latitude, longitude: one!.longitude - 180 };
+    expect(estimatedRoundTrip(one!, opposite) / 2).toBe(farthestLatency / 1e6);
+    const published = all.flatMap((from) => all.map((to) => publishedRoundTrip(from, to) ?? 0));
+    expect(published.filter((time) => time / 2 > farthestLatency / 1e6).length / published.length).toBeLessThan(0.01);
+  });
+
+  test.each(['link v -- v with (latency: 7ms)', 'channel v -- v with (latency: 7ms)'])('yields to `%s`', (line) => {
+    expect(latency(load(`${zones}  ${line}`).system(), 0, 4)).toBe(7);
+    expect(warningsOf(`${zones}  ${line}`)).toEqual([]);
+  });
+
+  test('is near if no zone has a region, and causes no warning without nodes', () => {
+    expect(latency(load('zone a, b  node v[2] in [a, b]').system(), 0, 1)).toBe(1);
+    expect(warningsOf('zone a = aws.eu_west_1, b  node v[2] in a')).toEqual([]);
+  });
+
+  test('misses a goal that its nearest region meets', () => {
+    const errorsOf = (helsinki: string) => {
+      const { workspace } = load(
+        `zone dublin = aws.eu_west_1, ${helsinki}  node v[2] in [dublin, helsinki]  requires worst_latency <= 50ms`,
+      );
+      return checkFile(workspace, uri).findings.flatMap(({ severity, code }) => (severity === 'error' ? code : []));
+    };
+    expect([errorsOf('helsinki'), errorsOf('helsinki = aws.eu_north_1')]).toEqual([['DS3005'], []]);
+  });
+});
+
 describe('a table of latencies', () => {
   const lines = 'zone eu = aws.eu_west_1, us, asia  node v[3] in [eu, us, asia]  latencies "pings.csv"';
   const utf16 = (text: string) => decodeText(Buffer.from(`\uFEFF${text}`, 'utf16le'));
@@ -122,7 +171,7 @@ describe('a table of latencies', () => {
     const { errors, system } = load(lines, csv);
     expect(errors).toEqual([]);
     expect([latency(system(), 0, 1), latency(system(), 1, 0), latency(system(), 2, 0), latency(system(), 1, 2)]).toEqual([
-      35.25, 35.25, 105, 1,
+      35.25, 35.25, 105, 171,
     ]);
   });
 
