@@ -1,8 +1,10 @@
 import { pluralOf } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
-import { sharedNoun, zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
+import { isDomain, sharedNoun, zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
+import { nodesOfQuorum } from '../../language/model/quorum-values.ts';
 import type { System } from '../../language/model/system.ts';
+import type { QuorumSystem } from '../../language/model/values.ts';
 import { serviceGraphOf } from '../needs/service-graph.ts';
 import { targetsOf } from '../rules/gaps/fault-coverage.ts';
 import { primaryOf } from '../services/stores.ts';
@@ -70,6 +72,33 @@ export function moreZonesAdvice(system: System, budgets: System['faultModels'][n
     const [votes, share] = system.deployments.some((each) => isStaked(system, each)) ? ['stake', 'it'] : ['nodes', 'them'];
     const kind = pluralOf(sharedNoun(system, zones));
     return `Spread the ${votes} evenly over at least ${3 * count + 1} independent ${kind} instead of ${zones.length}, so that less than a third of ${share} can be compromised`;
+  }
+  return null;
+}
+
+/** The fewest domains among which the votes of a threshold quorum can be shared so that it outlasts `failing` of them. */
+export function countDomainsNeeded(quorum: QuorumSystem, failing: number): number | null {
+  if (quorum.kind === 'weighted') {
+    const total = quorum.weights.reduce((sum, weight) => sum + weight, 0);
+    return total > quorum.threshold ? Math.ceil((failing * total) / (total - quorum.threshold)) : null;
+  }
+  if (quorum.kind !== 'atleast' || quorum.of.some(({ kind }) => kind !== 'node')) return null;
+  const { count, of } = quorum;
+  const mostLost = (domains: number): number => failing * Math.floor(of.length / domains) + Math.min(failing, of.length % domains);
+  return Array.from(of, (_, at) => at + 1).find((domains) => of.length - mostLost(domains) >= count) ?? null;
+}
+
+/** Advice for voters in so few domains that an outage takes the quorum however they are shared out. Null if there are enough. */
+export function moreDomainsAdvice(system: System, budgets: System['faultModels'][number]['budgets'], quorum: QuorumSystem): string | null {
+  const voters = nodesOfQuorum(quorum);
+  for (const budget of budgets) {
+    if (budget.kind !== 'outage' || !budget.zones.every((zone) => isDomain(system.zones[zone]))) continue;
+    const covered = new Set(budget.zones.flatMap((zone) => system.zones[zone]?.nodes ?? []));
+    const needed = countDomainsNeeded(quorum, budget.count);
+    if (needed === null || needed <= budget.zones.length || !voters.every((node) => covered.has(node))) continue;
+    const votes = quorum.kind === 'weighted' ? 'stake' : `${voters.length} members`;
+    const kind = pluralOf(sharedNoun(system, budget.zones));
+    return `Spread the ${votes} evenly over at least ${needed} independent ${kind} instead of ${budget.zones.length}, so that the rest is still a quorum`;
   }
   return null;
 }

@@ -4,10 +4,10 @@ import { counted } from '../../base/units.ts';
 import { isDomain } from '../../language/model/domains.ts';
 import { spanKey } from '../../language/model/expand/expand.ts';
 import type { FaultModel, NodeGroup, System } from '../../language/model/system.ts';
-import type { SystemCode } from '../../language/model/system-code.ts';
+import type { ConstantCode, GroupCode, SystemCode } from '../../language/model/system-code.ts';
 import { declaredChance } from '../../theory/probability/uptimes.ts';
 import { joined, uncapitalised } from '../../words/grammar.ts';
-import { both, type FixCandidate, joinEdits, sizeFixes } from './candidates.ts';
+import { both, type FixCandidate, isOverridden, joinEdits, sizeFixes } from './candidates.ts';
 import { type NewZones, newZones } from './new-zones.ts';
 import { type OutageBudget, withPlacement, zoneBudgetOf, zonesAreNodeSets } from './placement.ts';
 
@@ -21,10 +21,12 @@ export function placing(
 ): FixCandidate {
   const over = namesOf(system, zones);
   const briefly = new Set(zones).size > 2 ? `${new Set(zones).size} zones` : over;
+  const constant = findPlacementConstant(code, system, group);
+  const ownConstant = constant && listPlacedBy(code, constant).length === 1 ? constant : undefined;
   const placed: FixCandidate = {
     title: zones.length === 1 ? `Move \`${group.name}\` to ${over}` : `Spread ${wholeOf(group)} evenly over ${over}`,
     ...(zones.length > 1 && { action: `Spread \`${group.name}\` over ${briefly}` }),
-    edits: placementEdits(code, system, group, zones),
+    edits: placementEdits(code, system, group, zones, ownConstant),
     cost: 0.9,
     movesOneNode: movesOneNode(system, group, zones),
     key: `placement ${group.name} ${zones}`,
@@ -36,14 +38,35 @@ export function placing(
   return both(resized, placed, title, `Give \`${group.name}\` ${counted(size, 'node')} in ${briefly}`);
 }
 
-function placementEdits(code: SystemCode, system: System, { index }: NodeGroup, zones: readonly number[]): TextEdit[] {
+/** The groups that a constant places. */
+export function listPlacedBy({ groups }: SystemCode, constant: ConstantCode): GroupCode[] {
+  return groups.filter(({ placement }) => placement?.constant === constant.name);
+}
+
+/** The constant that lists the zones of a group, if the system writes them out and `--set` leaves them alone. */
+export function findPlacementConstant(code: SystemCode, system: System, { index }: NodeGroup): ConstantCode | undefined {
+  const constant = code.constants.find(({ name }) => name === code.groups[index]?.placement?.constant);
+  return constant?.value.kind === 'literal' && !isOverridden(system, constant) ? constant : undefined;
+}
+
+/** @param constant gets the zones instead of the group's own line. */
+export function placementEdits(
+  code: SystemCode,
+  system: System,
+  { index }: NodeGroup,
+  zones: readonly number[],
+  constant: ConstantCode | undefined,
+): TextEdit[] {
   const placement = code.groups[index]?.placement;
   if (!placement) return [];
-  const { span, preposition } = placement;
+  const { span, preposition, spread } = placement;
+  const isAcross = preposition?.word === 'across';
+  const placeIn = (text: string): TextEdit =>
+    isAcross ? { span: spanNear(span, { start: preposition.span.start }), text: `in ${text}` } : { span, text };
   const names = zones.map((zone) => system.zones[zone]?.name).join(', ');
-  const text = zones.length === 1 ? names : `[${names}]`;
-  if (preposition?.word !== 'across') return [{ span, text }];
-  return [{ span: spanNear(span, { start: preposition.span.start }), text: `in ${text}` }];
+  if (constant === undefined) return [placeIn(zones.length === 1 ? names : `[${names}]`)];
+  const listed = { span: constant.value.span, text: `[${names}]` };
+  return isAcross || spread ? joinEdits([listed], [placeIn(constant.name)]) : [listed];
 }
 
 /** Moves a change of placement into zones that it also adds. */

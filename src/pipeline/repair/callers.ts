@@ -1,5 +1,6 @@
 import { withEdits } from '../../base/edits.ts';
 import type { Finding } from '../../base/finding.ts';
+import { thorough } from '../api.ts';
 import { checkSystem } from '../check.ts';
 import { type RepairSteps, replayFindings } from './confirm.ts';
 import { createRepair, growthOf, type Repaired } from './outcomes.ts';
@@ -15,7 +16,7 @@ export function* serveCallers(subject: Subject, start: Version): RepairSteps<Rep
   const { stopper } = subject;
   const { code } = start.checked;
   const findFixes = (): readonly Finding[] =>
-    checkSystem(code, { shouldStop: () => stopper?.isStopped() ?? false, isFixRequested: true }).findings;
+    checkSystem(code, { shouldStop: () => stopper?.isStopped() ?? false, effort: thorough, isFixRequested: true }).findings;
   for (const finding of stopper ? stopper.interruptibly(findFixes) : findFixes()) {
     const fix = finding.fixes?.find(({ preferred }) => preferred);
     const alike = problems.filter((problem) => keyOf(problem) === keyOf(finding));

@@ -1,5 +1,12 @@
 import { type FixCandidate, resizing } from '../../analysis/fixes/candidates.ts';
-import { haveWeights, placing, roundRobinPlacement } from '../../analysis/fixes/placement-fixes.ts';
+import {
+  findPlacementConstant,
+  haveWeights,
+  listPlacedBy,
+  placementEdits,
+  placing,
+  roundRobinPlacement,
+} from '../../analysis/fixes/placement-fixes.ts';
 import { isStandby, type Regions } from '../../analysis/fixes/regions.ts';
 import type { Value } from '../../analysis/fixes/values.ts';
 import type { TextEdit } from '../../base/finding.ts';
@@ -64,8 +71,7 @@ export function reserveCapacity({ groups, serviceCalls = [], workloads }: System
 function optionsOf(context: Context, group: NodeGroup): Option[] {
   const { code, system, regions } = context;
   const written = code.groups[group.index] as GroupCode;
-  const isMovable = written.placement !== null && written.placement.constant === undefined;
-  const { spreads, others } = isMovable ? placesOf(system, group, regions.listLocalZones(group)) : { spreads: [], others: [] };
+  const { spreads, others } = written.placement ? placesOf(system, group, regions.listLocalZones(group)) : { spreads: [], others: [] };
   const isMember = system.deployments.some(({ members }) => members.includes(group.first));
   const isCopy = isStandby(system, group);
   // A node without a `cost` counts like the most expensive one.
@@ -86,7 +92,7 @@ function optionsOf(context: Context, group: NodeGroup): Option[] {
     const moved = [...moves, ...staggered].map((zones) => {
       // Moving all nodes only helps if another group is their alternative.
       const isLate = !isCopy && !zones.some((zone) => group.placement.includes(zone)) && zones.length === 1;
-      const placed = placing(code, system, group, zones, resized);
+      const placed = place(context, group, zones, resized);
       const isProposal = resized?.isProposal || (!isCopy && !regions.isLocalMove(group, zones));
       return {
         ...placed,
@@ -105,6 +111,15 @@ function optionsOf(context: Context, group: NodeGroup): Option[] {
       (option): Option => ({ ...option, distance: Math.abs(added), added: { nodes: added, cost: added * cost } }),
     );
   });
+}
+
+/** The first of several groups that a constant places changes it for all of them. The others can leave it. */
+function place({ code, system }: Context, group: NodeGroup, zones: readonly number[], resized: FixCandidate | undefined): FixCandidate {
+  const placed = placing(code, system, group, zones, resized);
+  const constant = findPlacementConstant(code, system, group);
+  if (constant === undefined || listPlacedBy(code, constant)[0]?.name !== group.name) return placed;
+  const edits = [...(resized?.edits ?? []), ...placementEdits(code, system, group, zones, constant)];
+  return { ...placed, title: `${placed.title} (the constant \`${constant.name}\`)`, edits };
 }
 
 /** Members with unequal weights stay as many as they are, because nobody has the weight for more. */

@@ -25,7 +25,7 @@ const mostNewZones = 3;
 
 /** The preferred quick fixes of the errors. They also know changes that are no decisions, such as links. */
 export function listQuickFixes({ checked: { code } }: Version, stopper?: Stopper): { readonly error: Finding; readonly fix: Fix }[] {
-  const options = { shouldStop: () => stopper?.isStopped() ?? false, effort: code.networkGoals ? thorough : 1, isFixRequested: true };
+  const options = { shouldStop: () => stopper?.isStopped() ?? false, effort: thorough, isFixRequested: true };
   const { findings } = stopper ? stopper.interruptibly(() => checkSystem(code, options)) : checkSystem(code, options);
   const errors = findings.filter(({ severity, expected, service }) => severity === 'error' && !expected && service === undefined);
   const all = errors.flatMap((error) => (error.fixes ?? []).map((fix) => ({ error, fix })));

@@ -232,6 +232,24 @@ describe('independent parts', () => {
   });
 });
 
+test.each([
+  ['in places', ''],
+  ['across places', ''],
+  ['in places', 'node api[3] in places  service Api { needs atleast(2, api) }'],
+])('a constant that places nodes %s gets the new zones %s', (placement, more) => {
+  const repair = repaired(`import Etcd from "dsys/products"
+system Shop {
+  const places = [a, a, b]
+  zone a, b, c
+  node etcd[3] ${placement}
+  ${more}
+  faults ZoneLoss { outage any zone }
+  run Etcd on etcd
+  service Checkout { needs Etcd }
+}`);
+  expect(repair).toMatchObject({ outcome: 'repaired', addedNodes: 0, text: expect.stringContaining('const places = [a, b, c]') });
+});
+
 test('workers that wait for a slow third party get as many nodes as the run needs', () => {
   const repair = repaired(`system S { node web[7] (cpu: 5ms, workers: 8)
     external Pay (latency: 100ms)

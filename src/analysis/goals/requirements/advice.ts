@@ -11,7 +11,7 @@ import { areLinked } from '../../facts/links.ts';
 import { mentioned, mentions, withDependencies } from '../../facts/mentions.ts';
 import { countUnmeasuredLinks, findLatencyDoubt, findLossDoubt } from '../../facts/network-figures.ts';
 import { findRouteDelays } from '../../facts/route-delays.ts';
-import { moreZonesAdvice } from '../../fixes/fatal-failures.ts';
+import { moreDomainsAdvice, moreZonesAdvice } from '../../fixes/fatal-failures.ts';
 import { goalsOf } from '../../fixes/goals.ts';
 import { type Advice, acceptHead, adviseRepair, canGrow, orAccept } from '../../harms/accept-lines.ts';
 import { limitsByzantine, ruledOut } from '../../harms/clauses.ts';
@@ -42,12 +42,18 @@ function sizeClause(nodes: readonly number[], { system, deployment }: Facts): st
 export const trustHelp =
   'No number of members fixes this, because each trusts all others. Use a protocol for Byzantine nodes (see the library).';
 
-/** The advice if whole zones of Byzantine members are too many, which no setting changes. Null otherwise. */
-export function zonesHelp({ kind }: Requirement, { cause, part }: RequirementFailure, { system, model }: Facts): string | null {
+/** The advice if the members are in too few zones or domains, which no setting changes. Null otherwise. */
+export function zonesHelp(requirement: Requirement, failure: RequirementFailure, facts: Facts): string | null {
+  const advice = adviseOnZones(requirement, failure, facts);
+  return advice && `${advice}.`;
+}
+
+function adviseOnZones({ kind }: Requirement, { cause, part }: RequirementFailure, { system, model }: Facts): string | null {
+  const budgets = model?.budgets ?? [];
+  if (cause.kind === 'available') return cause.loss.how === 'too-few' ? moreDomainsAdvice(system, budgets, cause.part) : null;
   const isSplit = cause.kind === 'intersect' && cause.split.shared.length > 0;
   const isTooMany = kind === 'safety' && cause.kind === 'numbers' && limitsByzantine(part);
-  const advice = isSplit || isTooMany ? moreZonesAdvice(system, model?.budgets ?? []) : null;
-  return advice && `${advice}.`;
+  return isSplit || isTooMany ? moreZonesAdvice(system, budgets) : null;
 }
 
 /** General advice for a violation. It is replaced by the titles of the fixes, if any are found. */
@@ -136,7 +142,10 @@ function lastResort({ outcomes }: Requirement, { deployment }: Facts, remedy: st
 }
 
 /** Replaces the general advice to add members or copies, once the search for fixes has tried it in vain. */
-export function unfixedAdvice(requirement: Requirement, { cause }: RequirementFailure, facts: Facts): Advice | null {
+export function unfixedAdvice(requirement: Requirement, failure: RequirementFailure, facts: Facts): Advice | null {
+  const ofZones = failure.cause.kind === 'available' && adviseOnZones(requirement, failure, facts);
+  if (ofZones) return lastResort(requirement, facts, ofZones);
+  const { cause } = failure;
   const lacksCopies = cause.kind === 'explained' && cause.refutation.forgotten !== undefined;
   const lacksMembers =
     cause.kind === 'available' && cause.loss.how === 'too-few' && !needsAll(cause.quorum, facts) && sizeClause(cause.nodes, facts) === null;
