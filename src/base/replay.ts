@@ -87,6 +87,18 @@ export type ReplayFault = FaultKind & {
   readonly lasts: number | 'unknown' | null;
 };
 
+/** A replay as JSON reports have it, with their words for three kinds of faults. */
+export type StoredReplay = Omit<Replay, 'faults' | 'linkFaults'> & {
+  readonly faults: readonly StoredFault[];
+  readonly linkFaults?: readonly StoredFault[] | undefined;
+};
+
+export type StoredFault<Fault extends ReplayFault = ReplayFault> = Fault extends unknown
+  ? Omit<Fault, 'kind'> & { readonly kind: StoredKind<Fault['kind']> }
+  : never;
+
+type StoredKind<Kind> = Kind extends 'cut' ? 'disconnect' : Kind extends 'loss' ? 'lose' : Kind extends 'omission' ? 'omit' : Kind;
+
 export type FaultKind =
   | { readonly kind: 'outage'; readonly zone: string; readonly loses: 'unsynced' | 'all' | null }
   | { readonly kind: 'corrupt'; readonly store: string }

@@ -1,4 +1,4 @@
-import type { Replay, ReplayFault } from '../base/replay.ts';
+import type { Replay, ReplayFault, StoredFault, StoredReplay } from '../base/replay.ts';
 import type { CoverageData } from '../execution/simulator/verdicts/coverage.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
 
@@ -19,13 +19,10 @@ export function fromStoredWord(word: string): string {
   return verbs.get(word) ?? word;
 }
 
-type StoredFaults = readonly { readonly kind: string }[];
-
-export type StoredReplay = Omit<Replay, 'faults' | 'linkFaults'> & { readonly faults: StoredFaults; readonly linkFaults?: StoredFaults };
-
 export function toStoredReplay(replay: Replay): StoredReplay {
-  const store = (faults: readonly ReplayFault[]): StoredFaults => faults.map((fault) => ({ ...fault, kind: toStoredWord(fault.kind) }));
-  return { ...replay, faults: store(replay.faults), ...(replay.linkFaults && { linkFaults: store(replay.linkFaults) }) };
+  const { faults, linkFaults } = replay;
+  const store = (fault: ReplayFault): StoredFault => ({ ...fault, kind: toStoredWord(fault.kind) }) as StoredFault;
+  return { ...replay, faults: faults.map(store), linkFaults: linkFaults?.map(store) };
 }
 
 /** The faults that were in force together. Coverage has always said `omission`. */
