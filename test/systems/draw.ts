@@ -28,6 +28,9 @@ import { addRoutes } from './routes.ts';
 import { budgetExtras, listPartitionExtras, nodeExtras, regions, sceneryOf, zoneExtras } from './scenery.ts';
 import { addSlowness } from './slowness.ts';
 
+const isPause = ({ kind, extras }: Budget) => kind === 'timing' && extras.length === 0;
+const isPauseOrSkew = ({ kind, extras }: Budget) => kind === 'timing' && !extras.includes('factor: 2');
+
 const empty: Design = {
   zones: [],
   domains: [],
@@ -240,7 +243,7 @@ class Drawing {
   private readonly budget = (): Budget => {
     const { dice, features, design } = this;
     const kind = this.budgetKind();
-    const extras = dice.each(25, budgetExtras[kind] ?? []);
+    const extras = dice.each(25, budgetExtras[kind] ?? []).slice(0, 1);
     const plain: Budget = { kind, count: 1, isOfPlaces: false, targets: [], recovers: null, loses: null, length: null, extras };
     const length = dice.maybe(90, dice.chance(70) ? dice.between(1, 20) : 70);
     const isAimed = dice.chance(55);
@@ -261,9 +264,9 @@ class Drawing {
       count: (isOfPlaces ? targets.length !== 1 : targets.length > 0) && dice.chance(35) ? 2 : 1,
       isOfPlaces,
       targets,
-      recovers: isFailure || (kind !== 'rolling' && dice.chance(15)) ? recovers : null,
+      recovers: isFailure || (kind !== 'rolling' && dice.chance(15) && !isPauseOrSkew(plain)) ? recovers : null,
       loses: isFailure && recovers ? dice.maybe(25, dice.pick(['all', 'all', 'unsynced'])) : null,
-      length: kind === 'timing' ? length : null,
+      length: isPause(plain) ? length : null,
     };
   };
 

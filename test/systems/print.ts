@@ -178,16 +178,17 @@ class Printer {
     if (kind === 'partition') return words(kind, withAttributes(time('for', length), ...extras));
     if (kind === 'loss' || kind === 'duplicate') return words(kind, '1%', nodes && `on ${nodes}`);
     const [verb, ...given] = this.verbAndAttributes(budget);
-    return words(verb, this.counted(budget), withAttributes(...given));
+    const counted = this.counted(budget);
+    const listsPlaces = budget.isOfPlaces && counted.includes('[');
+    return words(kind === 'crash' && listsPlaces ? 'outage' : verb, counted, withAttributes(...given));
   }
 
   private verbAndAttributes({ kind, recovers, loses, length, extras }: Budget): [string, ...Optional[]] {
     const isImplied = kind !== 'timing' && length !== null && recovers === true && this.eitherFault(true, true, false);
     const common = [recovers !== null && !isImplied && `recovers: ${recovers}`, loses && `loses: ${loses}`, ...extras];
     if (kind !== 'timing') return [kind, time('for', length), ...common];
-    if (length !== null && list(common) === '') return ['pause', time('for', length)];
-    if (length === null && /^skew: \w+$/.test(list(common))) return ['skew', list(common).replace('skew', 'offset')];
-    return ['slow', time('pause', length), ...common];
+    if (length !== null) return ['pause', time('for', length)];
+    return [extras.some((each) => each.startsWith('offset')) ? 'skew' : 'slow', ...common];
   }
 
   private counted(budget: Budget): string {
@@ -200,8 +201,9 @@ class Printer {
       const chosen = this.eitherFault(nodes, ...labeled);
       return this.usesLabels ? chosen : nodes;
     }
-    const unit = inNumber(this.either('zone', kind === 'crash' ? 'zone' : 'domain'));
-    const listed = words(`${count}`, kind !== 'outage' && unit, `of [${list(targets.length > 0 ? targets : innermostZones(this.design))}]`);
+    const unit = inNumber(this.either('zone', 'domain'));
+    const places = list(targets.length > 0 ? targets : innermostZones(this.design));
+    const listed = words(`${count}`, kind !== 'outage' && kind !== 'crash' && unit, `of [${places}]`);
     const chosen = this.either(listed, ...labeled);
     return this.usesLabels ? chosen : listed;
   }

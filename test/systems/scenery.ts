@@ -21,7 +21,7 @@ export const regions = ['aws.eu_west_1', 'aws.us_east_1', 'gcp.europe_west1'];
 
 export const budgetExtras: Readonly<Record<string, readonly string[]>> = {
   omission: ['side: send'],
-  timing: ['factor: 2', 'skew: 200ms'],
+  timing: ['factor: 2', 'offset: 200ms'],
   byzantine: ['colludes: true'],
 };
 

@@ -170,17 +170,17 @@ describe('the number of trials', () => {
 describe('a fix of the expansion', () => {
   const findingsOf = (lines: string, fixes = true) => {
     workspace.setText(uri, `system S { node a[3]  ${lines} }`);
-    return checkFile(workspace, uri, { fixes }).findings.filter(({ code }) => code === 'DS2002');
+    return checkFile(workspace, uri, { fixes }).findings.filter(({ code }) => code === 'DS2004');
   };
 
   test('is tried by expanding the copy', () => {
-    expect(titlesOf(findingsOf('node b (availability: 99.9)'))).toEqual(['Change to `99.9%`']);
+    expect(titlesOf(findingsOf('zone x, y  node b[1] in [x, y]'))).toEqual(['Raise `b` to 2 nodes']);
   });
 
   test('is withheld by a quick check, until the editor asks', () => {
-    const findings = findingsOf('node b (availability: 99.9)', false);
+    const findings = findingsOf('zone x, y  node b[1] in [x, y]', false);
     expect(titlesOf(findings)).toEqual([]);
-    expect(titlesOf([...tryWithheldFixes(workspace, uri, findings).values()])).toEqual(['Change to `99.9%`']);
+    expect(titlesOf([...tryWithheldFixes(workspace, uri, findings).values()])).toEqual(['Raise `b` to 2 nodes']);
   });
 });
 

@@ -63,9 +63,9 @@ export function addCalculatedGoal(all: CalculatedGoals, read: CalculatedClause, 
   const subject = resolveSubject(metric, clause.service, system, clause.nodes !== undefined);
   const { faultModels, span } = clause;
   const measure = (statistic?.name ?? (metric.name === 'success' ? 'failures' : metric.name)) as Goal['measure'];
-  const type = metricTable.get(metric.name)?.unit === 'duration' ? DURATION : REAL;
-  const limit = elaborateExpression(comparison.right, type, scope, context);
-  if (type === REAL) context.shares.push(limit);
+  const unit = metricTable.get(metric.name)?.unit;
+  const limit = elaborateExpression(comparison.right, unit === 'duration' ? DURATION : REAL, scope, context);
+  if (unit === 'ratio') context.shares.push(limit);
   reportMistakes(read, system);
   if (subject === null) return;
   const measured = chooseNodes(metricExpression({ kind: 'downtime', ...subject }, 'downtime', spanOf(metric)), clause, system);
