@@ -152,6 +152,7 @@ describe('the reference of the language', () => {
 function whole(place: string, text: string): string {
   if (text.startsWith('adversary')) return `import Raft from "dsys/consensus/raft"\n${text}`;
   if (place !== 'system') return text;
+  if (text.includes('= aws.')) return `system S {\n${text}}`;
   return `system S {\n  zone eu  zone us  node replica[3] in [eu, us, eu]  node client in us\n${text}}`;
 }
 

@@ -126,7 +126,7 @@ test.each([
   ['no needs', 'service A { requires availability >= 99% }'],
   ['a taken name', 'node web  service web { needs nodes }'],
   ['a goal the wrong way round', 'node web  service A { needs web  requires downtime >= 1s }'],
-  ['a goal above 100%', 'node web  service A { needs web  requires availability >= 99.9 }'],
+  ['a goal above 100%', 'node web  service A { needs web  requires availability >= 199.9% }'],
   ['a service as a value', 'node web  service A { needs web }  service B { needs A + web }'],
   ['another outcome', 'node web  service A { needs web }  accept lost_writes of A because "No."'],
   [

@@ -99,6 +99,7 @@ describe('the API', () => {
     ["can't read `./-`: no such file", () => api.check('-')],
     ['did you mean `Crash`?', () => api.simulate(file, { scenario: 'Crahs' })],
     ['unknown const `m`', () => api.check(file, { set: { m: 1 } })],
+    ['`5%`', () => api.check({ path: file, text: 'const lost = 1%  system S { node a }' }, { set: { lost: 5 } })],
     ['must be plain data', () => api.check(file, { set: { n: () => 3 } as never })],
     ['must be an AbortSignal', () => api.check(file, { signal: 3 as never })],
     ['is given twice', () => api.check(['a', 'b'].map((text) => ({ path: file, text })))],
