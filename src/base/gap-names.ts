@@ -20,6 +20,7 @@ export const checkGapNames = [
   'likely-compromise',
   'unplaced-nodes',
   'dead-links',
+  'unread-data',
   'moving-attacker',
   'unsynced-writes',
   'late-messages',

@@ -123,7 +123,14 @@ export class Table<Own extends Layout = Layout> {
     const columns = this.layout.heading?.cells.flatMap((cell, column) => (cell === '' || isHarmless(cell) ? [] : column)) ?? [];
     const needed = new Set([...columns, ...this.layout.names.filter((column) => column >= 0)]);
     const row = needed.size > 1 && this.titles.find(({ cells }) => [...needed].every((column) => cells[column]));
-    return row ? [{ kind: 'above-headings', line: row.number }] : [];
+    return row ? [{ kind: 'above-headings', line: row.number, isData: this.sharesName(row) }] : [];
+  }
+
+  private sharesName(row: Row): boolean {
+    const { names } = this.layout;
+    const own = new Set(names.map((column) => row.cells[column]));
+    for (const { cells } of this.rows()) if (names.some((column) => own.has(cells[column]))) return true;
+    return false;
   }
 }
 

@@ -1,21 +1,28 @@
 import { printableLine } from './printable.ts';
 import { counted, listed } from './units.ts';
 
-/* What the readers of maps, traffic and validators leave unread, and the sentences for it. They quote no values, which may be secret. */
+/*
+ * What the readers of maps, traffic and validators leave unread or may misread, and the sentences for it. They quote only names, since
+ * other values may be secret.
+ */
 
 export type Unread =
   | { readonly kind: 'fields'; readonly of: FieldOwner; readonly noun: 'column' | 'attribute'; readonly names: readonly string[] }
   | { readonly kind: 'values'; readonly problem: ValueProblem; readonly field: string; readonly line: number }
-  | { readonly kind: 'above-headings' | 'outer-links' | 'total'; readonly line: number }
+  | { readonly kind: 'outer-links' | 'total'; readonly line: number }
+  /** `isData` says that it has a name of the rows below. */
+  | { readonly kind: 'above-headings'; readonly line: number; readonly isData: boolean }
+  | { readonly kind: 'alike-names'; readonly of: 'nodes' | 'zones'; readonly names: readonly [string, string]; readonly line: number }
+  | { readonly kind: 'joined-ducts'; readonly value: string; readonly field: string; readonly line: number }
   | { readonly kind: 'further-words'; readonly column: number; readonly line: number }
-  /** The first row that repeats an earlier one, and how many do. */
+  /** The first such row, and how many there are. */
   | {
-      readonly kind: 'repeated-links' | 'repeated-pairs';
+      readonly kind: 'repeated-links' | 'repeated-pairs' | 'blank-ducts';
       readonly ends: readonly [string, string];
       readonly line: number;
       readonly count: number;
     }
-  | { readonly kind: 'times'; readonly columns: readonly string[]; readonly count: number }
+  | { readonly kind: 'times'; readonly columns: readonly string[]; readonly count: number; readonly flowColumns: readonly string[] }
   | { readonly kind: 'validators'; readonly reason: keyof typeof withoutVote; readonly count: number }
   | { readonly kind: 'messages'; readonly count: number }
   | { readonly kind: 'block-limit' | 'block-period'; readonly key: string }
@@ -46,6 +53,8 @@ const valueProblems = {
   unit: ['no unit', 'the link has no bandwidth', 'Add a unit such as `Mbps` to the cell, the heading or a column `unit`.'],
   metric: ['no positive integer', 'dsys reads no metrics at all', 'Give every link a metric.'],
   direction: ['another value than the opposite direction', 'dsys reads only the lower one', 'To keep both, add `one_way: true`.'],
+  'metric-direction': ['another value than the opposite direction', 'dsys would route by the lower one', 'Add `one_way: true`.'],
+  status: ['a value that means out of service', 'a verdict could rest on something that carries nothing', 'Remove it from the file.'],
   degrees: ['no degrees', 'dsys reads no coordinates at all', 'Correct it, or give the links a `latency`.'],
 } as const;
 
@@ -75,6 +84,21 @@ function describePart(part: Unread, path: string): readonly [has: string, help?:
     }
     case 'above-headings':
       return [`a full row above its headings in line ${part.line}, ${unread}`, 'Move the headings up, or put `# ` before a title.'];
+    case 'alike-names':
+      return [
+        `the ${part.of} ${listed(part.names)}, the second in line ${part.line}, whose names differ only in ${part.of === 'nodes' ? 'case' : 'case or punctuation'}`,
+        'If they are the same, spell them alike. Otherwise, rename one.',
+      ];
+    case 'joined-ducts':
+      return [
+        `${listFields([part.value])} for ${listFields([part.field])} in line ${part.line}, which can mean one duct or several`,
+        'Separate several ducts with `;`. Join the words of one name with `_`.',
+      ];
+    case 'blank-ducts':
+      return [
+        `no duct for the link between ${listed(part.ends)} in line ${part.line}${countOthers(part.count, 'such link')}, so no outage would cut it`,
+        'Name its duct. If it is in no duct that can fail, write `none`.',
+      ];
     case 'further-words':
       return [`text in column ${part.column} of line ${part.line}, ${unread}`, 'Add headings, such as `source target latency_ms`.'];
     case 'outer-links':
@@ -83,18 +107,18 @@ function describePart(part: Unread, path: string): readonly [has: string, help?:
       return [`a total in row ${part.line}, which is no validator`];
     case 'repeated-links':
       return [
-        `the link between ${listed(part.ends)} again in line ${part.line}${countOthers(part.count)}, which counts as a parallel link`,
+        `the link between ${listed(part.ends)} again in line ${part.line}${countOthers(part.count, 'repeated row')}, which counts as a parallel link`,
         'A pass may rest on it. Remove it, or tell parallel links apart by a `circuit` or `id`.',
       ];
     case 'repeated-pairs':
       return [
-        `the traffic from \`${part.ends[0]}\` to \`${part.ends[1]}\` again in line ${part.line}${countOthers(part.count)}, which is added up`,
+        `the traffic from \`${part.ends[0]}\` to \`${part.ends[1]}\` again in line ${part.line}${countOthers(part.count, 'repeated row')}, which is added up`,
         'If the rows are for different hours, add a column `time`. Otherwise, keep one row for each pair.',
       ];
     case 'times':
       return [
-        `rows for ${counted(part.count, 'time')} in ${listFields(part.columns)}, of which dsys reads only the highest rate of each pair`,
-        'This assumes that all pairs peak at once. To check one hour, keep only its rows.',
+        `rows for ${counted(part.count, 'time')} in ${listFields(part.columns)}, of which dsys reads only the highest rate of each ${describeFlow(part.flowColumns)}`,
+        'This assumes that all of them peak at once. To check one hour, keep only its rows.',
       ];
     case 'demands':
       return [
@@ -118,7 +142,9 @@ function describePart(part: Unread, path: string): readonly [has: string, help?:
   }
 }
 
-const countOthers = (count: number): string => (count > 1 ? ` (one of ${counted(count, 'repeated row')})` : '');
+const countOthers = (count: number, noun: string): string => (count > 1 ? ` (one of ${counted(count, noun)})` : '');
+
+const describeFlow = (columns: readonly string[]): string => (columns.length > 0 ? `pair with the same ${listFields(columns)}` : 'pair');
 
 function listFields(names: readonly string[]): string {
   const plain = names.map((name) => printableLine(name.slice(0, 40).replace(/\s+/g, ' ').replaceAll('`', "'")));

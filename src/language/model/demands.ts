@@ -26,6 +26,8 @@ export interface DemandTable {
   readonly hasUnit: readonly boolean[];
   /** Equal for the rows of one hour or other period. Absent if there is only one. */
   readonly times?: readonly number[];
+  /** With `times`, equal for the rows whose other cells agree. Only those can be one flow at different times. */
+  readonly flows?: readonly number[];
 }
 
 export interface DemandPairs {

@@ -11,8 +11,8 @@ function findingsOf(text: string, files: ReadonlyMap<string, string>): string[] 
 }
 
 describe('pages of the checks on texts, imports and systems', () => {
-  // DS1284 needs a map, and maps/unread.test.ts checks its page.
-  for (const code of pagesOf(/^DS(0|12(?!84))/)) {
+  // DS1284 and DS1285 need a map, and maps/unread.test.ts checks their pages.
+  for (const code of pagesOf(/^DS(0|12(?!8[45]))/)) {
     const blocks = examplesOf(code);
     const files = new Map(blocks.flatMap(({ name, text }) => (name ? [[name, text] as const] : [])));
     const [wrong, fixed] = blocks.filter(({ name }) => !name);

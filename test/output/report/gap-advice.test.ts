@@ -12,7 +12,7 @@ const selfExplaining = `proofs skipped-runs programs dead-links unsynced-writes 
 /** Limits of the analysis, and gaps with several causes, which no single line closes. */
 const withoutLine = `errors blocked-runs work-limit change moving-attacker undecided-requirement byzantine-relays member-dependencies
   temporary-stops chosen-nodes shard-compromise product-limit quorum-survival unknown-load
-  silenced-clients service-stop service-restart service-sequence service-fault service-partition service-load
+  unread-data silenced-clients service-stop service-restart service-sequence service-fault service-partition service-load
   load-goal downtime-goal recovery-goal external-partition passive-capacity downtime-risks availability-goal
   availability-inputs availability-risks spread-estimate flow-control partial-reach exceeded-budget other-draws unused-value`;
 

@@ -22,7 +22,7 @@ export const isNothing = (cell: string): boolean => /^[-\u2013\u2014]*$/.test(ce
 
 /** Collects the demands that a reader finds. Throws MapError. */
 export class DemandBuilder {
-  private readonly table: { [Key in Exclude<keyof DemandTable, 'times'>]: DemandTable[Key][number][] } = {
+  private readonly table: { [Key in Exclude<keyof DemandTable, 'times' | 'flows'>]: DemandTable[Key][number][] } = {
     names: [],
     nameLines: [],
     from: [],
@@ -32,9 +32,10 @@ export class DemandBuilder {
   };
   private readonly positions = new Map<string, number>();
   private lineWithoutUnit: number | undefined;
-  /** For each demand, its line and the number of its time. */
+  /** For each demand, its line and the numbers of its time and its flow. */
   private readonly lines: number[] = [];
   private readonly times: number[] = [];
+  private readonly flows: number[] = [];
 
   mention(name: string | undefined, line: number): number {
     if (!name) failAtLine(line, 'lacks the name of a sender or receiver');
@@ -49,8 +50,9 @@ export class DemandBuilder {
   /**
    * @param usual the unit of a bare number, in bits per second.
    * @param time equal for the rows of one hour or other period.
+   * @param flow equal for the rows whose other cells agree.
    */
-  add(from: number, to: number, cell: string, line: number, usual?: number, time: number = 0): void {
+  add(from: number, to: number, cell: string, line: number, usual?: number, time: number = 0, flow: number = 0): void {
     if (from === to || isNothing(cell)) return;
     const { table } = this;
     const [digits, suffix] = splitUnit(cell);
@@ -68,15 +70,16 @@ export class DemandBuilder {
     table.hasUnit.push(unit !== undefined);
     this.lines.push(line);
     this.times.push(time);
+    this.flows.push(flow);
   }
 
   /** @param unread what the reader of the format itself has left out. */
   finish(unread: readonly Unread[] = []): DemandReading {
-    const { table, lineWithoutUnit, times } = this;
+    const { table, lineWithoutUnit, times, flows } = this;
     if (table.amounts.length === 0)
       throw new MapError('it has no traffic', 'Write rows such as `a,b,5Gbps`, or a matrix with names in its first row and column.');
     const hasTimes = times.some((time) => time !== times[0]);
-    return { table: { ...table, ...(hasTimes && { times }) }, lineWithoutUnit, unread: [...unread, ...this.listRepeated()] };
+    return { table: { ...table, ...(hasTimes && { times, flows }) }, lineWithoutUnit, unread: [...unread, ...this.listRepeated()] };
   }
 
   private listRepeated(): Unread[] {

@@ -51,6 +51,8 @@ function readPairs(table: Table<DemandLayout>, { to, rate, unit, times }: PairCo
   const { heading, first, from } = table.layout;
   const [ofHeading, ofTitle] = [readUnitIn(heading?.cells[rate] ?? ''), findTitleUnit(table)];
   const periods = new Map<string, number>();
+  const flowColumns = listFlowColumns(table, [from, to, rate, unit ?? -1, ...times]);
+  const flows = new Map<string, number>();
   let period: readonly string[] = [];
   let isUnitRead = true;
   for (const row of table.rows()) {
@@ -64,12 +66,37 @@ function readPairs(table: Table<DemandLayout>, { to, rate, unit, times }: PairCo
     period = times.map((column, at) => cells[column] || (period[at] ?? ''));
     const time = getOrInsert(periods, period.join('\n'), () => periods.size);
     const [sender, receiver, cell] = [builder.mention(cells[from], number), builder.mention(cells[to], number), cells[rate] as string];
-    if (sender !== receiver) builder.add(sender, receiver, table.settleMark(cell, rate) ?? refuseMark(number, cell), number, usual, time);
+    if (sender === receiver) continue;
+    const flow = times.length > 0 ? getOrInsert(flows, flowColumns.map((column) => cells[column] ?? '').join('\n'), () => flows.size) : 0;
+    builder.add(sender, receiver, table.settleMark(cell, rate) ?? refuseMark(number, cell), number, usual, time, flow);
   }
-  const others = table.listOtherColumns([from, to, rate, ...times, ...(isUnitRead ? [unit ?? -1] : [])]);
+  const others = table
+    .listOtherColumns([from, to, rate, ...times, ...(isUnitRead ? [unit ?? -1] : [])])
+    .filter((column) => !holdsLabels(table, column));
   const nameAll = (columns: readonly number[]): string[] => columns.map((column) => table.nameColumn(column));
   const unread: Unread[] = others.length > 0 ? [{ kind: 'fields', of: 'traffic', noun: 'column', names: nameAll(others) }] : [];
-  return periods.size > 1 ? [...unread, { kind: 'times', columns: nameAll(times), count: periods.size }] : unread;
+  if (periods.size < 2) return unread;
+  return [
+    ...unread,
+    { kind: 'times', columns: nameAll(times), count: periods.size, flowColumns: flows.size > 1 ? nameAll(flowColumns) : [] },
+  ];
+}
+
+/** The columns that can tell two flows of a pair apart. Pandas numbers the rows in a first column without a heading. */
+function listFlowColumns({ layout: { heading } }: Table, read: readonly number[]): number[] {
+  const headings = heading?.cells ?? [];
+  const isIndex = (column: number): boolean => column === 0 && headings[0] === '';
+  return [...headings.keys()].filter((column) => !read.includes(column) && !isIndex(column));
+}
+
+/** These words say how much a rate counts for. */
+const scaleWords: readonly string[] = ['unit', 'units', 'direction', 'dir', 'directed', 'bidirectional', 'duplex', 'symmetric', 'way'];
+
+/** A label such as `video` hides no traffic, because all rows count. A figure may be a further rate. */
+function holdsLabels(table: Table, column: number): boolean {
+  if (hasWord(table.nameColumn(column), scaleWords)) return false;
+  for (const { cells } of table.rows()) if (/^[-+.,]?\d/.test(cells[column] ?? '')) return false;
+  return true;
 }
 
 function readMatrix(table: Table<DemandLayout>, builder: DemandBuilder): void {

@@ -2,6 +2,7 @@ import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Span } from '../../../base/source.ts';
 import type { DomainCode } from '../../model/system-code.ts';
 import type { Domain, NodeGroup } from '../generated/ast.ts';
+import { keyOfName } from '../maps/duct-names.ts';
 import { reservedWords } from '../syntax/tokens.ts';
 import { NODES } from '../types/type.ts';
 import { builtinDeclaration, type Declaration } from './context.ts';
@@ -38,8 +39,7 @@ export function elaborateMapDucts(groups: readonly NodeGroup[], written: readonl
 
 /** Values that differ only in case or punctuation are one duct, because splitting it would hide that its links fail together. */
 function keyOf(value: string): string {
-  const words = value.toLowerCase().match(/[\p{L}\p{M}\d]+/gu) ?? [value];
-  return words.join('_').replace(/^\d/, 'duct_$&');
+  return keyOfName(value).replace(/^\d/, 'duct_$&');
 }
 
 function declareDuct(name: string, path: string, span: Span, system: SystemContext): DomainCode {

@@ -1,5 +1,6 @@
 import type { NetworkMap } from '../../model/network/map.ts';
 import { MapBuilder, type MapOptions } from './builder.ts';
+import { noDuct } from './duct-names.ts';
 import { type Fields, fieldKey } from './fields.ts';
 import { lineAt } from './map-error.ts';
 import { readYamlTree, type Tree } from './yaml-tree.ts';
@@ -41,7 +42,9 @@ export function readContainerlab(text: string, options: MapOptions): NetworkMap 
   const inner = items.filter((link) => !isOuter(link, nodes));
   const outer = items.find((link) => isOuter(link, nodes));
   for (const link of inner) readLink(link, map);
-  for (const [name, parent, at] of parents) map.link(name, parent, new Map(), at, 'namespace');
+  const { ductKey } = map.links;
+  const ofSidecars = new Map(ductKey === undefined ? [] : [[ductKey, noDuct]]);
+  for (const [name, parent, at] of parents) map.link(name, parent, ofSidecars, at, 'namespace');
   const reading = map.finish(outer ? [{ kind: 'outer-links', line: lineAt(text, outer.at) }] : []);
   const unlinked = listUnlinked([...nodes.keys()], inner, parents);
   return unlinked.length === 0 ? reading : { ...reading, unlinked };

@@ -3,6 +3,7 @@ import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { holdsNames, isHarmless } from '../../../base/headings.ts';
 import type { ValueProblem } from '../../../base/unread.ts';
 import { type Fields, fieldKey, findKey, type Meaning } from './fields.ts';
+import { statusFields } from './status.ts';
 
 export interface OddValue {
   readonly problem: ValueProblem;
@@ -30,8 +31,12 @@ export class FieldLog {
     return this.spellings.get(key) ?? key;
   }
 
-  see(fields: Fields): void {
-    for (const [key, value] of fields) if (!this.seen.has(key) && !isBlank(value.trim())) this.seen.add(key);
+  see(fields: Fields, at: number): void {
+    for (const [key, value] of fields) {
+      const isInService = statusFields.get(key)?.get(fieldKey(value));
+      if (isInService === false) this.reject('status', key, at);
+      if (isInService === undefined && !this.seen.has(key) && !isBlank(value.trim())) this.seen.add(key);
+    }
   }
 
   markRead(...keys: readonly string[]): void {

@@ -4,6 +4,7 @@ import { readNumber, splitUnit } from '../../../base/table.ts';
 import { PairTable } from '../../model/network/edges.ts';
 import type { NetworkMap } from '../../model/network/map.ts';
 import { maxMapSize } from '../limits.ts';
+import { noDuct, splitDucts } from './duct-names.ts';
 import type { FieldLog } from './field-log.ts';
 import { type Fields, fieldKey, findKey } from './fields.ts';
 import { findBandwidthUnit, readBandwidth, readBandwidthUnit } from './figures.ts';
@@ -20,8 +21,12 @@ interface Link {
   /** Its ports, circuit or other names. */
   readonly identity: string;
   ducts: readonly string[];
+  /** Whether it names a duct, or says that it has none. */
+  statesDucts: boolean;
   isMerged: boolean;
 }
+
+export type LinkRow = Readonly<Pick<Link, 'from' | 'to' | 'at'>>;
 
 type LinkColumns = Pick<NetworkMap, 'from' | 'to' | 'latencies' | 'metrics' | 'bandwidths' | 'ducts' | 'merged' | 'selfLoops'>;
 
@@ -32,7 +37,11 @@ export class LinkList {
   /** Whether the file says that it has no parallel links. */
   isStrict = false;
   /** After `finish`, the parallel links that nothing tells from an earlier one. */
-  readonly repeated: Pick<Link, 'from' | 'to' | 'at'>[] = [];
+  readonly repeated: LinkRow[] = [];
+  /** After `finish`, the links whose duct is left open. */
+  withoutDucts: readonly LinkRow[] = [];
+  /** Where each duct is first named. */
+  readonly ductPlaces: Map<string, number> = new Map();
   /** The field that has the ducts. */
   readonly ductKey: string | undefined;
   private readonly rows: Link[] = [];
@@ -49,8 +58,9 @@ export class LinkList {
 
   add(from: number, to: number, latency: number, fields: Fields, at: number, ports: string): void {
     const [metric, bandwidth] = [this.readMetric(fields), this.readBandwidth(fields, at)];
-    const [identity, ducts] = [ports + this.log.identify(fields), this.readDucts(fields)];
-    limitCount('link', this.rows.push({ from, to, at, latency, metric, bandwidth, identity, ducts, isMerged: false }));
+    const [identity, ducts] = [ports + this.log.identify(fields), this.readDucts(fields, at)];
+    const statesDucts = this.ductKey === undefined || ducts.length > 0 || fields.get(this.ductKey)?.trim().toLowerCase() === noDuct;
+    limitCount('link', this.rows.push({ from, to, at, latency, metric, bandwidth, identity, ducts, statesDucts, isMerged: false }));
   }
 
   finish(isOneWay: boolean): LinkColumns {
@@ -61,6 +71,7 @@ export class LinkList {
     }
     this.repeated.sort((a, b) => a.at - b.at);
     const links = rows.filter(({ isMerged }) => !isMerged);
+    this.withoutDucts = links.filter(({ statesDucts }) => !statesDucts);
     const { metric: metricKey } = this.keys;
     const odd = links.find(({ metric }) => Number.isNaN(metric));
     if (metricKey && odd) this.log.reject('metric', metricKey, odd.at);
@@ -119,13 +130,12 @@ export class LinkList {
     return Number.NaN;
   }
 
-  /** A link can pass through several ducts. Routers list the numbers of their shared risk link groups with spaces. */
-  private readDucts(fields: Fields): readonly string[] {
+  private readDucts(fields: Fields, at: number): readonly string[] {
     if (this.ductKey === undefined) return noDucts;
     this.log.markRead(this.ductKey);
-    const text = fields.get(this.ductKey) ?? '';
-    const names = text.split(/^[\d\s]*$/.test(text) ? /\s/ : /[,;|+\n]/).map((name) => name.trim());
-    return names.filter((name) => !isBlank(name)).sort();
+    const names = splitDucts(fields.get(this.ductKey) ?? '');
+    for (const name of names) if (!this.ductPlaces.has(name)) this.ductPlaces.set(name, at);
+    return names;
   }
 
   private findRepeated(group: readonly Link[]): void {
@@ -152,9 +162,11 @@ export class LinkList {
   private merge(link: Link, twin: Link): void {
     twin.isMerged = true;
     if (twin.ducts.length > 0) link.ducts = [...new Set([...link.ducts, ...twin.ducts])];
-    for (const figure of ['latency', 'metric', 'bandwidth'] as const) {
-      if (figure !== 'latency' && Math.abs(link[figure] - twin[figure]) > 0)
-        this.log.reject('direction', this.keys[figure] ?? figure, twin.at);
+    link.statesDucts ||= twin.statesDucts;
+    if (Number.isNaN(link.latency) || twin.latency > link.latency) link.latency = twin.latency;
+    for (const figure of ['metric', 'bandwidth'] as const) {
+      const problem = figure === 'metric' ? 'metric-direction' : 'direction';
+      if (Math.abs(link[figure] - twin[figure]) > 0) this.log.reject(problem, this.keys[figure] ?? figure, twin.at);
       if (Number.isNaN(link[figure]) || twin[figure] < link[figure]) link[figure] = twin[figure];
     }
   }

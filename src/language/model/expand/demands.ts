@@ -67,7 +67,7 @@ function addFile(context: ExpandContext, line: DemandCode<DemandFile>, columns: 
   const { scale, unit } = new Attributes(context, trafficFileAttributes, line.attributes).values();
   context.broken ||= unit === null && table.hasUnit.includes(false);
   const nodes = findNodes(context, line);
-  const peaks = table.times && new Map<string, PairRates>();
+  const peaks = table.times && new Map<string, FlowRates>();
   for (const [at, amount] of table.amounts.entries()) {
     const from = nodes[table.from[at] as number]?.index;
     const to = nodes[table.to[at] as number]?.index;
@@ -77,7 +77,7 @@ function addFile(context: ExpandContext, line: DemandCode<DemandFile>, columns: 
       add(columns, from, to, rate);
       continue;
     }
-    const { byTime } = getOrInsert(peaks, `${from} ${to}`, () => ({ from, to, byTime: new Map<number, number>() }));
+    const { byTime } = getOrInsert(peaks, `${from} ${to} ${table.flows?.[at]}`, () => ({ from, to, byTime: new Map<number, number>() }));
     const time = table.times?.[at] as number;
     byTime.set(time, (byTime.get(time) ?? 0) + rate);
   }
@@ -92,7 +92,7 @@ function addFile(context: ExpandContext, line: DemandCode<DemandFile>, columns: 
   }
 }
 
-interface PairRates {
+interface FlowRates {
   readonly from: number;
   readonly to: number;
   readonly byTime: Map<number, number>;

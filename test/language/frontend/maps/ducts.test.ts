@@ -18,7 +18,7 @@ test.each(seedsOf(200))('each duct has the links of its rows: %i', (seed) => {
     const to = at < 2 ? at + 1 : from + 1 + random.nextInt(2 - from);
     return { from, to, ducts: ['rail', 'river'].filter(() => at === 0 || random.chance(0.4)) };
   });
-  const map = ['from,to,duct', ...rows.map(({ from, to, ducts }) => `n${from},n${to},${ducts.join('+')}`)].join('\n');
+  const map = ['from,to,duct', ...rows.map(({ from, to, ducts }) => `n${from},n${to},${ducts.join('+') || 'none'}`)].join('\n');
   const written = [
     'node p[3]',
     ...rows.map(({ from, to }, at) => `link l${at} = p[${from}] -- p[${to}]`),

@@ -34,7 +34,8 @@ type Case = [format: MapFormat, expected: string, text: string, options?: MapOpt
 const spellings: Case[] = [
   ['csv', 'a-b 1.5', 'source,target,latency\ra,b,1.5\r'],
   ['csv', 'a-b 1.5', 'sep=;\r\nCables;;\r\n;;\r\n Target ;SOURCE;Latency (ms)\r\nb;a;"1,5"\r\n'],
-  ['csv', 'a-b 2', 'from,to,latency\na,b,3 ms\nb,a,2'],
+  ['csv', 'a-b 3', 'from,to,latency\na,b,3 ms\nb,a,2'],
+  ['csv', 'a-b 3', 'from,to,latency\na,b,2 ms\nb,a,3'],
   ['csv', 'a-b 3, a-b 2, a-b 4', 'from,to,latency\na,b,3\na,b,2\nb,a,2\nb,a,4\nb,a,3'],
   ['csv', 'a-b 0.5, b-c 2000', 'from,to,Delay (µs)\na,b,500\nb,c,2 s'],
   ['gml', '1-2 0.5', 'graph [ edge [ source 1 target 2 latency "500 us" ] ]'],

@@ -57,7 +57,7 @@ const demands = '{"graph": {"demands": {"a": {"b": 2}}}, "links": [{"source": "a
 test.each([
   ['txt', 'a b 5 7\nb c 6 8', 'text in column 3 of line 1'],
   ['txt', 'a b {}\nb c {}', null],
-  ['csv', 'a,b,5\nsource,target,latency\nb,c,1', 'a full row above its headings in line 1'],
+  ['csv', 'x,y,5\nsource,target,latency\nb,c,1', 'a full row above its headings in line 1'],
   ['csv', 'Links,May\n,source,target,latency\n0,b,c,1', null],
   ['csv', 'from,to,latency,latency,\na,b,1,2,3', '`latency (column 4)` and `unnamed (column 5)`'],
   ['csv', 'from,to,bandwidth (Gbps),unit\na,b,1,m', 'the column `unit`'],
