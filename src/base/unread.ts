@@ -17,7 +17,7 @@ export type Unread =
   | { readonly kind: 'further-words'; readonly column: number; readonly line: number }
   /** The first such row, and how many there are. */
   | {
-      readonly kind: 'repeated-links' | 'repeated-pairs' | 'blank-ducts';
+      readonly kind: 'repeated-links' | 'repeated-pairs' | 'blank-ducts' | 'one-way-links';
       readonly ends: readonly [string, string];
       readonly line: number;
       readonly count: number;
@@ -54,6 +54,8 @@ const valueProblems = {
   metric: ['no positive integer', 'dsys reads no metrics at all', 'Give every link a metric.'],
   direction: ['another value than the opposite direction', 'dsys reads only the lower one', 'To keep both, add `one_way: true`.'],
   'metric-direction': ['another value than the opposite direction', 'dsys would route by the lower one', 'Add `one_way: true`.'],
+  loss: ['no share from 0 to 1', 'the link would lose nothing', 'Write it like `0.02` or `2%`.'],
+  access: ['an unknown value', 'the node would have no limit', 'Write it like `100 Mbit`.'],
   status: ['a value that means out of service', 'a verdict could rest on something that carries nothing', 'Remove it from the file.'],
   degrees: ['no degrees', 'dsys reads no coordinates at all', 'Correct it, or give the links a `latency`.'],
 } as const;
@@ -98,6 +100,11 @@ function describePart(part: Unread, path: string): readonly [has: string, help?:
       return [
         `no duct for the link between ${listed(part.ends)} in line ${part.line}${countOthers(part.count, 'such link')}, so no outage would cut it`,
         'Name its duct. If it is in no duct that can fail, write `none`.',
+      ];
+    case 'one-way-links':
+      return [
+        `a link from \`${part.ends[0]}\` to \`${part.ends[1]}\` in line ${part.line}${countOthers(part.count, 'such link')}, with no link back`,
+        'The file declares a directed graph. If its links work both ways, add `one_way: false`.',
       ];
     case 'further-words':
       return [`text in column ${part.column} of line ${part.line}, ${unread}`, 'Add headings, such as `source target latency_ms`.'];

@@ -48,7 +48,7 @@ function factsOf(json: string): unknown {
   };
 }
 
-describe.each(['old-words', 'old-budgets', 'old-mistakes'])('the campaign of %s.dsys gives the report of 0.8', (name) => {
+describe.each(['old-words', 'old-budgets', 'old-mistakes', 'misread'])('the campaign of %s.dsys gives the report of 0.8', (name) => {
   async function expectSameReport(): Promise<void> {
     const { code, stdout, stderr } = await run(`merge 2d15481c-${name}.campaign --format json`);
     expect(code, stderr).toBe(1);

@@ -5,7 +5,7 @@ import type { MapCode } from '../../language/model/network/map.ts';
 import type { LocalChange } from './change.ts';
 import type { SystemMatch } from './system-match.ts';
 
-const figures = { latency: 'latencies', metric: 'metrics', bandwidth: 'bandwidths' } as const;
+const figures = { latency: 'latencies', metric: 'metrics', bandwidth: 'bandwidths', loss: 'losses' } as const;
 
 /** What is different in each map, whatever its format and the order of its lines. */
 export function mapChanges(match: SystemMatch): LocalChange[] {
@@ -13,7 +13,10 @@ export function mapChanges(match: SystemMatch): LocalChange[] {
     const old = match.versions.old.code.groups[match.partner('now', 'groups', index) ?? -1]?.map;
     if (!old || !now) return [];
     const parts = [
-      ...differences(inBoth({ old, now }, placesOf), 'node', 'moves'),
+      ...new Set([
+        ...differences(inBoth({ old, now }, placesOf), 'node', 'moves'),
+        ...differences(inBoth({ old, now }, listAccess), 'node', 'changes the uplink or downlink of'),
+      ]),
       ...new Set(
         Object.entries(figures).flatMap(([word, column]) =>
           differences(
@@ -31,6 +34,10 @@ export function mapChanges(match: SystemMatch): LocalChange[] {
 
 function placesOf({ names, zones, latitudes, longitudes }: MapCode): Map<string, string> {
   return new Map(names.map((name, at) => [name, `${zones[at]} ${latitudes[at]} ${longitudes[at]}`]));
+}
+
+function listAccess({ names, uplinks, downlinks }: MapCode): Map<string, string> {
+  return new Map(names.map((name, at) => [name, `${uplinks?.[at] || 0} ${downlinks?.[at] || 0}`]));
 }
 
 /** Parallel links are numbered in the order of their figures. */

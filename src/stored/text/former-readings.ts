@@ -5,6 +5,7 @@ import { spanOf } from '../../language/frontend/syntax.ts';
 import type { WorkspaceHost } from '../../language/frontend/workspace.ts';
 import { runMetrics } from '../../language/model/builtins/metrics.ts';
 import { isUpTo08 } from '../campaign/releases.ts';
+import { keepFormerMaps } from './former-maps.ts';
 import { findAll } from './respellings.ts';
 
 /** The files of `host`, with the meaning that they had for the release `tool`. */
@@ -15,7 +16,7 @@ export function keepReading(host: WorkspaceHost, tool: string): WorkspaceHost {
     toleratedCodes: ['DS1052', 'DS1053'],
     readText: (uri) => {
       const text = host.readText(uri);
-      return typeof text === 'string' && uri.endsWith('.dsys') ? countAllMessages(uri, text) : text;
+      return typeof text === 'string' && uri.endsWith('.dsys') ? keepFormerMaps(uri, countAllMessages(uri, text)) : text;
     },
   };
 }

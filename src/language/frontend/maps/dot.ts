@@ -2,6 +2,7 @@ import type { NetworkMap } from '../../model/network/map.ts';
 import { MapBuilder, type MapOptions } from './builder.ts';
 import type { FieldLog } from './field-log.ts';
 import { type Fields, fieldKey } from './fields.ts';
+import type { Direction } from './link-list.ts';
 import { limitCount, limitMatches, lineAt } from './map-error.ts';
 import { Scanner } from './scanner.ts';
 
@@ -11,6 +12,13 @@ interface Scope {
   edge: Fields;
   readonly depth: number;
 }
+
+/** By the attribute `dir`. A line without arrowheads works both ways. */
+const arrows: ReadonlyMap<string | undefined, Direction> = new Map([
+  ['back', 'back'],
+  ['both', 'both'],
+  ['none', 'both'],
+]);
 
 /** Follows the grammar at graphviz.org/doc/info/lang.html. */
 export function readDot(text: string, options: MapOptions): NetworkMap {
@@ -40,6 +48,8 @@ class DotReader {
     this.map.links.isStrict = /^strict$/i.test(scanner.token);
     if (this.map.links.isStrict) scanner.next();
     if (!/^(di)?graph$/i.test(scanner.token)) scanner.fail("doesn't begin with `graph` or `digraph`");
+    this.map.links.isDirected = /^di/i.test(scanner.token);
+    if (this.map.links.isDirected) this.map.linkLog.markRead('dir');
     this.body({ node: new Map(), edge: new Map(), depth: 0 });
     scanner.skip(';');
     if (scanner.token !== '') scanner.fail('comes after the end of the graph');
@@ -78,7 +88,8 @@ class DotReader {
 
   private link(sources: readonly string[], targets: readonly string[], fields: Fields, at: number): void {
     limitCount('link', sources.length * targets.length);
-    for (const from of sources) for (const to of targets) this.map.link(from, to, fields, at, this.ports);
+    const direction = this.map.links.isDirected ? arrows.get(fields.get('dir')) : undefined;
+    for (const from of sources) for (const to of targets) this.map.link(from, to, fields, at, this.ports, direction);
   }
 
   /** The nodes of a subgraph or of `a:port, b`. It also skips `name = value`, which begins like a node. */

@@ -25,6 +25,14 @@ export function readBandwidth(text: string, usual: number): number {
   return Math.round(Number(before ?? after ?? 1) * readNumber(digits) * (unit ? readBandwidthUnit(unit) : usual));
 }
 
+/** Also reads the units in Shadow's `shadow_config_overview.md`, such as `100 Mbits`, `977 Kibit` or `10 kilobits`. */
+export function readAccessRate(text: string): number {
+  const [digits, unit] = splitUnit(text);
+  const [, prefix] = /^([kmgt]i?|kibi|mebi|gibi|tebi|kilo|mega|giga|tera|)bits?$/.exec(unit.toLowerCase()) ?? [];
+  if (prefix === undefined) return readBandwidth(text, 1);
+  return Math.round(readNumber(digits) * (prefix.endsWith('i') ? 1024 : 1000) ** prefixes.indexOf(prefix.charAt(0)));
+}
+
 export function refuseMark(line: number, cell: string): never {
   return failAtLine(
     line,

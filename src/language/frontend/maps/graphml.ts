@@ -31,9 +31,14 @@ export function readGraphml(text: string, options: MapOptions): NetworkMap {
   }
   for (const edge of edges) {
     const { source, target, id = '', sourceport = '', targetport = '' } = edge.attributes;
-    map.link(source, target, ofEdge(edge), edge.start, `${id} ${sourceport} ${targetport}`);
+    map.link(source, target, ofEdge(edge), edge.start, `${id} ${sourceport} ${targetport}`, isDirected(edge) ? 'forward' : 'both');
   }
   return map.finish();
+}
+
+function isDirected({ attributes: { directed }, parent }: XmlElement): boolean {
+  if (directed !== undefined) return directed === 'true' || directed === '1';
+  return (parent as XmlElement).attributes.edgedefault === 'directed';
 }
 
 /** The parser ignores a DTD and knows only the five entities of XML, so it fetches and expands nothing. */

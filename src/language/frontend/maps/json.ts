@@ -24,6 +24,7 @@ export function readJsonMap(text: string, options: MapOptions): NetworkMap {
   const sample = fieldsOf(links.items[0]);
   const [from = '', to = ''] = fieldNames.ends.find((keys) => keys.every((key) => sample.has(key))) ?? [];
   map.linkLog.markRead(from, to);
+  map.links.isDirected = memberOf(root, 'directed') === true || memberOf(memberOf(root, 'options'), 'type') === 'directed';
   // If nodes have no ids, D3 links them by their position.
   const isByPosition = entriesOf(links.items[0]).some(([key, value]) => key === from && typeof value === 'number');
   const positions = nodes.items.map((node) => listIn(node, fieldNames.position)?.items);

@@ -10,6 +10,9 @@ import { type Fields, fieldKey, findKey } from './fields.ts';
 import { findBandwidthUnit, readBandwidth, readBandwidthUnit } from './figures.ts';
 import { limitCount } from './map-error.ts';
 
+/** Which way a link leads, seen from its source. */
+export type Direction = 'forward' | 'back' | 'both';
+
 /** A figure that the file lacks is NaN. */
 interface Link {
   from: number;
@@ -18,6 +21,8 @@ interface Link {
   latency: number;
   metric: number;
   bandwidth: number;
+  loss: number;
+  readonly direction: Direction | undefined;
   /** Its ports, circuit or other names. */
   readonly identity: string;
   ducts: readonly string[];
@@ -28,7 +33,10 @@ interface Link {
 
 export type LinkRow = Readonly<Pick<Link, 'from' | 'to' | 'at'>>;
 
-type LinkColumns = Pick<NetworkMap, 'from' | 'to' | 'latencies' | 'metrics' | 'bandwidths' | 'ducts' | 'merged' | 'selfLoops'>;
+type LinkColumns = Pick<
+  NetworkMap,
+  'from' | 'to' | 'isOneWay' | 'latencies' | 'metrics' | 'bandwidths' | 'losses' | 'ducts' | 'merged' | 'selfLoops'
+>;
 
 const noDucts: readonly string[] = [];
 
@@ -36,6 +44,10 @@ const noDucts: readonly string[] = [];
 export class LinkList {
   /** Whether the file says that it has no parallel links. */
   isStrict = false;
+  /** Whether the file says that links without a direction of their own are one-way. */
+  isDirected = false;
+  /** After `finish`, the links without a way back, unless the user has asked for one-way links. */
+  withoutReturn: readonly LinkRow[] = [];
   /** After `finish`, the parallel links that nothing tells from an earlier one. */
   readonly repeated: LinkRow[] = [];
   /** After `finish`, the links whose duct is left open. */
@@ -56,21 +68,29 @@ export class LinkList {
     this.ductKey = ducts === undefined ? undefined : fieldKey(ducts);
   }
 
-  add(from: number, to: number, latency: number, fields: Fields, at: number, ports: string): void {
-    const [metric, bandwidth] = [this.readMetric(fields), this.readBandwidth(fields, at)];
+  add(from: number, to: number, latency: number, fields: Fields, at: number, ports: string, direction?: Direction): void {
+    const [metric, bandwidth, loss] = [this.readMetric(fields), this.readBandwidth(fields, at), this.readLoss(fields, at)];
     const [identity, ducts] = [ports + this.log.identify(fields), this.readDucts(fields, at)];
     const statesDucts = this.ductKey === undefined || ducts.length > 0 || fields.get(this.ductKey)?.trim().toLowerCase() === noDuct;
-    limitCount('link', this.rows.push({ from, to, at, latency, metric, bandwidth, identity, ducts, statesDucts, isMerged: false }));
+    limitCount(
+      'link',
+      this.rows.push({ from, to, at, latency, metric, bandwidth, loss, direction, identity, ducts, statesDucts, isMerged: false }),
+    );
   }
 
-  finish(isOneWay: boolean): LinkColumns {
-    const rows = this.rows.filter(({ from, to }) => from !== to);
+  /** @param asked the option `one_way`, which overrides what the file says. */
+  finish(asked: boolean | undefined): LinkColumns {
+    const written = this.rows.filter(({ from, to }) => from !== to);
+    const isDeclared = asked === undefined && written.some((link) => this.directionOf(link) !== 'both');
+    const isOneWay = asked ?? isDeclared;
+    const rows = isDeclared ? written.flatMap((link) => splitDirections(link, this.directionOf(link))) : written;
     for (const group of groupRepeated(rows, isOneWay)) {
       this.mergeTwins(group);
       this.findRepeated(group);
     }
     this.repeated.sort((a, b) => a.at - b.at);
     const links = rows.filter(({ isMerged }) => !isMerged);
+    if (isDeclared) this.withoutReturn = listWithoutReturn(links);
     this.withoutDucts = links.filter(({ statesDucts }) => !statesDucts);
     const { metric: metricKey } = this.keys;
     const odd = links.find(({ metric }) => Number.isNaN(metric));
@@ -78,13 +98,31 @@ export class LinkList {
     return {
       from: links.map(({ from }) => from),
       to: links.map(({ to }) => to),
+      isOneWay,
       latencies: links.map(({ latency }) => latency),
       ...(metricKey && !odd && { metrics: links.map(({ metric }) => metric) }),
       ...(links.some(({ bandwidth }) => bandwidth > 0) && { bandwidths: links.map(({ bandwidth }) => bandwidth) }),
+      ...(links.some(({ loss }) => loss > 0) && { losses: links.map(({ loss }) => loss) }),
       ...(links.some(({ ducts }) => ducts.length > 0) && { ducts: links.map(({ ducts }) => ducts) }),
       merged: rows.length - links.length,
-      selfLoops: this.rows.length - rows.length,
+      selfLoops: this.rows.length - written.length,
     };
+  }
+
+  private directionOf({ direction }: Link): Direction {
+    return direction ?? (this.isDirected ? 'forward' : 'both');
+  }
+
+  /** A fraction, as in Shadow's graphs, unless the cell or the heading has a `%`. */
+  private readLoss(fields: Fields, at: number): number {
+    const text = this.log.take(fields, 'loss');
+    if (text === undefined) return 0;
+    const key = findKey(fields, 'loss') as string;
+    const isPercent = text.endsWith('%') || this.log.spell(key).includes('%');
+    const loss = readNumber(text.replace(/ ?%$/, '')) / (isPercent ? 100 : 1);
+    if (loss <= 1) return loss;
+    this.log.reject('loss', key, at);
+    return 0;
   }
 
   private readMetric(fields: Fields): number {
@@ -141,7 +179,7 @@ export class LinkList {
   private findRepeated(group: readonly Link[]): void {
     const seen = new Set<string>();
     for (const link of group.filter(({ isMerged }) => !isMerged)) {
-      const key = `${link.latency} ${link.metric} ${link.bandwidth} ${link.ducts} ${link.identity}`;
+      const key = `${link.latency} ${link.metric} ${link.bandwidth} ${link.loss} ${link.ducts} ${link.identity}`;
       if (seen.has(key)) this.repeated.push(link);
       seen.add(key);
     }
@@ -162,6 +200,7 @@ export class LinkList {
   private merge(link: Link, twin: Link): void {
     twin.isMerged = true;
     if (twin.ducts.length > 0) link.ducts = [...new Set([...link.ducts, ...twin.ducts])];
+    link.loss = Math.max(link.loss, twin.loss);
     link.statesDucts ||= twin.statesDucts;
     if (Number.isNaN(link.latency) || twin.latency > link.latency) link.latency = twin.latency;
     for (const figure of ['metric', 'bandwidth'] as const) {
@@ -170,6 +209,18 @@ export class LinkList {
       if (Number.isNaN(link[figure]) || twin[figure] < link[figure]) link[figure] = twin[figure];
     }
   }
+}
+
+function splitDirections(link: Link, direction: Direction): Link[] {
+  if (direction === 'forward') return [link];
+  const back = { ...link, from: link.to, to: link.from };
+  return direction === 'back' ? [back] : [link, back];
+}
+
+function listWithoutReturn(links: readonly Link[]): Link[] {
+  const rows = new PairTable(maxMapSize.node, links.length);
+  for (const [row, { from, to }] of links.entries()) rows.set(from, to, row);
+  return links.filter(({ from, to }) => rows.get(to, from) < 0);
 }
 
 function compareFigures(a: Link, b: Link): number {

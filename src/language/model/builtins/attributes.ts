@@ -187,7 +187,12 @@ export const mapAttributes = {
     example: '["StartDevice", "EndDevice"]',
   },
   zones: { takes: 'String', summary: 'An attribute of the nodes in the map. Each of its values becomes a zone.', example: '"Country"' },
-  one_way: { takes: 'Bool', default: false, summary: 'Whether each link leads only from its source to its target.', example: 'true' },
+  one_way: {
+    takes: 'Bool',
+    summary: 'Whether each link leads only from its source to its target.',
+    otherwise: 'as the file declares',
+    example: 'true',
+  },
   hosts: {
     takes: 'List<String>',
     summary: "The names of the nodes that don't forward, with `*` for any text. The other nodes of the map do.",

@@ -11,6 +11,7 @@ interface Figures {
   readonly latency: number;
   readonly metric: number;
   readonly bandwidth: number;
+  readonly loss: number;
   readonly isUnmeasured: boolean;
   readonly links: number[];
 }
@@ -18,6 +19,7 @@ interface Figures {
 /**
  * Gives the links inside a map their figures, and sets the `map` of the group. Each link class is split by them.
  * @param mapRow for the links that come from maps, their row there.
+ * @param withLoss the classes whose `loss` is written. Their parts are added.
  */
 export function withMapFigures(
   context: ExpandContext,
@@ -25,24 +27,27 @@ export function withMapFigures(
   group: NodeGroup,
   map: MapCode,
   mapRow: readonly number[],
+  withLoss: Set<number>,
 ): Network {
   const { path, span, latitudes, longitudes, merged, selfLoops } = map;
   const classes: LinkAttributes[] = [...network.classes];
   const linkClass = network.linkClass.slice();
   const unmeasuredClasses: number[] = [];
   let isEstimated = false;
-  for (const [own, parts] of groupByFigures(network, group, map, mapRow)) {
+  for (const [own, parts] of groupByFigures(network, group, map, mapRow, withLoss)) {
     // Links without a new latency keep the class. Then comes the slowest, because checks report the first class of a span.
     const rank = ({ latency }: Figures): number => (Number.isNaN(latency) ? Infinity : latency);
     const sorted = [...parts.values()].sort((a, b) => rank(b) - rank(a) || 0);
-    for (const [place, { latency, metric, bandwidth, isUnmeasured, links }] of sorted.entries()) {
+    for (const [place, { latency, metric, bandwidth, loss, isUnmeasured, links }] of sorted.entries()) {
       const at = place === 0 ? own : classes.length;
       classes[at] = {
         ...network.classes[own]!,
         ...(latency >= 0 && { latency: { kind: 'constant', value: latency }, span }),
         ...(metric > 0 && { metric }),
         ...(bandwidth > 0 && { bandwidth }),
+        ...(loss > 0 && { loss }),
       };
+      if (withLoss.has(own)) withLoss.add(at);
       for (const link of links) linkClass[link] = at;
       if (isUnmeasured) unmeasuredClasses.push(at);
       isEstimated ||= latency >= 0 && !map.hasAllLatencies;
@@ -61,6 +66,7 @@ function groupByFigures(
   { first, size }: NodeGroup,
   map: MapCode,
   mapRow: readonly number[],
+  withLoss: ReadonlySet<number>,
 ): Map<number, Map<string, Figures>> {
   const findRow = once(() => indexRows(map));
   const groups = new Map<number, Map<string, Figures>>();
@@ -74,9 +80,10 @@ function groupByFigures(
     const latency = isOpen ? findLatency(map, row, from, to) : Number.NaN;
     const metric = (written.metric === undefined && map.metrics?.[row]) || Number.NaN;
     const bandwidth = (written.bandwidth === null && map.bandwidths?.[row]) || Number.NaN;
+    const loss = (map.losses && !withLoss.has(own) && map.losses[row]) || Number.NaN;
     const parts = getOrInsert(groups, own, () => new Map<string, Figures>());
-    const create = (): Figures => ({ latency, metric, bandwidth, isUnmeasured: isOpen && Number.isNaN(latency), links: [] });
-    getOrInsert(parts, `${isOpen} ${latency} ${metric} ${bandwidth}`, create).links.push(link);
+    const create = (): Figures => ({ latency, metric, bandwidth, loss, isUnmeasured: isOpen && Number.isNaN(latency), links: [] });
+    getOrInsert(parts, `${isOpen} ${latency} ${metric} ${bandwidth} ${loss}`, create).links.push(link);
   });
   return groups;
 }

@@ -94,6 +94,7 @@ function weigh(part: Unread, uses: Uses): Weight {
     case 'repeated-pairs':
     case 'times':
     case 'outer-links':
+    case 'one-way-links':
       return 'noted';
     // Only a `traffic` line asks about load.
     case 'demands':
@@ -111,6 +112,8 @@ function weighValue(problem: ValueProblem, { hasTraffic, hasLatencyGoal, sends, 
   };
   switch (problem) {
     case 'status':
+    case 'loss':
+    case 'access':
       return 'refused';
     case 'bandwidth':
     case 'mark':

@@ -18,6 +18,11 @@ export interface NetworkMap extends Pick<GroupMap, 'latitudes' | 'longitudes' | 
   readonly metrics?: readonly number[];
   /** In bits per second, or NaN for a link without one. Absent if no link has one. */
   readonly bandwidths?: readonly number[];
+  /** The share of messages that each link loses. Absent if none loses any. */
+  readonly losses?: readonly number[];
+  /** For each node, in bits per second, or NaN for no limit. Absent if no node has one. */
+  readonly uplinks?: readonly number[];
+  readonly downlinks?: readonly number[];
   /** The ducts through which each link passes. Absent without the option `ducts`. */
   readonly ducts?: readonly (readonly string[])[];
   /** The nodes of a lab that are only on its management network. Absent if there are none. */

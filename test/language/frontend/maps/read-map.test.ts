@@ -13,8 +13,10 @@ function read(format: MapFormat, text: string, options?: MapOptions): string {
 
 test.each(Object.keys(samples) as (keyof typeof samples)[])('reads %s, also as Windows saves it', (format) => {
   for (const text of [samples[format], `\ufeff${samples[format].replaceAll('\n', '\r\n')}`]) {
-    expect(read(format, text)).toBe('a-b, b-c');
-    expect(readMap(format, text)).toMatchObject({ names: ['a', 'b', 'c'], merged: 1, selfLoops: 1 });
+    // The sample in DOT is a directed graph.
+    const twoWay = format === 'dot' ? { isOneWay: false } : {};
+    expect(read(format, text, twoWay)).toBe('a-b, b-c');
+    expect(readMap(format, text, twoWay)).toMatchObject({ names: ['a', 'b', 'c'], merged: 1, selfLoops: 1 });
     expect(read(format, text, { isOneWay: true })).toBe('a-b, b-c, b-a');
   }
 });
