@@ -62,6 +62,7 @@ const valueProblems = {
 
 const withoutVote = {
   jailed: 'in jail',
+  unbonded: 'outside the active set',
   'beyond-limit': 'beyond `max_validators`',
   consumer: 'in its staking module, which a consumer chain replaces by those in `ccvconsumer`',
 } as const;

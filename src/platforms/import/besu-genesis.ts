@@ -1,5 +1,6 @@
 import type { Unread } from '../../base/unread.ts';
 import type { Json } from './json.ts';
+import { ImportError } from './network.ts';
 import type { ValidatorPage } from './validator.ts';
 
 /* Counts the validators in a genesis file's `extraData`, after Besu's `QbftExtraDataCodec`, `IbftExtraDataCodec` and its manual. */
@@ -50,6 +51,14 @@ export function readBesuGenesis(genesis: Json): ValidatorPage {
     chain: { product: consensus.product, settings: Array.from(seconds, ([name, value]) => `${name}: ${value}s`), hasStakes: false },
     unread: listUnread(genesis, kind),
   };
+}
+
+/** A file such as `qbftConfigFile.json` has the settings under `genesis`, and the nodes to create under `blockchain`. */
+export function refuseBesuInput(document: Json): void {
+  if (document.field('genesis').isMissing || document.field('blockchain').isMissing) return;
+  throw new ImportError(
+    'it is the input of `besu operator generate-blockchain-config`, and has no validators yet; import the genesis.json that this command writes',
+  );
 }
 
 const otherPeriods: readonly string[] = ['xblockperiodmilliseconds', 'emptyblockperiodseconds', 'xemptyblockperiodseconds'];

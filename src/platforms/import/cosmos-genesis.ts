@@ -53,7 +53,7 @@ function refuseConsumer(consumer: Json): never {
   return consumer.fail('has no validators from the provider chain yet; import the genesis file that the consumer chain starts with');
 }
 
-const countWithoutVote = (reason: 'jailed' | 'beyond-limit' | 'consumer', count: number): Unread[] =>
+export const countWithoutVote = (reason: 'jailed' | 'unbonded' | 'beyond-limit' | 'consumer', count: number): Unread[] =>
   count > 0 ? [{ kind: 'validators', reason, count }] : [];
 
 /** Tendermint had other names for them. */
@@ -121,7 +121,7 @@ function readStaked(genesis: Json): ValidatorPage {
 /** Some validators are named after their key, account, host or mailbox. */
 const keyOrAddress = /[a-z\d+/]{32}|\d+(\.\d+){3}|\S@\S|:\S/i;
 
-function toValidators(entries: readonly Entry[]): Validator[] {
+export function toValidators(entries: readonly Entry[]): Validator[] {
   const seen = new Set<string>();
   return entries.map(({ name, stake, key }) => {
     const identity = JSON.stringify(key.value);

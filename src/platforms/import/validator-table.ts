@@ -42,6 +42,7 @@ export function readValidatorTable(text: string): ValidatorPage {
   const named = columns.filter((column) => column !== '');
   if (new Set(named).size < named.length) throw new ImportError('two columns have the same heading');
   const stakeAt = columns.indexOf(stakeColumns.find((column) => columns.includes(column)) as string);
+  refuseValidatorAbove(table, stakeAt);
   const body = [...table.rowsWithTotals()];
   for (const { number, cells } of body) {
     if (cells.length !== columns.length) failAtRow(number, `has ${cells.length} fields instead of ${columns.length}`);
@@ -76,6 +77,14 @@ function recognize(heading: Row): ValidatorLayout | undefined {
   const columns = headingsOf(heading);
   const nameAt = columns.findIndex((column) => nameColumns.includes(column));
   return columns.some((column) => stakeColumns.includes(column)) ? { heading, columns, nameAt, names: [nameAt] } : undefined;
+}
+
+/** Sorting a sheet moves validators above its headings. Without them, all shares would be wrong. */
+function refuseValidatorAbove({ titles, layout }: Table<ValidatorLayout>, stakeAt: number): void {
+  const row = titles.find(
+    ({ cells }) => cells.length === layout.columns.length && cells[layout.nameAt] !== '' && isNumber(cells[stakeAt] ?? ''),
+  );
+  if (row) failAtRow(row.number, 'has a stake, but is above the headings. Move them up, or remove it if it is a title');
 }
 
 function refuseHeadings(): never {
@@ -141,6 +150,10 @@ function checkTotals(entries: readonly Entry[], totals: readonly Entry[]): void 
 /** Whole numbers can name domains, such as racks or autonomous systems. */
 function areFigures(cells: readonly string[]): boolean {
   const filled = cells.filter((cell) => !isBlank(cell));
-  const isNumber = (text: string): boolean => (numberWith('.', text) ?? numberWith(',', text)) !== undefined;
-  return filled.every((cell) => isNumber(cell.replace(/^-| ?%$/g, ''))) && filled.some((cell) => /[.,%]/.test(cell));
+  return filled.every(isNumber) && filled.some((cell) => /[.,%]/.test(cell));
+}
+
+function isNumber(cell: string): boolean {
+  const digits = cell.replace(/^-| ?%$/g, '');
+  return (numberWith('.', digits) ?? numberWith(',', digits)) !== undefined;
 }

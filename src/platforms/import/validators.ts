@@ -1,16 +1,32 @@
+import { TableError } from '../../base/csv.ts';
 import { formatCount } from '../../base/units.ts';
-import { readBesuGenesis } from './besu-genesis.ts';
+import { readBesuGenesis, refuseBesuInput } from './besu-genesis.ts';
 import { readCosmosGenesis } from './cosmos-genesis.ts';
+import { explainForeignFormat } from './foreign-formats.ts';
 import { Json } from './json.ts';
 import { ImportError } from './network.ts';
+import { isStakingAnswer, readStakingAnswer } from './staking-query.ts';
 import { quoted, type Validator, type ValidatorPage } from './validator.ts';
 import { readValidatorTable } from './validator-table.ts';
 
-/** Reads a genesis file, an answer of CometBFT's `/validators` (`Validators` in its `rpc/core/consensus.go`), or a CSV file. */
+/**
+ * Reads a genesis file, an answer of the staking query or of CometBFT's `/validators` (`Validators` in its `rpc/core/consensus.go`),
+ * or a CSV file.
+ */
 export function readValidators(text: string): ValidatorPage {
-  if (!/^\s*[{[]/.test(text)) return readValidatorTable(text);
-  const document = unwrap(unwrap(Json.parse(text, '', { isDiscreet: true }), 'result'), 'genesis');
+  try {
+    return /^\s*[{[]/.test(text) ? readDocument(Json.parse(text, '', { isDiscreet: true })) : readValidatorTable(text);
+  } catch (error) {
+    const refusal = (error instanceof ImportError || error instanceof TableError) && explainForeignFormat(text);
+    throw refusal ? new ImportError(refusal) : error;
+  }
+}
+
+function readDocument(whole: Json): ValidatorPage {
+  refuseBesuInput(whole);
+  const document = unwrap(unwrap(whole, 'result'), 'genesis');
   if (!document.field('config').isMissing) return readBesuGenesis(document);
+  if (isStakingAnswer(document)) return readStakingAnswer(document);
   const isGenesis = document.field('block_height').isMissing && !document.field('chain_id', 'app_state').isMissing;
   return isGenesis ? readCosmosGenesis(document) : rpcPage(document);
 }
@@ -22,7 +38,7 @@ function unwrap(json: Json, name: string): Json {
 /** Joins the pages of one set, the largest stake first. A part of a set would give wrong shares, so it is refused. */
 export function wholeSet(pages: readonly ValidatorPage[]): Validator[] {
   const isGenesis = pages.some(({ chain }) => chain !== undefined);
-  if (isGenesis && pages.length > 1) throw new ImportError('a genesis file has all validators; import it alone');
+  if (isGenesis && pages.length > 1) throw new ImportError('a genesis file or a staking query has all validators; import it alone');
   if (new Set(pages.map(({ height }) => height === undefined)).size > 1)
     throw new ImportError('give either JSON pages or CSV files, not both');
   const heights = [...new Set(pages.map(({ height }) => height))];
