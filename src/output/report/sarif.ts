@@ -61,7 +61,8 @@ const maxDescriptionLength = 1024;
  * inside the repository, so locations in the library are described in the message.
  */
 export function renderSarif(report: Report, places: SourceLocator, documentation: Documentation): string {
-  const findings = allFindings(report);
+  // Code scanning ignores `suppressions`, and would open an alert for an accepted finding. The notifications have those.
+  const findings = allFindings(report).filter(({ finding }) => !finding.expected);
   const codes = [...new Set(findings.map(({ finding }) => finding.code))].sort();
   const fingerprints = new Fingerprints(places);
   const statements = statementsOf(report);
@@ -123,19 +124,19 @@ function resultOf(
     ruleId: finding.code,
     ruleIndex: codes.indexOf(finding.code),
     level: levels[finding.severity],
-    message: {
-      text: messageOf(
+    message: toMessage(
+      describeFinding(
         finding,
         others.filter(({ span }) => !isOfUser(span)),
         places,
       ),
-    },
+    ),
     locations: [{ physicalLocation: physical(home, places) }],
     ...nonEmpty(
       'relatedLocations',
       others
         .filter(({ span }) => isOfUser(span))
-        .map(({ span, message }, index) => ({ id: index + 1, physicalLocation: physical(span, places), message: { text: message } })),
+        .map(({ span, message }, index) => ({ id: index + 1, physicalLocation: physical(span, places), message: toMessage(message) })),
     ),
     partialFingerprints: fingerprints.of(reported),
     ...nonEmpty(
@@ -143,14 +144,13 @@ function resultOf(
       fixes.map((fix) => fixOf(fix, places)),
     ),
     ...nonEmpty('codeFlows', codeFlows(reported, places)),
-    ...(finding.expected ? { suppressions: [{ kind: 'inSource', justification: finding.expected.because }] } : {}),
     properties: propertiesOf(finding, scenario, report),
   };
 }
 
 function placedMessage(statement: Statement, places: SourceLocator): object {
   return {
-    message: { text: withoutLinks(statementSentence(statement)) },
+    message: toMessage(statementSentence(statement)),
     locations: [{ physicalLocation: physical(statement.span, places) }],
   };
 }
@@ -180,8 +180,8 @@ function firstParagraph(page: string | undefined): string | undefined {
 }
 
 /** Joins all parts of a finding, including its labels in the library, because viewers show only one text. */
-function messageOf(finding: Finding, inLibrary: readonly Label[], places: SourceLocator): string {
-  const text = [
+function describeFinding(finding: Finding, inLibrary: readonly Label[], places: SourceLocator): string {
+  return [
     sentence(finding.message),
     ...[writeWhy(finding)].map((why) => why && sentence(why)),
     finding.witness && sentence(`Witness: ${describeWitness(finding.witness)}`),
@@ -195,12 +195,11 @@ function messageOf(finding: Finding, inLibrary: readonly Label[], places: Source
   ]
     .filter((text) => text !== undefined && text !== '')
     .join(' ');
-  return withoutLinks(text);
 }
 
-/** `[text](target)` would be a link (§3.11.6). */
-function withoutLinks(text: string): string {
-  return text.replaceAll('](', '] (');
+/** Single braces would be a placeholder (§3.11.5), and `[text](target)` a link (§3.11.6). */
+function toMessage(text: string): { readonly text: string } {
+  return { text: text.replace(/[{}]/g, '$&$&').replaceAll('](', '] (') };
 }
 
 function sentence(text: string): string {
@@ -225,7 +224,7 @@ function artifact(uri: string, places: SourceLocator): object {
 function fixOf(fix: Fix, places: SourceLocator): object {
   const uris = [...new Set(fix.edits.map((edit) => edit.span.uri))];
   return {
-    description: { text: fix.title },
+    description: toMessage(fix.title),
     artifactChanges: uris.map((uri) => ({
       artifactLocation: artifact(uri, places),
       replacements: fix.edits
@@ -249,9 +248,9 @@ function codeFlows({ finding, scenario, home }: ReportedFinding, places: SourceL
   const violation = run.violations.find((candidate) => candidate.time === time);
   const steps = eventsBefore(run.trace, violation?.event ?? -1, time, maxFlowSteps);
   if (steps.length === 0) return [];
-  const location = (text: string) => ({ physicalLocation: physical(home, places), message: { text } });
+  const location = (text: string) => ({ physicalLocation: physical(home, places), message: toMessage(text) });
   const locations = steps.map((step) => ({ location: location(`${step.time}  ${step.node}  ${step.text}`) }));
-  return [{ message: { text: `The last events of seed ${run.seed}` }, threadFlows: [{ locations }] }];
+  return [{ message: toMessage(`The last events of seed ${run.seed}`), threadFlows: [{ locations }] }];
 }
 
 function propertiesOf(finding: Finding, scenario: ScenarioResult | null, report: Report): object {

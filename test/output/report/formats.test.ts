@@ -104,6 +104,16 @@ describe('SARIF', () => {
     expect(run.results[1].message.text).toContain('In dsys-library:/consensus/vote.dsys, line 3: required here.');
   });
 
+  it('takes no text for a placeholder or a link, in any message', () => {
+    const [text, { span }] = ['a {0} [door](x)', requirement];
+    const nasty = { ...requirement, message: text, labels: [{ span, message: text }], fixes: [{ title: text, edits: [{ span, text }] }] };
+    const [result] = resultsOf({ ...report, files: [{ uri: bankUri, findings: [nasty], statements: [], cards: [] }] });
+    const [fix] = result.fixes;
+    for (const message of [result.message, result.relatedLocations[0].message, fix.description])
+      expect(message.text).toContain('a {{0}} [door] (x)');
+    expect(fix.artifactChanges[0].replacements[0].insertedContent).toEqual({ text });
+  });
+
   it('takes no text for a link', () => {
     const nasty = { ...requirement, message: 'a [door](https://example.org)' };
     expect(resultsOf({ ...report, files: [{ uri: bankUri, findings: [nasty], statements: [], cards: [] }] })[0].message.text).toMatch(

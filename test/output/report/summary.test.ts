@@ -152,6 +152,15 @@ describe('a guarantee that a protocol gives up', () => {
     expect(summary(bank('faults F { partition }  run Vote on db', protocol))).toContain('risk:');
   });
 
+  it('is no result in SARIF once its finding is expected, because code scanning would open an alert', () => {
+    const system = 'import Etcd from "dsys/products"\nsystem Two { node etcd[2]  faults One { crash 1 of etcd }  run Etcd on etcd\n}';
+    const runOf = (source: string) => JSON.parse(renderSarif(reportOf(source), places, () => undefined)).runs[0];
+    expect(runOf(system).results).toContainEqual(expect.objectContaining({ ruleId: 'DS3004' }));
+    const { results, invocations } = runOf(system.replace(/}$/, 'expect finding DS3004 because "It teaches."\n}'));
+    expect(results).not.toContainEqual(expect.objectContaining({ ruleId: 'DS3004' }));
+    expect(invocations[0].toolExecutionNotifications).toContainEqual(expect.objectContaining({ descriptor: { id: 'accepted' } }));
+  });
+
   it('reaches every format, and fails each with --strict', () => {
     const report = { ...reportOf(text), strict: true };
     const json = renderJson(report, places);
