@@ -1,4 +1,4 @@
-import type { CompletionItem, InitializeParams } from 'vscode-languageserver';
+import type { CodeAction, Command, CompletionItem, InitializeParams } from 'vscode-languageserver';
 import type { InitializationOptions } from '../../src/output/editor-api/messages.ts';
 import { beforeFirstStop } from '../completion/snippets.ts';
 
@@ -7,6 +7,8 @@ export interface Client {
   /** Whether the client is our extension, which draws VS Code's icons, implements the lens commands, and opens library URIs. */
   readonly isExtension: boolean;
   readonly hasSnippets: boolean;
+  /** Whether a code action may be more than a command, such as an edit. */
+  readonly hasActionLiterals: boolean;
   readonly showsProgress: boolean;
   readonly hasSettings: boolean;
   /** Whether the server must register dynamically to be notified of configuration changes. */
@@ -25,12 +27,19 @@ export function clientOf({
   return {
     isExtension: options?.isExtension === true,
     hasSnippets: textDocument?.completion?.completionItem?.snippetSupport === true,
+    hasActionLiterals: textDocument?.codeAction?.codeActionLiteralSupport !== undefined,
     showsProgress: window?.workDoneProgress === true,
     hasSettings: workspace?.configuration === true,
     registersSettings: workspace?.didChangeConfiguration?.dynamicRegistration === true,
     registersDocuments: textDocument?.synchronization?.dynamicRegistration === true,
     hasFolders: workspace?.workspaceFolders === true,
   };
+}
+
+/** A client without literals may only get commands, so it gets no edits. */
+export function actionsFor({ hasActionLiterals }: Client, actions: readonly CodeAction[]): (CodeAction | Command)[] {
+  if (hasActionLiterals) return [...actions];
+  return actions.flatMap(({ edit, command }) => (command && !edit ? command : []));
 }
 
 /** Adapts completion items to the client: plain text if it has no snippets, and no VS Code commands unless it is our extension. */

@@ -12,7 +12,7 @@ export class LanguageServer extends DefaultLanguageServer {
   override async initialize(params: InitializeParams): Promise<InitializeResult> {
     const { Editor: editor, Uris: uris } = this.services.dsys;
     editor.client = clientOf(params);
-    const { isExtension } = editor.client;
+    const { isExtension, hasActionLiterals } = editor.client;
     if (!isExtension && host.libraryFolder !== undefined) uris.showLibraryIn(host.libraryFolder);
     const commands = handleRequests(this.services);
     const { capabilities } = await super.initialize(params);
@@ -21,7 +21,7 @@ export class LanguageServer extends DefaultLanguageServer {
       capabilities: {
         ...capabilities,
         selectionRangeProvider: true,
-        codeActionProvider: { codeActionKinds: ['quickfix'] },
+        codeActionProvider: hasActionLiterals ? { codeActionKinds: ['quickfix'] } : true,
         // VS Code would register these commands, which conflicts with the extension's own registration.
         executeCommandProvider: isExtension ? undefined : { commands },
         workspace: { ...capabilities.workspace, workspaceFolders: { supported: true, changeNotifications: true } },

@@ -26,7 +26,7 @@ import { prepareRename, rename } from '../features/rename.ts';
 import { legend, semanticTokens } from '../features/semantic-tokens.ts';
 import { signatureHelp } from '../features/signature-help.ts';
 import { documentSymbols, workspaceSymbols } from '../features/symbols.ts';
-import { itemsFor } from '../host/client.ts';
+import { actionsFor, itemsFor } from '../host/client.ts';
 import type { Session } from '../runs/session.ts';
 import { tools } from '../tools.ts';
 import { answer, offsetAt } from './answer.ts';
@@ -145,5 +145,9 @@ function codeActionProvider(shared: SharedServices): CodeActionProvider {
     const changes = fixes.length > 0 ? fixes : await quorumFixes.at(uri, range, isAsked ? fixesPatienceMs : undefined);
     return mergeEqual([...changes, ...acceptances]);
   };
-  return { getCodeActions: ofFile(shared, actionsAt) };
+  return {
+    getCodeActions: ofFile(shared, async (session, uri, params) =>
+      actionsFor(shared.dsys.Editor.client, await actionsAt(session, uri, params)),
+    ),
+  };
 }

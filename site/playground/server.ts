@@ -22,7 +22,12 @@ export const progressToken = 'run';
 const initialization: InitializeParams = {
   processId: null,
   rootUri: null,
-  capabilities: { textDocument: { completion: { completionItem: { snippetSupport: true } } } },
+  capabilities: {
+    textDocument: {
+      completion: { completionItem: { snippetSupport: true } },
+      codeAction: { codeActionLiteralSupport: { codeActionKind: { valueSet: ['quickfix'] } } },
+    },
+  },
 };
 
 /** The language server, which runs in the workers of a sandboxed frame (see frames/engine.ts). */

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { CodeAction, Diagnostic } from 'vscode-languageserver-protocol';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { hasWorkload, manifestLimits } from '../../src/output/editor-api/manifests.ts';
-import { LspClient } from '../support/lsp-client.ts';
+import { codeAction, LspClient } from '../support/lsp-client.ts';
 
 const whole = readFileSync(new URL('../vscode/workspace/etcd.yaml', import.meta.url), 'utf8');
 const [statefulSet = '', budget = ''] = whole.split('---\n');
@@ -29,7 +29,7 @@ async function opened(uri: string, text: string) {
 }
 
 beforeAll(async () => {
-  const capabilities = { textDocument: { synchronization: { dynamicRegistration: true } }, workspace: { configuration: true } };
+  const capabilities = { textDocument: { codeAction, synchronization: { dynamicRegistration: true } }, workspace: { configuration: true } };
   client = await LspClient.start(undefined, capabilities, true);
   client.connection.onRequest('workspace/configuration', () => [{ enabled: isEnabled }]);
 });

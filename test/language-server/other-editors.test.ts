@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { CodeLens, CompletionItem, Hover, Location, WorkspaceEdit } from 'vscode-languageserver-protocol';
-import { LspClient } from '../support/lsp-client.ts';
+import { codeAction, LspClient } from '../support/lsp-client.ts';
 
 /* An editor without our extension: it has files and messages, and nothing of VS Code's. */
 
@@ -25,7 +25,7 @@ const at = (word: string, within = text) => {
 
 let client: LspClient;
 beforeAll(async () => {
-  client = await LspClient.start(undefined, {});
+  client = await LspClient.start(undefined, { textDocument: { codeAction } });
   expect(await client.open(uri, text)).toEqual([]);
 });
 afterAll(async () => {
@@ -62,6 +62,15 @@ test('without the panel, a hover has the reason and the fix, and an edit with a 
     { title: expect.stringMatching(/^Assume delays up to \w+$/), edit: {} },
     { title: 'Accept that Raft can stop', edit: {} },
   ]);
+});
+
+test('an editor that takes only commands as code actions gets no literals', async () => {
+  const plain = await LspClient.start(undefined, {});
+  const [error] = await plain.open(uri, 'import Raft from "dsys/consensus/raft"\nsystem S {\n  node a[3]\n  run Raft on a\n}');
+  const params = { textDocument: { uri }, range: error?.range, context: { diagnostics: [] } };
+  const actions = await plain.request<{ command?: unknown }[]>('textDocument/codeAction', params);
+  expect(actions.filter(({ command }) => typeof command !== 'string')).toEqual([]);
+  expect(await plain.stop()).toBe(0);
 });
 
 describe('code lenses', () => {

@@ -14,9 +14,12 @@ import { briefRunFlags } from './v8-flags.ts';
 
 const server = fileURLToPath(new URL('../../dist/server/server.cjs', import.meta.url));
 
+/** The capability that editors have for quick fixes. */
+export const codeAction = { codeActionLiteralSupport: { codeActionKind: { valueSet: ['quickfix'] } } };
+
 /** What the VS Code extension says of itself, as far as the server treats it as such. */
 const extension = {
-  capabilities: { textDocument: { completion: { completionItem: { snippetSupport: true } } } } satisfies ClientCapabilities,
+  capabilities: { textDocument: { codeAction, completion: { completionItem: { snippetSupport: true } } } } satisfies ClientCapabilities,
   initializationOptions: { isExtension: true } satisfies InitializationOptions,
 };
 
