@@ -1,10 +1,12 @@
 # A system also depends on its imports, maps and programs, and pre-commit never names a deleted file. So these hooks get no files:
-# dsys applies `files` and `exclude` to all tracked files itself.
+# dsys applies `files` and `exclude` to all tracked files itself. Without `stages`, they would also run after every commit and checkout.
 - id: dsys-check
   name: dsys check
   description: Finds problems in .dsys files.
   entry: dsys check
   language: node
+  stages: [pre-commit, pre-merge-commit, pre-push, manual]
+  minimum_pre_commit_version: 3.2.0
   files: \.dsys$
   always_run: true
   pass_filenames: false
@@ -13,6 +15,8 @@
   description: Finds problems in .dsys files, and runs their scenarios.
   entry: dsys test
   language: node
+  stages: [pre-commit, pre-merge-commit, pre-push, manual]
+  minimum_pre_commit_version: 3.2.0
   files: \.dsys$
   always_run: true
   pass_filenames: false
@@ -21,4 +25,6 @@
   description: Formats .dsys files.
   entry: dsys fmt
   language: node
+  stages: [pre-commit, pre-merge-commit, pre-push, manual]
+  minimum_pre_commit_version: 3.2.0
   files: \.dsys$

@@ -21,6 +21,9 @@ inputs:
   upload-sarif:
     description: Whether findings go to code scanning. The job needs the permission `security-events` to write.
     default: 'true'
+  category:
+    description: The category of the findings in code scanning. By default `dsys`, and `dsys-2` and so on for further uploads of one job.
+    default: ''
   base:
     description: For `diff`, the git revision to compare with. By default, the base of the pull request, or the commit before a push.
     default: ''
@@ -163,6 +166,20 @@ runs:
         echo "::$token::"
         exit "$status"
 
+    # A job can upload each category only once.
+    - name: Choose the category
+      id: category
+      if: always() && inputs.upload-sarif == 'true' && steps.dsys.outputs.sarif != ''
+      shell: bash
+      env:
+        DSYS_CATEGORY: ${{ inputs.category }}
+      run: |
+        echo >> "$RUNNER_TEMP/dsys-uploads"
+        count=$(( $(wc -l < "$RUNNER_TEMP/dsys-uploads") ))
+        if [ "$count" -eq 1 ]; then usual=dsys; else usual="dsys-$count"; fi
+        name="${DSYS_CATEGORY:-$usual}"
+        echo "name=${name//$'\n'/ }" >> "$GITHUB_OUTPUT"
+
     # Not every repository has code scanning: the job doesn't fail without it.
     - name: Upload the findings
       id: upload
@@ -171,7 +188,7 @@ runs:
       continue-on-error: true
       with:
         sarif_file: ${{ steps.dsys.outputs.sarif }}
-        category: dsys
+        category: ${{ steps.category.outputs.name }}
 
     - name: Report a failed upload
       if: always() && steps.upload.outcome == 'failure'

@@ -59,6 +59,11 @@ function shell(command: string, args: readonly string[], env: Readonly<Record<st
   return { code: status, stdout, stderr };
 }
 
+it('a launch configuration activates the extension, although no specification is open', () => {
+  const { activationEvents, contributes } = JSON.parse(read('package.json'));
+  expect(activationEvents).toContain(`onDebugResolve:${contributes.debuggers[0].type}`);
+});
+
 describe('the GitHub action', () => {
   interface Step {
     readonly id?: string;
@@ -93,7 +98,9 @@ describe('the GitHub action', () => {
         text.replace(/\$\{\{ inputs\.([\w-]+) \}\}/g, (_, wanted: string) => input(wanted)),
       ]);
       const runner = { ...files, GITHUB_ACTION_PATH: dsys.folder, GITHUB_ACTIONS: 'true', RUNNER_TEMP: root };
-      done = shell('bash', ['--noprofile', '--norc', '-eo', 'pipefail', script], { ...runner, ...context, ...Object.fromEntries(env) });
+      const variables = { ...runner, ...context, ...Object.fromEntries(env) };
+      const { code, stdout, stderr } = shell('bash', ['--noprofile', '--norc', '-eo', 'pipefail', script], variables);
+      done = { code, stdout: done.stdout + stdout, stderr: done.stderr + stderr };
     }
     return { ...done, summary: readFileSync(files.GITHUB_STEP_SUMMARY, 'utf8'), output: readFileSync(files.GITHUB_OUTPUT, 'utf8') };
   }
@@ -119,6 +126,15 @@ describe('the GitHub action', () => {
     expect(code).toBe(0);
     expect(stdout).toContain('1 scenario passed, 0 failed');
     expect(summary).toContain('## dsys: no problems, 1 scenario passed');
+  });
+
+  it('uploads each check of a job in a category of its own', () => {
+    const RUNNER_TEMP = mkdtempSync(join(root, 'job-'));
+    const categories = ['', '', 'edge'].map(
+      (category) => /^name=(.*)$/m.exec(runAction({ command: 'check', paths: 'good.dsys', category }, { RUNNER_TEMP }).output)?.[1],
+    );
+    expect(categories).toEqual(['dsys', 'dsys-2', 'edge']);
+    expect(action.runs.steps.find(({ id }) => id === 'upload')?.with?.category).toContain('steps.category.outputs.name');
   });
 
   it('fails with annotations, a summary and SARIF', () => {

@@ -17,6 +17,11 @@ it('documents every hook', () => {
   for (const { id } of parse(readFileSync('.pre-commit-hooks.yaml', 'utf8'))) expect(guide).toContain(`\`${id}\``);
 });
 
+it('runs no hook for a commit message, or after a commit or checkout', () => {
+  for (const { stages } of parse(readFileSync('.pre-commit-hooks.yaml', 'utf8')))
+    expect(stages).toEqual(['pre-commit', 'pre-merge-commit', 'pre-push', 'manual']);
+});
+
 describe.skipIf(!hasPreCommit)('under pre-commit', () => {
   let dsys: Package;
   let root: string;
@@ -81,6 +86,13 @@ describe.skipIf(!hasPreCommit)('under pre-commit', () => {
     expect(commit({ 'sizes.dsys': 'const Size = 3\n' })).toEqual(passes('1 file checked'));
     expect(commit({ 'systems/links.csv': 'source,target\na,b\nc,d\n' })).toEqual(fails('systems/main.dsys'));
     expect(run('git reset -q --hard; git rm -q sizes.dsys; git commit -qm remove')).toEqual(fails('systems/main.dsys'));
+  });
+
+  it('checks once for a commit, whichever stages are installed', () => {
+    const { commit, run } = project([{ id: 'dsys-check' }], { 'a.dsys': good });
+    run('pre-commit install -t commit-msg -t post-commit -t post-checkout');
+    expect(commit({ 'README.md': 'text' }).output.match(/file checked/g)).toHaveLength(1);
+    expect(run('git checkout -qb other').output).not.toContain('file checked');
   });
 
   it('tells hooks with one id apart, and applies the top-level `exclude`', () => {
