@@ -99,7 +99,8 @@ async function buildShared() {
       js: `((run, bundle = {}) => (${isInBrowser} ? (run(bundle), bundle.exports.parts.web()) : run))((function (module, require, moduleUrl) {`,
     },
     footer: { js: '}))' },
-    define: { 'import.meta.url': 'moduleUrl' },
+    // write-file-atomic derives the names of temporary files from `__filename`, which a script lacks.
+    define: { 'import.meta.url': 'moduleUrl', __filename: 'moduleUrl' },
     external: isStandalone ? peers : [...peers, ...unbundled],
     plugins: isStandalone ? [prunedLangium, bothPlatforms] : [prunedLangium],
   });

@@ -1,4 +1,4 @@
-import { renameSync, rmSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import type { Schedule } from '../../language/model/builtins/schedules.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { scheduleText } from '../../language/model/text/schedule-text.ts';
@@ -21,6 +21,7 @@ import { toolVersion } from '../api/installation.ts';
 import { reason } from '../api/reason.ts';
 import { isOfOtherRelease, pathFrom, sourcesOf, specificationOf } from './campaign-specification.ts';
 import { FileLock } from './file-lock.ts';
+import { replaceFile } from './whole-file.ts';
 
 /** The minimum interval between saves. It is stretched if saving would take more than a tenth of the time. */
 const saveEveryMs = 3_000;
@@ -156,19 +157,20 @@ const isSpecial = (path: string): boolean => statSync(path, { throwIfNoEntry: fa
  */
 export function writeCampaign(path: string, { header, record }: CampaignContent): number {
   return guarded(path, () => {
-    const temporary = isSpecial(path) ? path : `${path}.${process.pid}.part`;
-    try {
-      const writer = CampaignWriter.create(temporary, header, path);
-      const stored = writer.saveSorted(record);
+    let stored: ReturnType<CampaignWriter['saveSorted']> | undefined;
+    const write = (target: string): void => {
+      const writer = CampaignWriter.create(target, header, path);
+      stored = writer.saveSorted(record);
       writer.close();
-      if (temporary === path) return 0;
-      renameSync(temporary, path);
-      for (const [variant, blocks] of stored) record.part(variant).moved(blocks);
-      return statSync(path).size;
-    } catch (error) {
-      if (temporary !== path) rmSync(temporary, { force: true });
-      throw error;
+    };
+    if (isSpecial(path)) {
+      write(path);
+      return 0;
     }
+    // Never in place, because the blocks are read from the old file meanwhile.
+    replaceFile(path, write);
+    for (const [variant, blocks] of stored ?? []) record.part(variant).moved(blocks);
+    return statSync(path).size;
   });
 }
 

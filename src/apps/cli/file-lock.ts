@@ -1,4 +1,4 @@
-import { closeSync, openSync, readFileSync, realpathSync, renameSync, rmSync, statSync, utimesSync, writeSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, realpathSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { TransientError } from './waiting.ts';
@@ -7,6 +7,8 @@ import { TransientError } from './waiting.ts';
 const refreshMs = 5_000;
 /** A lock that wasn't renewed for this long is free, ms. */
 const staleMs = 60_000;
+/** A lock that is still empty after this long was left by a kill, ms. */
+const emptyMs = 2_000;
 
 interface Holder {
   readonly process: number;
@@ -58,14 +60,22 @@ export class FileLock {
 
   /** Returns false if the lock file already exists. */
   private take(): boolean {
+    let file: number;
     try {
-      const file = openSync(this.path, 'wx');
-      writeSync(file, JSON.stringify({ process: process.pid, host: hostname() } satisfies Holder));
-      closeSync(file);
-      return true;
+      // A rename would replace the lock of another process.
+      file = openSync(this.path, 'wx');
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
       throw error;
+    }
+    try {
+      writeFileSync(file, JSON.stringify({ process: process.pid, host: hostname() } satisfies Holder));
+      return true;
+    } catch (error) {
+      rmSync(this.path, { force: true });
+      throw error;
+    } finally {
+      closeSync(file);
     }
   }
 
@@ -83,8 +93,8 @@ const isOwn = ({ process: id, host }: Holder): boolean => id === process.pid && 
 function isHeld(path: string, holder: Holder): boolean {
   // The lock was left by an earlier process with the same process id.
   if (isOwn(holder)) return false;
-  const { mtimeMs = 0 } = statSync(path, { throwIfNoEntry: false }) ?? {};
-  if (Date.now() - mtimeMs > staleMs) return false;
+  const { mtimeMs = 0, size } = statSync(path, { throwIfNoEntry: false }) ?? {};
+  if (Date.now() - mtimeMs > (size === 0 ? emptyMs : staleMs)) return false;
   if (holder.host !== hostname()) return true;
   try {
     process.kill(holder.process, 0);

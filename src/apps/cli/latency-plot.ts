@@ -1,9 +1,8 @@
-import { writeFileSync } from 'node:fs';
 import type { System } from '../../language/model/system.ts';
 import { latencySvg } from '../../output/report/latency-svg.ts';
 import { latencyChartsOf } from '../../pipeline/latency-charts.ts';
-import { outFailure } from './out-file.ts';
 import type { Terminal } from './terminal.ts';
+import { writeWhole } from './whole-file.ts';
 
 /** `dsys analyze --plot` */
 export function plotLatency(terminal: Terminal, path: string, systems: readonly System[], effort: number): void {
@@ -12,9 +11,5 @@ export function plotLatency(terminal: Terminal, path: string, systems: readonly 
     terminal.complain('dsys: nothing to plot: no workload calls a service whose nodes all have a `cpu`\n');
     return;
   }
-  try {
-    writeFileSync(path, latencySvg(charts));
-  } catch (error) {
-    throw outFailure(path, 'the plot to ', error);
-  }
+  writeWhole(path, latencySvg(charts), 'the plot to ');
 }

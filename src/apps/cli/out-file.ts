@@ -1,9 +1,8 @@
 import { closeSync, fstatSync, openSync, rmSync, writeSync } from 'node:fs';
-import { joined } from '../../output/report/exports/joined.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { reason } from '../api/reason.ts';
 
-/** An output file that is written incrementally. Every failure becomes a `UsageError`. */
+/** An output file that is written incrementally, and of which a part is useful too, such as a trace. Every failure becomes a `UsageError`. */
 export class OutFile {
   /** Whether the file has been discarded. */
   isGone = false;
@@ -23,10 +22,6 @@ export class OutFile {
       const bytes = Buffer.from(text, 'utf8');
       for (let at = 0; at < bytes.length; ) at += writeSync(this.file, bytes, at);
     });
-  }
-
-  writeAll(pieces: Iterable<string>): void {
-    for (const text of joined(pieces)) this.write(text);
   }
 
   close(): void {

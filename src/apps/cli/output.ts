@@ -20,8 +20,8 @@ import { ExitCode } from '../api/exit-code.ts';
 import { pages } from '../api/installation.ts';
 import { Results } from '../api/results.ts';
 import type { CommonOptions, Format } from './options.ts';
-import { OutFile } from './out-file.ts';
 import type { Terminal } from './terminal.ts';
+import { refuseUnwritable, writeWhole } from './whole-file.ts';
 
 const runsToLookAt = 1_000;
 
@@ -44,7 +44,6 @@ export class Output extends Results {
   /** The results whose table hasn't been printed yet. */
   private readonly tabled: ScenarioReport[] = [];
   private readonly text: TextOptions | null;
-  private readonly reports: readonly { readonly format: Format; readonly out: OutFile }[];
 
   constructor(
     private readonly terminal: Terminal,
@@ -56,8 +55,7 @@ export class Output extends Results {
   ) {
     super(command);
     this.places = new SourceLocator(sources);
-    // Open the files before anything runs, so that an unwritable path is reported immediately.
-    this.reports = options.report.map(({ format, path }) => ({ format, out: new OutFile(path, 'the report to ') }));
+    for (const { path } of options.report) refuseUnwritable(path, 'the report to ');
     const { verbose, quiet, isOneSystem, judgedFiles } = options;
     this.text =
       options.format === 'text'
@@ -75,7 +73,7 @@ export class Output extends Results {
   }
 
   override get hidesHints(): boolean {
-    return this.text?.verbose === false && this.reports.length === 0;
+    return this.text?.verbose === false && this.options.report.length === 0;
   }
 
   has(wanted: Format): boolean {
@@ -133,10 +131,7 @@ export class Output extends Results {
     const report = this.report(this.options.strict, unread);
     const listing = this.withRanFile(report);
     this.terminal.print(await this.document(this.text ? report : listing, this.options.format));
-    for (const { format, out } of this.reports) {
-      out.write(await this.document(listing, format));
-      out.close();
-    }
+    for (const { format, path } of this.options.report) writeWhole(path, await this.document(listing, format), 'the report to ');
     return exitCodes[failureOf(report)?.kind ?? 'none'];
   }
 

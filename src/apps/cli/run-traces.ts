@@ -1,20 +1,20 @@
+import { lstatSync, rmSync } from 'node:fs';
 import { counted } from '../../base/units.ts';
 import { renderExport } from '../../output/report/exports/export.ts';
 import type { ExportFormat } from '../../output/report/exports/formats.ts';
 import { traceHeader } from '../../stored/trace/trace-file.ts';
 import { UsageError } from '../api/exit-code.ts';
 import type { RunOptions } from './options.ts';
-import { OutFile } from './out-file.ts';
 import type { Terminal } from './terminal.ts';
 import { type CutShort, isRun, maxFolderSeeds, type TracedResult, type TraceTarget, traceTarget } from './trace-target.ts';
+import { refuseUnwritable, writeWhole } from './whole-file.ts';
 
 /**
  * Writes the traces and exports of `dsys run`. A single file holds the run of the first scenario that fails, or else of
- * the first scenario. Files are opened at the start, so that an unwritable path is reported immediately.
+ * the first scenario. An unwritable path is reported at the start.
  */
 export class RunTraces {
   private readonly target: TraceTarget | null;
-  private readonly exports: readonly { readonly format: ExportFormat; readonly file: OutFile }[];
   private chosen: TracedResult | null = null;
 
   constructor(
@@ -28,7 +28,7 @@ export class RunTraces {
       throw new UsageError('--trace-when also needs --trace FILE or --export FORMAT=FILE');
     }
     this.target = trace === undefined ? null : traceTarget(trace, { sample, when }, systems > 1);
-    this.exports = exports.map(({ format, path }) => ({ format, file: new OutFile(path) }));
+    for (const { path } of exports) refuseUnwritable(path);
   }
 
   /** Called when a scenario has finished. Resolves with whether a limit or the user cut its traces short. */
@@ -52,15 +52,15 @@ export class RunTraces {
     const stopped = this.told((await target?.finish(chosen)) ?? null);
     const missing = [
       ...(target?.written === 0 ? ['no trace was saved'] : []),
-      ...(this.exports.length > 0 && chosen === null ? ['nothing was exported'] : []),
+      ...(this.options.export.length > 0 && chosen === null ? ['nothing was exported'] : []),
     ];
     const why = this.options.traceWhen === 'failing' ? 'no run failed' : 'no run finished';
     if (missing.length > 0) this.terminal.complain(`dsys: ${why}, so ${missing.join(' and ')}\n`);
-    for (const { format, file } of this.exports) this.export(format, file);
+    for (const { format, path } of this.options.export) this.export(format, path);
     return stopped;
   }
 
-  private export(format: ExportFormat, file: OutFile): void {
+  private export(format: ExportFormat, path: string): void {
     const { chosen } = this;
     const run = chosen?.result.shown;
     const trace = run?.trace;
@@ -69,12 +69,12 @@ export class RunTraces {
       this.terminal.complain(`dsys: exported only the first ${rows} of the run; for more, use \`--trace FILE\` and \`dsys export\`\n`);
     }
     if (!chosen || !trace) {
-      file.discard();
+      // An earlier export would pass for this run's.
+      if (lstatSync(path, { throwIfNoEntry: false })?.isFile()) rmSync(path);
       return;
     }
     const header = traceHeader(chosen.result, run, trace, chosen.origin);
-    file.writeAll(renderExport(format, { header, trace, whole: true }));
-    file.close();
+    writeWhole(path, renderExport(format, { header, trace, whole: true }));
   }
 
   private told(cut: CutShort | null): 'no' | 'limit' | 'cancelled' {

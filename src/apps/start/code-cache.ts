@@ -1,16 +1,4 @@
-import {
-  closeSync,
-  fstatSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  readSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { closeSync, fstatSync, mkdirSync, openSync, readdirSync, readFileSync, readSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { getHeapCodeStatistics } from 'node:v8';
 import type { Script } from 'node:vm';
@@ -59,18 +47,21 @@ export class CodeCache {
     if (this.size > 0 && !script.cachedDataRejected && Math.random() > process.uptime()) return;
     const size = getHeapCodeStatistics().bytecode_and_metadata_size;
     if (!script.cachedDataRejected && size < this.size * growth) return;
-    // Threads of one process may write at the same time.
-    const written = `${this.file}.${process.pid}${Math.random()}`;
-    try {
-      // Creating the data is slow, so first check that the file is writable.
-      mkdirSync(dirname(this.file), { recursive: true, mode: 0o700 });
-      writeFileSync(written, '');
+    const write = (target: string): void => {
       const data = script.createCachedData();
       const head = Buffer.alloc(8);
       head.writeUInt32LE(size, 0);
       head.writeUInt32LE(zlib.crc32(data), 4);
-      writeFileSync(written, Buffer.concat([head, data]));
-      renameSync(written, this.file);
+      writeFileSync(target, Buffer.concat([head, data]));
+    };
+    try {
+      mkdirSync(dirname(this.file), { recursive: true, mode: 0o700 });
+      // Most commands save nothing, and needn't load it.
+      const { sync } = require('write-file-atomic') as typeof import('write-file-atomic');
+      // The new file must not inherit the owner or mode of one that another user has put there.
+      const chown = process.getuid && process.getgid && { uid: process.getuid(), gid: process.getgid() };
+      // Creating the data is slow, so it waits until the file is known to be writable.
+      sync(this.file, '', { chown, mode: 0o600, fsync: false, tmpfileCreated: write });
       removeOldest(dirname(this.file));
     } catch {
       // Without write access, dsys simply starts without a cache.

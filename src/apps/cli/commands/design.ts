@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { withEdits } from '../../../base/edits.ts';
 import { jsonText } from '../../../base/printable.ts';
@@ -13,10 +12,10 @@ import { ExitCode, UsageError } from '../../api/exit-code.ts';
 import { isInput, singleFile } from '../../api/files.ts';
 import { installed, toolVersion } from '../../api/installation.ts';
 import type { DesignOptions } from '../options.ts';
-import { outFailure } from '../out-file.ts';
 import { rewrite } from '../rewrite.ts';
 import { listErrors } from '../show-errors.ts';
 import type { Terminal } from '../terminal.ts';
+import { writeWhole } from '../whole-file.ts';
 
 /** The width to use if stdout is not a terminal. */
 const WIDTH = 100;
@@ -88,11 +87,7 @@ function documentOf(found: DesignedSystem, path: string, terminal: Terminal, opt
 }
 
 function plot(path: string, found: DesignedSystem): void {
-  try {
-    writeFileSync(path, designSvg(found));
-  } catch (error) {
-    throw outFailure(path, 'the plot to ', error);
-  }
+  writeWhole(path, designSvg(found), 'the plot to ');
 }
 
 /** Replaces the file's quorums with the designed ones. */

@@ -10,9 +10,9 @@ import { displayPath, repositoryPath } from '../../api/files.ts';
 import { installed, toolVersion } from '../../api/installation.ts';
 import { type Version, versionsOf } from '../diff/versions.ts';
 import type { DiffOptions } from '../options.ts';
-import { OutFile } from '../out-file.ts';
 import type { Terminal } from '../terminal.ts';
 import { tools } from '../tools.ts';
+import { writeWhole } from '../whole-file.ts';
 
 /** `dsys diff OLD NEW` and `dsys diff REVISION [PATH…]` */
 export async function diff(terminal: Terminal, args: readonly string[], options: DiffOptions): Promise<void> {
@@ -47,11 +47,7 @@ export async function diff(terminal: Terminal, args: readonly string[], options:
     return format === 'json' ? renderDiffJson(report) : renderDiffMarkdown(report);
   };
   terminal.print(render(options.format));
-  for (const { format, path } of options.report) {
-    const out = new OutFile(path, 'the report to ');
-    out.write(render(format));
-    out.close();
-  }
+  for (const { format, path } of options.report) writeWhole(path, render(format), 'the report to ');
   process.exitCode = ExitCode.good;
   if (options.failIfWorse && isIncomplete) process.exitCode = ExitCode.stopped;
   if (options.failIfWorse && changes.some(({ effect }) => effect === 'worse')) process.exitCode = ExitCode.specification;

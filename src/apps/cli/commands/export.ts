@@ -9,8 +9,8 @@ import { suggestion } from '../../api/checker.ts';
 import { UsageError } from '../../api/exit-code.ts';
 import { reason } from '../../api/reason.ts';
 import type { ExportOptions } from '../options.ts';
-import { OutFile } from '../out-file.ts';
 import type { Terminal } from '../terminal.ts';
+import { writeWhole } from '../whole-file.ts';
 
 /** `dsys export FORMAT TRACE`: a trace file in another tool's format. */
 export function exportTrace(terminal: Terminal, format: ExportFormat, path: string, options: ExportOptions): void {
@@ -32,11 +32,7 @@ export function exportTrace(terminal: Terminal, format: ExportFormat, path: stri
 
 export function writeExport(terminal: Terminal, pieces: Iterable<string>, out: string | undefined): void {
   if (out === undefined) for (const text of joined(pieces)) terminal.print(text);
-  else {
-    const file = new OutFile(out);
-    file.writeAll(pieces);
-    file.close();
-  }
+  else writeWhole(out, pieces);
 }
 
 function windowOf({ header, trace }: TraceFile, path: string, { from = 0, to, nodes, limit }: ExportOptions): ExportWindow {

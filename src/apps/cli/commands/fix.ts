@@ -38,7 +38,7 @@ export async function fix(terminal: Terminal, paths: readonly string[], options:
     const errors = checker.languageErrorsOf(uri);
     isSound &&= errors === 0 && repair.systems.every(({ outcome }) => outcome === 'sound');
     try {
-      // Requesting the signal keeps SIGTERM from killing the process in the middle of the write.
+      // A signal that arrives during the write is lost, unless it has been requested.
       void terminal.signal;
       if (!dryRun && repair.text !== text) rewrite(fileURLToPath(uri), text, repair.text);
     } catch (error) {

@@ -30,20 +30,35 @@ export async function fmt(terminal: Terminal, paths: readonly string[], { check,
       broken++;
     } else if (isInput(uri) && !check) terminal.print(formatted.text);
     else if (formatted.text !== text) {
-      if (!check) rewrite(fileURLToPath(uri), text, formatted.text);
+      const isStopped = !check && (await save(terminal, uri, text, formatted.text));
       terminal.print(`${printableLine(displayPath(uri))}\n`);
       changed++;
+      if (isStopped) {
+        process.exitCode = ExitCode.stopped;
+        return;
+      }
     }
   }
+  const isFilter = !check && paths.every((path) => path === '-');
+  if (!isFilter) terminal.complain(`dsys: ${describeCounts(texts.size, changed, broken, check)}\n`);
+  if (broken > 0 || (check && changed > 0)) process.exitCode = ExitCode.specification;
+}
+
+function describeCounts(files: number, changed: number, broken: number, check: FmtOptions['check']): string {
   const counts = [
     [changed, check ? 'not formatted' : 'formatted'],
-    [texts.size - changed - broken, 'already formatted'],
+    [files - changed - broken, 'already formatted'],
     [broken, 'with syntax errors, left unchanged'],
   ] as const;
   const told = counts.filter(([count]) => count > 0).map(([count, what]) => `${count} ${what}`);
-  const isFilter = !check && paths.every((path) => path === '-');
-  if (!isFilter) terminal.complain(`dsys: ${counted(texts.size, 'file')}: ${told.join(', ')}\n`);
-  if (broken > 0 || (check && changed > 0)) process.exitCode = ExitCode.specification;
+  return `${counted(files, 'file')}: ${told.join(', ')}`;
+}
+
+/** Returns whether a signal has asked to stop. One that arrives during the write would be lost, unless it has been requested. */
+function save(terminal: Terminal, uri: string, before: string, text: string): Promise<boolean> {
+  void terminal.signal;
+  rewrite(fileURLToPath(uri), before, text);
+  return terminal.isInterrupted();
 }
 
 /** Trying a fix takes the type checker, which formatting doesn't load. */

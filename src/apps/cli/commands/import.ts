@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { TableError } from '../../../base/csv.ts';
 import { printableLine } from '../../../base/printable.ts';
 import { describeUnread, type UnreadNote } from '../../../base/unread.ts';
@@ -14,9 +14,9 @@ import { readData } from '../../api/files.ts';
 import { formatted, tooLarge } from '../imported-text.ts';
 import { importMap } from '../map-input.ts';
 import type { ImportOptions } from '../options.ts';
-import { outFailure } from '../out-file.ts';
 import type { Terminal } from '../terminal.ts';
 import { tools } from '../tools.ts';
+import { writeWhole } from '../whole-file.ts';
 
 type NetworkFormat = 'stellar' | 'unl';
 
@@ -33,11 +33,7 @@ export async function importNetwork(terminal: Terminal, format: string, files: r
     return;
   }
   if (existsSync(options.out) && !options.force) throw new UsageError(`\`${options.out}\` already exists; overwrite it with --force`);
-  try {
-    writeFileSync(options.out, text);
-  } catch (error) {
-    throw outFailure(options.out, '', error);
-  }
+  writeWhole(options.out, text);
 }
 
 async function textOf(terminal: Terminal, format: string, files: readonly string[], options: ImportOptions): Promise<string> {

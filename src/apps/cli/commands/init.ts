@@ -1,12 +1,12 @@
-import { rmSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { alignColumns } from '../../../base/columns.ts';
 import { printableLine } from '../../../base/printable.ts';
 import { suggestion } from '../../api/checker.ts';
 import { UsageError } from '../../api/exit-code.ts';
 import type { InitOptions } from '../options.ts';
-import { outFailure } from '../out-file.ts';
 import { otherProducts, templateNamed, templates } from '../templates.ts';
 import type { Terminal } from '../terminal.ts';
+import { writeWhole } from '../whole-file.ts';
 
 /** `dsys init [TEMPLATE]` */
 export function init(terminal: Terminal, name: string | undefined, { out = `${name?.split('/').at(-1)}.dsys` }: InitOptions): void {
@@ -24,15 +24,8 @@ export function init(terminal: Terminal, name: string | undefined, { out = `${na
     const containing = names.filter((each) => each.includes(name.toLowerCase()));
     throw new UsageError(`unknown template \`${name}\`${suggestion(name, containing.length > 0 ? containing : names)}`);
   }
-  try {
-    writeFileSync(out, template.text, { flag: 'wx' });
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST')
-      throw new UsageError(`\`${out}\` already exists; choose another name with --out FILE`);
-    // Remove the partial file that a full disk may have left.
-    rmSync(out, { force: true });
-    throw outFailure(out, '', error);
-  }
+  if (existsSync(out)) throw new UsageError(`\`${out}\` already exists; choose another name with --out FILE`);
+  writeWhole(out, template.text);
   const shown = printableLine(out);
   terminal.print(`Wrote ${shown}: ${template.summary}.\n\nNext:\n  dsys check ${shown}\n  dsys ${template.next ?? 'test'} ${shown}\n`);
 }

@@ -16,8 +16,8 @@ import { ExitCode, UsageError } from '../../api/exit-code.ts';
 import { singleFile } from '../../api/files.ts';
 import { toolVersion } from '../../api/installation.ts';
 import type { ExportOptions, PlanOptions } from '../options.ts';
-import { OutFile } from '../out-file.ts';
 import type { Terminal } from '../terminal.ts';
+import { writeWhole } from '../whole-file.ts';
 
 interface Chosen extends CheckedChange {
   readonly code: SystemCode;
@@ -93,11 +93,7 @@ export function exportChecklist(terminal: Terminal, file: string, options: Expor
   }
   const text = changes.flatMap(({ code, verdict, plan }) => (plan === null ? [] : renderChecklist(code.name, verdict))).join('\n');
   if (options.out === undefined || text === '') terminal.print(text);
-  else {
-    const out = new OutFile(options.out);
-    out.writeAll([text]);
-    out.close();
-  }
+  else writeWhole(options.out, text);
 }
 
 /** A problem in the specification takes precedence over an incomplete answer. */
