@@ -35,6 +35,7 @@ export interface SplitCsv {
 
 /** d3-dsv takes any character after a closing quote for a delimiter, so quoted cells are checked and freed of their padding first. */
 export function splitCsv(text: string, delimiter: string): SplitCsv {
+  if (!text.includes('"')) return { records: dsvFormat(delimiter).parseRows(text), hasOpenQuote: false };
   const mark = `\\u${delimiter.charCodeAt(0).toString(16).padStart(4, '0')}`;
   const quotedCell = new RegExp(`(?<=^|[${mark}\\r\\n]) *("[^"]*(?:""[^"]*){0,9999})(" *(?=[${mark}\\r\\n]|$))?`, 'g');
   let end = text.length;

@@ -142,6 +142,7 @@ export const isTotal = (name: string): boolean => totalPattern.test(name);
 
 /** `10 Gbps` is `10` and `Gbps`. */
 export function splitUnit(text: string): [digits: string, unit: string] {
+  if (/^[\d.]*$/.test(text)) return [text, ''];
   const at = text.search(/(?!e[-+\d])\p{L}|%/iu);
   return at < 0 ? [text, ''] : [text.slice(0, at).trimEnd(), text.slice(at)];
 }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../base/group-by.ts';
 import { isTotal, readNumber, splitUnit } from '../../../base/table.ts';
 import { counted } from '../../../base/units.ts';
 import type { Unread } from '../../../base/unread.ts';
@@ -86,13 +87,14 @@ export class DemandBuilder {
     const { names, from, to } = this.table;
     const endsOf = (row: number): [string, string] => [names[from[row] as number] as string, names[to[row] as number] as string];
     const lastTimes = new PairTable(names.length, from.length);
-    const rows = [...from.keys()].sort((a, b) => (this.times[a] as number) - (this.times[b] as number));
-    const repeated = rows.filter((row) => {
+    const rows = [...groupBy(from.keys(), (row) => this.times[row]).values()];
+    const isRepeat = (row: number): boolean => {
       const pair = [from[row] as number, to[row] as number] as const;
       const isRepeated = lastTimes.get(...pair) === this.times[row];
       lastTimes.set(...pair, this.times[row] as number);
       return isRepeated && !endsOf(row).some(isTotal);
-    });
+    };
+    const repeated = rows.flatMap((ofTime) => ofTime.filter(isRepeat));
     const [first] = repeated;
     if (first === undefined) return [];
     return [{ kind: 'repeated-pairs', ends: endsOf(first), line: this.lines[first] as number, count: repeated.length }];

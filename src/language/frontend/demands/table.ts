@@ -1,5 +1,4 @@
 import type { Row } from '../../../base/csv.ts';
-import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { isHarmless, splitHeading } from '../../../base/headings.ts';
 import { type Layout, maxRowsAbove, Table } from '../../../base/table.ts';
 import type { Unread } from '../../../base/unread.ts';
@@ -8,6 +7,7 @@ import { readRateUnit, refuseMark } from '../maps/figures.ts';
 import { failAtLine } from '../maps/map-error.ts';
 import { csvTable, wordTable } from '../maps/rows.ts';
 import { DemandBuilder, type DemandReading, isNothing, limitDemands } from './builder.ts';
+import { Series } from './series.ts';
 
 /* Traffic as one pair on each row, or as a matrix. A misjudged layout can't pass unnoticed, since it yields names that are no nodes. */
 
@@ -50,10 +50,7 @@ function limitEarly(text: string, pattern: RegExp, spare: number): void {
 function readPairs(table: Table<DemandLayout>, { to, rate, unit, times }: PairColumns, builder: DemandBuilder): Unread[] {
   const { heading, first, from } = table.layout;
   const [ofHeading, ofTitle] = [readUnitIn(heading?.cells[rate] ?? ''), findTitleUnit(table)];
-  const periods = new Map<string, number>();
-  const flowColumns = listFlowColumns(table, [from, to, rate, unit ?? -1, ...times]);
-  const flows = new Map<string, number>();
-  let period: readonly string[] = [];
+  const series = new Series(table, times, [from, to, rate, unit ?? -1]);
   let isUnitRead = true;
   for (const row of table.rows()) {
     const { number, cells } = row;
@@ -62,41 +59,15 @@ function readPairs(table: Table<DemandLayout>, { to, rate, unit, times }: PairCo
     const beside = unitCell === '' ? undefined : readRateUnit(unitCell);
     const usual = ofHeading ?? (beside || ofTitle);
     isUnitRead &&= beside === undefined || beside === usual;
-    // A merged cell has its time only in the first row.
-    period = times.map((column, at) => cells[column] || (period[at] ?? ''));
-    const time = getOrInsert(periods, period.join('\n'), () => periods.size);
+    const time = series.timeOf(cells);
     const [sender, receiver, cell] = [builder.mention(cells[from], number), builder.mention(cells[to], number), cells[rate] as string];
     if (sender === receiver) continue;
-    const flow = times.length > 0 ? getOrInsert(flows, flowColumns.map((column) => cells[column] ?? '').join('\n'), () => flows.size) : 0;
+    const flow = series.flowOf(cells);
     builder.add(sender, receiver, table.settleMark(cell, rate) ?? refuseMark(number, cell), number, usual, time, flow);
   }
-  const others = table
-    .listOtherColumns([from, to, rate, ...times, ...(isUnitRead ? [unit ?? -1] : [])])
-    .filter((column) => !holdsLabels(table, column));
-  const nameAll = (columns: readonly number[]): string[] => columns.map((column) => table.nameColumn(column));
-  const unread: Unread[] = others.length > 0 ? [{ kind: 'fields', of: 'traffic', noun: 'column', names: nameAll(others) }] : [];
-  if (periods.size < 2) return unread;
-  return [
-    ...unread,
-    { kind: 'times', columns: nameAll(times), count: periods.size, flowColumns: flows.size > 1 ? nameAll(flowColumns) : [] },
-  ];
-}
-
-/** The columns that can tell two flows of a pair apart. Pandas numbers the rows in a first column without a heading. */
-function listFlowColumns({ layout: { heading } }: Table, read: readonly number[]): number[] {
-  const headings = heading?.cells ?? [];
-  const isIndex = (column: number): boolean => column === 0 && headings[0] === '';
-  return [...headings.keys()].filter((column) => !read.includes(column) && !isIndex(column));
-}
-
-/** These words say how much a rate counts for. */
-const scaleWords: readonly string[] = ['unit', 'units', 'direction', 'dir', 'directed', 'bidirectional', 'duplex', 'symmetric', 'way'];
-
-/** A label such as `video` hides no traffic, because all rows count. A figure may be a further rate. */
-function holdsLabels(table: Table, column: number): boolean {
-  if (hasWord(table.nameColumn(column), scaleWords)) return false;
-  for (const { cells } of table.rows()) if (/^[-+.,]?\d/.test(cells[column] ?? '')) return false;
-  return true;
+  const others = table.listOtherColumns([from, to, rate, ...times, ...series.labels, ...(isUnitRead ? [unit ?? -1] : [])]);
+  const names = others.map((column) => table.nameColumn(column));
+  return [...(names.length > 0 ? [{ kind: 'fields', of: 'traffic', noun: 'column', names } as const] : []), ...series.describe()];
 }
 
 function readMatrix(table: Table<DemandLayout>, builder: DemandBuilder): void {

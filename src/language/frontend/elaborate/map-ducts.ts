@@ -30,9 +30,12 @@ export function elaborateMapDucts(groups: readonly NodeGroup[], written: readonl
       added.push(declareDuct(name, map.path, map.span, system));
       return name;
     };
-    const ducts = map.ducts.map((values) => [...new Set(values.map((value) => getOrInsert(names, keyOf(value), () => add(value))))]);
+    const nameOf = (value: string): string => getOrInsert(names, keyOf(value), () => add(value));
+    // Links with the same cell share their list.
+    const lists = new Map<readonly string[], string[]>();
+    const ducts = map.ducts.map((values) => getOrInsert(lists, values, () => [...new Set(values.map(nameOf))]));
     system.maps.set(group, { ...map, ducts });
-    for (const name of ducts.flat()) system.mapDucts.add(name);
+    for (const name of [...lists.values()].flat()) system.mapDucts.add(name);
   }
   return added;
 }

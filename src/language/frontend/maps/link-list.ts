@@ -57,6 +57,7 @@ export class LinkList {
   /** The field that has the ducts. */
   readonly ductKey: string | undefined;
   private readonly rows: Link[] = [];
+  private readonly ductsByCell = new Map<string, readonly string[]>();
   private readonly units = new Map<string, number | null>();
   /** The first field that had each figure. */
   private readonly keys: { metric?: string | undefined; bandwidth?: string } = {};
@@ -171,9 +172,12 @@ export class LinkList {
   private readDucts(fields: Fields, at: number): readonly string[] {
     if (this.ductKey === undefined) return noDucts;
     this.log.markRead(this.ductKey);
-    const names = splitDucts(fields.get(this.ductKey) ?? '');
-    for (const name of names) if (!this.ductPlaces.has(name)) this.ductPlaces.set(name, at);
-    return names;
+    const cell = fields.get(this.ductKey) ?? '';
+    return getOrInsert(this.ductsByCell, cell, () => {
+      const names = splitDucts(cell);
+      for (const name of names) if (!this.ductPlaces.has(name)) this.ductPlaces.set(name, at);
+      return names;
+    });
   }
 
   private findRepeated(group: readonly Link[]): void {

@@ -98,8 +98,11 @@ function readLinks(source: RowSource, options: MapOptions, isEdgeList: boolean):
       builder.fail(number, 'has more cells than there are headings', 'Quote names and numbers that contain the separator.');
     for (const { key, column, read } of keys) fields.set(key, read(cells[column] ?? '', number));
     builder.link(cells[from], cells[to], attributes ? new Map([...readAttributes(attributes, builder), ...fields]) : fields, number);
-    sources.add(cells[from] ?? '');
-    targets.add(cells[to] ?? '');
+    // Only the ends of an edge list are guessed.
+    if (isEdgeList) {
+      sources.add(cells[from] ?? '');
+      targets.add(cells[to] ?? '');
+    }
     links++;
     if (cells.length > 2) wide ??= { number, cells };
   }
