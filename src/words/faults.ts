@@ -40,8 +40,19 @@ const inFull: Naming = { most: 5, beyond: 'list' };
 /** "zone `a` fails and `db[0]` crashes", to follow "if". */
 export function phraseFaults({ faults, isOrdered }: Pick<Trigger, 'faults' | 'isOrdered'>, naming: Naming = inFull): string {
   if (faults.length === 0) return 'nothing fails';
-  const phrases = faults.map((fault) => phraseFault(fault, naming));
+  const phrases = (isOrdered ? faults : joinLeaves(faults, naming)).map((fault) => phraseFault(fault, naming));
   return isOrdered ? phrases.join(', then ') : enumerated(phrases, Infinity);
+}
+
+/** Churn makes hundreds of nodes leave, which are told as one fault. */
+function joinLeaves(faults: readonly Fault[], { most }: Naming): readonly Fault[] {
+  const leaves = faults.filter(({ kind }) => kind === 'leave');
+  const [first] = leaves;
+  if (!first || leaves.length <= most) return faults;
+  const names = [...new Set(leaves.flatMap((fault) => fault.names))];
+  return faults
+    .filter((fault) => fault === first || fault.kind !== 'leave')
+    .map((fault) => (fault === first ? { ...first, names } : fault));
 }
 
 export function phraseFault(fault: Fault, naming: Naming = inFull): string {

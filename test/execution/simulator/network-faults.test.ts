@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { type Distribution, scaleDistribution } from '../../../src/base/distribution.ts';
+import { Random } from '../../../src/base/random.ts';
 import { runOnce, runWithSample } from '../../../src/execution/simulator/run-once.ts';
 import { EventKind, type Trace } from '../../../src/execution/simulator/trace/trace.ts';
 import type { GivenAction } from '../../../src/language/model/builtins/fault-actions.ts';
+import { drawResidualTime, meanPeriod } from '../../../src/language/model/random/residual-time.ts';
+import { Sampler } from '../../../src/language/model/random/sampler.ts';
 import type { FaultAction } from '../../../src/language/model/scenario.ts';
 import { at, constant, makeProgram, makeScenario, makeSystem, ms, type ProgramOptions, type SystemOptions, s } from './kit.ts';
 
@@ -132,8 +136,8 @@ describe('routing around failures', () => {
   });
 
   it('goes around a link that churn has taken down', () => {
-    const churn: Action = { kind: 'churn', nodes: [0], to: [1], up: constant(5 * ms), down: constant(s), until: null };
-    expect(arrivals([at(0, churn)])).toEqual({ 0: 12, 1: 12 });
+    const churn: Action = { kind: 'churn', nodes: [0], to: [1], up: constant(4 * ms), down: constant(s), until: null };
+    expect(arrivals([at(ms, churn)])).toEqual({ 0: 12, 1: 12 });
   });
 
   it('knows no other way where all nodes are linked without being listed', () => {
@@ -271,6 +275,46 @@ describe('churn', () => {
     expect(Math.abs(share - 0.25)).toBeLessThanOrEqual(4 * deviation);
   });
 
+  const periods: readonly Distribution[] = [
+    constant(s),
+    { kind: 'exponential', mean: s },
+    { kind: 'uniform', min: s / 2, max: 2 * s },
+    { kind: 'normal', mean: s, sd: 2 * s },
+    { kind: 'lognormal', median: s, sigma: 1 },
+    { kind: 'pareto', scale: s, shape: 2.5 },
+    { kind: 'empirical', values: [s / 10, s / 10, 4 * s] },
+  ];
+  // A wrong share or a wrong residual time makes the number of absent nodes drift or oscillate.
+  it.each(periods)('is in its steady state from the start of a run: $kind', (period) => {
+    const nodes = Array.from({ length: 1000 }, (_, node) => node);
+    const action: Action = { kind: 'churn', nodes, up: period, down: scaleDistribution(period, 4), until: null };
+    const { applied } = runWithSample(
+      makeSystem({ nodes: 1000 }),
+      [makeProgram({ members: nodes })],
+      makeScenario({ duration: 10 * s, actions: [at(0, action)] }),
+      1,
+      { trace: false },
+    );
+    for (const time of [0, 0.25, 0.5, 1, 2, 4, 8]) {
+      const kinds = applied.filter((fault) => fault.at <= time * s).map((fault) => fault.action.kind);
+      const away = 2 * kinds.filter((kind) => kind === 'leave').length - kinds.length;
+      expect(Math.abs(away - 800)).toBeLessThanOrEqual(4 * Math.sqrt(1000 * 0.8 * 0.2));
+    }
+  });
+
+  it.each(periods)('leaves as much of a period as a long history does at a random moment: $kind', (period) => {
+    const random = new Random(1, 'residual');
+    const sampler = new Sampler(period);
+    const history = Array.from({ length: 50_000 }, () => sampler.draw(random));
+    const drawn = Array.from({ length: 4000 }, () => drawResidualTime(period, random));
+    const timeBeyond = (left: number): number => history.reduce((sum, length) => sum + Math.max(0, length - left), 0);
+    expect(meanPeriod(period) / (timeBeyond(0) / history.length)).toBeCloseTo(1, 1);
+    for (const left of [0.05 * s, 0.3 * s, 0.8 * s, 1.5 * s, 3 * s]) {
+      const share = drawn.filter((time) => time > left).length / drawn.length;
+      expect(Math.abs(share - timeBeyond(left) / timeBeyond(0))).toBeLessThanOrEqual(0.03);
+    }
+  });
+
   it('has links down for that share too, and leaves the nodes alone', () => {
     const duration = 2000 * s;
     const action: Action = { kind: 'churn', nodes: [0, 1], to: [1, 2], up, down, until: null };
@@ -294,8 +338,8 @@ describe('churn', () => {
   });
 
   it('has everything back at `until`', () => {
-    const action: Action = { kind: 'churn', nodes: [0, 1], up: constant(s), down: constant(10 * s), until: 5 * s };
-    const { trace } = run({ nodes: 2 }, {}, 20 * s, [at(0, action)]);
+    const action: Action = { kind: 'churn', nodes: [0, 1], up: constant(s / 2), down: constant(10 * s), until: 5 * s };
+    const { trace } = run({ nodes: 2 }, {}, 20 * s, [at(s / 2, action)]);
     const rows = [...trace.kind.keys()].filter((row) => [EventKind.crash, EventKind.recover].includes(trace.kind[row] as 5 | 6));
     expect(rows.map((row) => `${trace.kind[row] === EventKind.crash ? 'leaves' : 'joins'} ${(trace.time[row] as number) / s}`)).toEqual([
       'leaves 1',

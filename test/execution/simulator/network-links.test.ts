@@ -191,7 +191,8 @@ describe('what is not used', () => {
     { kind: 'churn', nodes: all, to: all, up: constant(2 * s), down: constant(s), until: null },
   ];
   it.each(unused.map((action) => [action.kind, action] as const))('moves nothing: %s', (_, action) => {
-    expect(digest([at(0, action)])).toBe(digest([]));
+    // Churn from the start of a run is already under way.
+    expect(digest([at(action.kind === 'churn' ? 1 : 0, action)])).toBe(digest([]));
   });
 
   it('and what is used does', () => {

@@ -1,11 +1,15 @@
 import { Random } from '../../../base/random.ts';
 import type { ActionOf, GivenAction } from '../../../language/model/builtins/fault-actions.ts';
 import { targetedLinks } from '../../../language/model/fault-targets.ts';
+import { drawResidualTime, meanPeriod } from '../../../language/model/random/residual-time.ts';
 import { Sampler } from '../../../language/model/random/sampler.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { Kernel } from '../kernel.ts';
 import { Down } from '../node-status.ts';
 import type { Faults } from './faults.ts';
+
+/** Injects the failure of one node or link, which lasts until `back`. */
+type GoDown = (back: number) => void;
 
 /**
  * Nodes that repeatedly leave and join, or links that repeatedly fail and recover. Each is an independent alternating
@@ -17,6 +21,8 @@ export class Churn {
   private readonly up: Sampler;
   private readonly down: Sampler;
   private readonly until: number;
+  /** The share of the time that each is down, in the long run. */
+  private readonly shareDown: number;
 
   constructor(
     private readonly kernel: Kernel,
@@ -30,28 +36,37 @@ export class Churn {
     this.up = new Sampler(action.up);
     this.down = new Sampler(action.down);
     this.until = action.until ?? kernel.end;
+    const meanDown = meanPeriod(action.down);
+    this.shareDown = meanDown === Infinity ? 1 : meanDown / (meanPeriod(action.up) + meanDown);
   }
 
-  /** To be called when the action's time has come. Everything is up then. */
+  /** To be called when the action's time has come. */
   begin(): void {
     const action = this.faults.chosen(this.cause);
     if (action?.kind !== 'churn') return;
     const links = targetedLinks(action);
-    if (links) for (const [a, b] of this.pairs(links)) this.next(() => this.linkDown(a, b));
-    else for (const node of action.nodes) this.next(() => this.absent(node));
+    if (links) for (const [a, b] of this.pairs(links)) this.enter((back) => this.linkDown(a, b, back));
+    else for (const node of action.nodes) this.enter((back) => this.absent(node, back));
   }
 
-  /** Schedules the next failure of a node or link that is up. `goDown` injects it and returns the time of recovery. */
-  private next(goDown: () => number): void {
-    const time = this.kernel.now + this.draw(this.up);
+  /** Churn that begins with the run has been going on before it. Later churn finds everything up. */
+  private enter(goDown: GoDown): void {
+    if (this.kernel.now > 0) this.stayUp(goDown, this.draw(this.up));
+    else if (this.until > 0 && this.random.nextFloat() < this.shareDown) this.stayDown(goDown, this.drawResidual(this.down));
+    else this.stayUp(goDown, this.drawResidual(this.up));
+  }
+
+  private stayUp(goDown: GoDown, length: number): void {
+    const time = this.kernel.now + length;
     if (time >= this.until) return;
-    this.kernel.at(time, {
-      run: () => {
-        const upAgain = goDown();
-        // This is queued after the recovery, so the recovery happens first.
-        this.kernel.at(upAgain, { run: () => this.next(goDown) });
-      },
-    });
+    this.kernel.at(time, { run: () => this.stayDown(goDown, this.draw(this.down)) });
+  }
+
+  private stayDown(goDown: GoDown, length: number): void {
+    const back = Math.min(this.kernel.now + length, this.until);
+    goDown(back);
+    // This is queued after the recovery, so the recovery happens first.
+    this.kernel.at(back, { run: () => this.stayUp(goDown, this.draw(this.up)) });
   }
 
   /** A duration of at least 1 ns, so that time advances with any distribution. */
@@ -59,24 +74,19 @@ export class Churn {
     return Math.max(1, sampler.drawTime(this.random));
   }
 
-  private comesBack(): number {
-    return Math.min(this.kernel.now + this.draw(this.down), this.until);
+  private drawResidual({ distribution }: Sampler): number {
+    return Math.max(1, Math.round(drawResidualTime(distribution, this.random)));
   }
 
   /** Removes a node for a while. If it has already left, the action that removed it also brings it back. */
-  private absent(node: number): number {
-    const back = this.comesBack();
-    if (((this.kernel.status.downFor[node] as number) & Down.left) === 0) {
-      this.inject({ kind: 'leave', nodes: [node] });
-      this.kernel.at(back, { run: () => this.inject({ kind: 'join', nodes: [node] }) });
-    }
-    return back;
+  private absent(node: number, back: number): void {
+    if (((this.kernel.status.downFor[node] as number) & Down.left) !== 0) return;
+    this.inject({ kind: 'leave', nodes: [node] });
+    this.kernel.at(back, { run: () => this.inject({ kind: 'join', nodes: [node] }) });
   }
 
-  private linkDown(a: number, b: number): number {
-    const back = this.comesBack();
+  private linkDown(a: number, b: number, back: number): void {
     this.inject({ kind: 'cut', from: [a], to: [b], for: back - this.kernel.now });
-    return back;
   }
 
   private inject(action: GivenAction): void {
