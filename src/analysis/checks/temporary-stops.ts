@@ -70,7 +70,8 @@ export function reportStop({ system, assumedHere }: SystemUnderCheck, subject: S
   return [
     {
       code: 'DS3013',
-      severity: 'warning',
+      // Without a partition or a pause that ends, the faults themselves leave no route.
+      severity: causes.length === 0 ? 'error' : 'warning',
       span: subject.span,
       ...(subject.deployment && consequence(subject.deployment, ['stops'], model)),
       ...tell({

@@ -1,5 +1,6 @@
 import type { Finding } from '../../../base/finding.ts';
 import { gapId } from '../../../base/gap-names.ts';
+import { statesRoutes } from '../../../language/model/needed-routes.ts';
 import { networkOf } from '../../../language/model/network/carriers.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
@@ -7,7 +8,7 @@ import { areConnected } from '../../../theory/graphs/articulation.ts';
 import { graphOf } from '../../../theory/graphs/graph.ts';
 import { hasHostAmong } from '../../../theory/paths/sides.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
-import { networkNamesOf, talks } from './routed-deployments.ts';
+import { talks } from './routed-deployments.ts';
 
 /** Hosts can keep two members apart although both reach a third. Only a protocol's requirements can say whether that matters. */
 export function partialReach({ system, notChecked }: SystemUnderCheck): Finding[] {
@@ -22,7 +23,6 @@ export function hasPartialReach(system: System, deployment: Deployment): boolean
   const { members, carriers } = deployment;
   const protocol = system.protocols[deployment.protocol]!;
   const network = networkOf(system, deployment);
-  if (!hasHostAmong(network, members) || carriers?.hasRouters === false || !talks(protocol) || networkNamesOf(protocol).size > 0)
-    return false;
+  if (!hasHostAmong(network, members) || carriers?.hasRouters === false || !talks(protocol) || statesRoutes(protocol)) return false;
   return !areConnected(graphOf(network, system.nodes.length), members);
 }

@@ -2,6 +2,7 @@ import type { Finding, Label } from '../../../base/finding.ts';
 import { BoundedMemo } from '../../../base/memo.ts';
 import { listed } from '../../../base/units.ts';
 import { zonesPhrase } from '../../../language/model/domains.ts';
+import { statesRoutes } from '../../../language/model/needed-routes.ts';
 import type { System } from '../../../language/model/system.ts';
 import { nodeNames, zoneNames } from '../../../language/model/text/node-names.ts';
 import { sidesOf } from '../../../theory/graphs/connectivity.ts';
@@ -13,7 +14,7 @@ import { linkDirections } from '../../fixes/link-fixes.ts';
 import type { FixSearch } from '../../scorecard/check-findings.ts';
 import { deploymentName } from '../../wording/words.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
-import { networkNamesOf, type RoutedDeployment, routedDeployments } from './routed-deployments.ts';
+import { type RoutedDeployment, routedDeployments } from './routed-deployments.ts';
 
 /** A single fault that disconnects members by taking down relays. */
 interface RelayLoss {
@@ -53,7 +54,7 @@ export function relayLosses(checked: SystemUnderCheck): Finding[] {
 
 /** Whether some node that is no member may fail, and no requirement is about the network. */
 function concerns(system: System, { deployment, protocol, model }: Omit<RoutedDeployment, 'facts'>): boolean {
-  if (networkNamesOf(protocol).size > 0) return false;
+  if (statesRoutes(protocol)) return false;
   const inside = new Set(deployment.members);
   return model.budgets.some((budget) => {
     if (budget.kind === 'outage')
