@@ -1,5 +1,5 @@
 import { stringLiteral } from '../../../base/source-text.ts';
-import { counted, formatNumber, listed } from '../../../base/units.ts';
+import { counted, formatNumber, formatShare, listed } from '../../../base/units.ts';
 import type { Work } from '../../../base/work.ts';
 import { type StepKind, stepKinds } from '../../../language/model/builtins/steps.ts';
 import { systemEnvironment } from '../../../language/model/environment.ts';
@@ -215,11 +215,13 @@ export function instructionsOf(migration: Migration, step: Step, number: number)
   const { node, target = -1, after, line, allowed } = step;
   const key = allowed.keys[allowed.settings.indexOf(line?.name ?? '')];
   const value = key && line?.value ? migration.value(line.value) : null;
+  const stake = migration.stakes.of(stakedIn(step) ?? node, after);
   const values: Readonly<Record<string, string>> = {
     node: migration.nameOf(node),
     target: migration.nameOf(target),
     members: after.voters.flatMap((each) => (migration.down.includes(each) ? [] : migration.nameOf(each))).join(', '),
-    stake: String(migration.stakes.of(stakedIn(step) ?? node, after)),
+    stake: String(stake),
+    share: formatShare(stake === 0 ? 0 : stake / migration.stakes.sum(after.voters, after)),
     version: line?.name ?? '',
     setting: key ?? line?.name ?? '',
     value:
@@ -229,7 +231,7 @@ export function instructionsOf(migration: Migration, step: Step, number: number)
     step: `${migration.change.name}-${number}`,
   };
   const filled = (template: string): string =>
-    template.replace(/\{(node|target|members|stake|version|setting|value|step)\}/g, (_, name: string, at: number) => {
+    template.replace(/\{(node|target|members|stake|share|version|setting|value|step)\}/g, (_, name: string, at: number) => {
       const text = (values[name] ?? '').replaceAll('`', "'");
       const isInCode = template.slice(0, at).split('`').length % 2 === 0;
       return isInCode ? text : `\`${text}\``;

@@ -43,7 +43,24 @@ describe('the usual changes', () => {
   test('the target of a move inherits the stake', () => {
     const { verdict } = checked(chain('[30, 30, 20, 20]', crash, 'node fresh  move v[3] to fresh'));
     expect(verdict.isSafe).toBe(true);
-    expect(verdict.steps[1]?.verify).toContain('voting power of `20`');
+    expect(verdict.steps[1]?.instructions.join()).toContain('`20`');
+    expect(verdict.steps[1]?.verify).toContain('`16.7%`');
+  });
+
+  test('the checklist gives a share of the voting power, whatever the unit of the stakes', () => {
+    for (const unit of [1, 1_000_000]) {
+      const { verdict } = checked(chain(`${25 * unit}`, crash, `set stake = ${30 * unit} on v[0]`));
+      expect(verdict.steps[0]?.verify).toContain('`28.6%`');
+    }
+  });
+
+  test('the checklist guards against jailing, and against a candidate that fills the set', () => {
+    const instructions = (step: string): readonly string[] => checked(chain('25', '', step)).verdict.steps[0]?.instructions ?? [];
+    const lowering = instructions('set stake = 20 on v[0]');
+    const guard = lowering.findIndex((line) => line.includes('`min_self_delegation`'));
+    expect(lowering.findIndex((line) => line.includes('tx staking unbond'))).toBeGreaterThan(guard);
+    expect(guard).toBeGreaterThanOrEqual(0);
+    expect(instructions('remove v[0]')[0]).toContain('candidate');
   });
 
   test('a delegation is too large', () => {
