@@ -32,7 +32,7 @@ export function withAttack(replay: Replay, { requirement, failure, facts }: Viol
   if (failure.cause.kind === 'available' && failure.cause.loss.how !== 'too-few') return replay;
   // The chance is for all faults that the budgets allow, not for the fewest that violate the requirement.
   const isSplit = failure.used.has('longest_partition');
-  const spent = isSplit ? noFaults : (facts.reaching(failure.used) ?? facts.quantity('faulty')?.faults ?? noFaults);
+  const spent = isSplit ? noFaults : (facts.reaching(failure.used) ?? failure.counted ?? facts.quantity('faulty')?.faults ?? noFaults);
   const adversary = hint('Adversary')?.join('');
   const faults = new WitnessFaults(facts.system, facts.model)
     .of({ faults: spent, sides: isSplit ? [takeHalf(facts.system, facts.deployment.members)] : [] }, 'late', adversary ? 'lie' : 'silence')

@@ -15,7 +15,7 @@ import { namesNetwork } from './network-notes.ts';
 export type RequirementFailure = RequirementOutcome & { readonly holds: false };
 
 /** An allowed fault set that violates a requirement. Null if no fault is needed, or if no single set can be named. */
-export function breakingFaults({ cause, used, partition, network, load }: RequirementFailure, whole: Facts): FaultSet | null {
+export function breakingFaults({ cause, used, partition, network, load, counted }: RequirementFailure, whole: Facts): FaultSet | null {
   const facts = partition ?? whole;
   if (cause.kind === 'available') return cause.loss.faults;
   if (cause.kind === 'explained') return cause.refutation.faults?.sets.length === 1 ? (cause.refutation.faults.sets[0] as FaultSet) : null;
@@ -23,7 +23,7 @@ export function breakingFaults({ cause, used, partition, network, load }: Requir
   if (network) return network.faults;
   if (load) return load.faults;
   // For network clauses, the fault counts say how many nodes may fail, but not which nodes form the cut.
-  return namesNetwork(used) ? null : facts.reaching(used);
+  return namesNetwork(used) ? null : (facts.reaching(used) ?? counted ?? null);
 }
 
 /** Like `breakingFaults`, but without the faults that aren't needed for the violation. */

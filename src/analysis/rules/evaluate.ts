@@ -10,7 +10,7 @@ import { isMet } from '../../language/model/quorum-values.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import type { QuorumSystem, Value } from '../../language/model/values.ts';
 import { walkExpression } from '../../language/model/walk.ts';
-import { goneNodes } from '../../theory/quorums/fault-sets.ts';
+import { type FaultSet, goneNodes } from '../../theory/quorums/fault-sets.ts';
 import { Facts } from '../facts/facts.ts';
 import { mentions } from '../facts/mentions.ts';
 import { findRouteDelays } from '../facts/route-delays.ts';
@@ -65,6 +65,8 @@ export type RequirementOutcome =
       readonly used: ReadonlySet<GivenName>;
       /** Explanations of the numeric answers that the clause used. */
       readonly remarks: readonly string[];
+      /** The faults behind the first count among some nodes, such as `byzantine_in`, that the clause used. */
+      readonly counted?: FaultSet;
       /** The partition that violates the requirement, if that depends on where a partition is. */
       readonly partition?: Facts;
       /** Set if the part is about what faults leave of the network. */
@@ -250,7 +252,8 @@ function failed(
   isFalse = false,
 ): RequirementOutcome & { readonly holds: false } {
   const remarks = [...new Set(answers.flatMap((answer) => answer.remarks ?? []))];
-  return { holds: false, cause, part, isFalse, used: new Set(used), remarks };
+  const counted = answers.find((answer) => answer.counted)?.counted;
+  return { holds: false, cause, part, isFalse, used: new Set(used), remarks, ...(counted && { counted }) };
 }
 
 const none: readonly never[] = [];
@@ -275,7 +278,7 @@ interface Observed {
   cause: FailureCause | null;
   /** The quorums that weren't available. */
   lost: readonly LostQuorum[];
-  /** The answers with remarks or a transfer, which are read only if the clause fails. */
+  /** The answers with remarks, a transfer or faults, which are read only if the clause fails. */
   answers: readonly Answer[];
   /** Whether `longest_partition` is infinite, instead of failing the clause. */
   isEndless?: boolean;
@@ -342,7 +345,7 @@ function makeObserved(facts: Facts): Observed {
       if (name === 'quorum_delay') observed.used = withItem(observed.used, value === facts.delay ? 'delay' : 'slow_delay');
       observed.cause ??= cause ?? null;
       if (cause?.kind === 'available') observed.lost = [...observed.lost, { quorum: values[0] as QuorumSystem, cause }];
-      if ('remarks' in answer || answer.transfer) observed.answers = withItem(observed.answers, answer);
+      if ('remarks' in answer || answer.transfer || answer.counted) observed.answers = withItem(observed.answers, answer);
       return value;
     },
   });

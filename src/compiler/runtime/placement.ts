@@ -18,6 +18,12 @@ export function groupsByZone(nodes: readonly number[], zones: Zones, fuel: Fuel,
   return groupByZone(nodes, (node) => zones[node] ?? []);
 }
 
+/** `dialable(nodes)` */
+export function dialableAmong(nodes: readonly number[], isBehindNat: readonly boolean[], fuel: Fuel, span: Span): number[] {
+  charge(fuel, nodes.length, span);
+  return nodes.filter((node) => !isBehindNat[node]);
+}
+
 export function hubsAmong(
   nodes: readonly number[],
   amount: number,

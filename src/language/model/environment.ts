@@ -2,6 +2,7 @@ import { WeakMemo } from '../../base/memo.ts';
 import type { ProtocolCode } from './code.ts';
 import { countNeighbors } from './degrees.ts';
 import { type Environment, evaluate as evaluateConstant } from './evaluate/evaluate.ts';
+import { isBehindNat } from './network/nat.ts';
 import { zonesAround } from './placement.ts';
 import type { Deployment, System } from './system.ts';
 import { type UsedValues, usedValues } from './uses.ts';
@@ -28,6 +29,7 @@ function makeSystemEnvironment(system: System): Environment {
     allNodes: () => range(0, system.nodes.length),
     weight: (node) => system.nodes[node]?.weight ?? 1,
     degrees: () => countNeighbors(system.network, system.nodes.length),
+    isBehindNat: (node) => isBehindNat(system, node),
     zonesAround: zonesAround(system.nodes, system.zones),
     nodeName: (node) => system.nodes[node]?.name ?? String(node),
   };

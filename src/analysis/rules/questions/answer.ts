@@ -49,6 +49,8 @@ export interface Answer {
   /** Sentences that explain a numeric answer if the clause fails, such as the strategy behind a load or the path behind a delay. */
   readonly remarks?: readonly string[];
   readonly transfer?: Transfer;
+  /** The faults that a count stands for, unless it is 0. */
+  readonly counted?: FaultSet;
 }
 
 export type Answerer = (asked: AskedQuestion) => Answer;

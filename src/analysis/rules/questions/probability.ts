@@ -1,8 +1,8 @@
 import type { probabilityQuestions } from '../../../language/model/builtins/probability-questions.ts';
 import type { Answerer } from './answer.ts';
 import { availabilityAsked } from './availability.ts';
-import { byzantineIn } from './byzantine-in.ts';
 import * as durability from './durability.ts';
+import { byzantineIn, faultyIn } from './faults-in.ts';
 import * as chain from './longest-chain.ts';
 import { safetyProbabilityAsked } from './safety-probability.ts';
 import * as sampling from './sampling.ts';
@@ -12,6 +12,7 @@ export const probabilityAnswerers: Readonly<Record<keyof typeof probabilityQuest
   availability: availabilityAsked,
   safety_probability: safetyProbabilityAsked,
   byzantine_in: byzantineIn,
+  faulty_in: faultyIn,
   binomial_tail: sampling.binomialTailAsked,
   hypergeometric_tail: sampling.hypergeometricTailAsked,
   poisson_tail: sampling.poissonTailAsked,

@@ -86,6 +86,7 @@ export const functionRules: Readonly<Record<SpecialFunction, Rule>> = {
     };
   },
   hubs: (call) => ({ arguments: [nodeSet(call, 0), elaborateAmount(call.nodes[1]!, call.scope, call.context)], type: NODES }),
+  dialable: (call) => ({ arguments: [nodeSet(call, 0)], type: NODES }),
   by_zone: (call) => ({ arguments: [nodeSet(call, 0)], type: listOf(NODES) }),
   majority: (call) => {
     const of = parts(call, 0);

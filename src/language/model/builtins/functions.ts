@@ -146,6 +146,12 @@ export const valueFunctions = {
     example: 'hubs(members, 2).size == 2',
     special: true,
   },
+  dialable: {
+    signature: 'dialable(nodes: Set<Node>): Set<Node>',
+    summary: 'The nodes that accept inbound connections: those without `nat: true`.',
+    example: 'dialable(members) == members',
+    special: true,
+  },
   by_zone: {
     signature: 'by_zone(nodes: Set<Node>): List<Set<Node>>',
     summary:

@@ -22,6 +22,11 @@ export const probabilityQuestions = {
     summary: 'How many nodes of a quorum system or a set can be Byzantine at once.',
     example: 'requires safety byzantine_in(Majority) <= 1',
   },
+  faulty_in: {
+    signature: 'faulty_in(quorum: Quorum): Int',
+    summary: 'Like `byzantine_in`, but for all faults that `faulty` counts.',
+    example: 'requires liveness faulty_in(Majority) <= 1',
+  },
   binomial_tail: {
     signature: 'binomial_tail(draws: Int, share: Real, least: Int): Real',
     unit: 'ratio',

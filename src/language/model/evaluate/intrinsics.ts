@@ -91,6 +91,12 @@ const evaluators: Readonly<Record<Exclude<FunctionName, RunFunction | NumberFunc
     evaluation.spend(placementSteps(nodes.length, count), expression.span);
     return { kind: 'list', items: spreadNodes(nodes, count, from, call.zonesAround) };
   },
+  dialable: (call) => {
+    const { evaluation, expression } = call;
+    const nodes = call.nodes();
+    evaluation.spend(nodes.length, expression.span);
+    return { kind: 'set', items: nodes.filter((node) => !evaluation.environment.isBehindNat?.(node)) };
+  },
   by_zone: (call) => {
     const nodes = call.nodes();
     call.evaluation.spend(nodes.length, call.expression.span);
