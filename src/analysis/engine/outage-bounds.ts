@@ -4,6 +4,7 @@ import { breaksWith, holdsOn, leaveOpen, type Verdict } from '../../base/verdict
 import { OutOfWork, orOutOfWork } from '../../base/work.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { unknownPauses } from '../facts/pause-times.ts';
+import { boundRetries } from '../facts/pauses.ts';
 import { pauseBound } from '../facts/worst-pause.ts';
 import { deploymentAt } from '../needs/service-graph.ts';
 import { faultLengths, outlasting } from '../rules/fault-lengths.ts';
@@ -142,7 +143,8 @@ export class OutageBounds {
 
   private readonly failovers = once((): readonly number[] => {
     const { system } = this.engine;
-    const own = system.deployments.map((deployment) => pauseBound(system, deployment));
+    const canSplit = system.faultModels.some(({ budgets }) => budgets.some(({ kind }) => kind === 'partition'));
+    const own = system.deployments.map((deployment) => pauseBound(system, deployment) + boundRetries(system, deployment, () => canSplit));
     return this.engine.outageOf({}).pauses((index) => own[index] ?? Infinity);
   });
 }

@@ -6,6 +6,7 @@ import type { FaultModel, System } from '../../language/model/system.ts';
 import { type FaultSet, noFaults } from '../../theory/quorums/fault-sets.ts';
 import { boundReroute } from '../facts/links.ts';
 import { pauseSignatures, unknownPauses } from '../facts/pause-times.ts';
+import { boundRetries } from '../facts/pauses.ts';
 import { pauseBound, worstPause } from '../facts/worst-pause.ts';
 import { mayLoseRelays, nodesBehind } from '../needs/needed-nodes.ts';
 import { deploymentAt } from '../needs/service-graph.ts';
@@ -156,7 +157,10 @@ export class Pauses {
       // A side of a partition can lack any nodes.
       canFail: (condition) => isSplit || this.survivals.canFail(condition, model),
     };
-    const times = new Outage(graph, {}).pauses((deployment) => worst[deployment]?.time ?? 0, possible);
+    const failures = model.budgets.filter(({ kind }) => kind === 'crash' || kind === 'outage' || kind === 'omission');
+    const canFail = (nodes: readonly number[]): boolean => failures.some((budget) => reaches(system, budget, new Set(nodes)));
+    const retries = system.deployments.map((deployment) => (isSplit ? boundRetries(system, deployment, canFail) : 0));
+    const times = new Outage(graph, {}).pauses((deployment) => (worst[deployment]?.time ?? 0) + (retries[deployment] ?? 0), possible);
     const witnessOf = (component: number, seen: Set<number>): FaultWitness | null => {
       const { kind, index, needs } = componentAt(graph, component);
       const own = kind === 'deployment' ? worst[index] : null;

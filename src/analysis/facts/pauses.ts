@@ -42,6 +42,8 @@ export interface Pause {
   readonly lengths: readonly ({ readonly crashed: number } & Readonly<Record<FailureKind, PauseLength>>)[];
   /** The period with which it recurs while the node is down, in nanoseconds. Null if it happens once. */
   readonly every: number | null;
+  /** How much longer it can take if a partition makes the first attempt fail, in nanoseconds. */
+  readonly retry?: number;
   /** Set if the nodes take turns in proportion to their weight: each node's share of the turns. */
   readonly shares?: ReadonlyMap<number, number>;
   /** Set if the nodes take turns in the order of `nodes`. */
@@ -99,6 +101,15 @@ export function withUsedDeployments(system: System, deployments: readonly Deploy
   const all = new Set(deployments);
   for (const deployment of all) for (const used of pausesOf(system, deployment).dependencies) all.add(used.deployment);
   return [...all];
+}
+
+/**
+ * How much a partition can add to the failovers of a deployment, in nanoseconds.
+ * @param canFail whether one of these nodes can fail as well. A node that is only cut off is back when the partition heals.
+ */
+export function boundRetries(system: System, deployment: Deployment, canFail: (nodes: readonly number[]) => boolean): number {
+  const pauses = withUsedDeployments(system, [deployment]).flatMap((each) => pausesOf(system, each).pauses);
+  return pauses.reduce((sum, { retry, nodes }) => (retry && canFail(nodes) ? sum + retry : sum), 0);
 }
 
 /** The figure of an `assume` line takes the place of the protocol's own, and applies to the failure of any member. */
@@ -177,7 +188,8 @@ function evaluateCode(system: System, deployment: Deployment, { own, tolerated, 
     const turns = attributes.by_weight && holds(attributes.by_weight) && { shares: sharesOf(system, causes.nodes) };
     // Each partition has an order of its own.
     const isInOrder = attributes.in_order && holds(attributes.in_order) && !turns && !deployment.sharding;
-    const optional = { ...turns, ...(isInOrder && { isInOrder }), ...(afterwards && { afterwards }) };
+    const retry = attributes.retry && duration(attributes.retry);
+    const optional = { ...turns, ...(retry && { retry }), ...(isInOrder && { isInOrder }), ...(afterwards && { afterwards }) };
     return [{ deployment, name, scope, ...causes, ...optional, lengths, every, isBackground, span }];
   });
   const toleranceOf = (use: string): Tolerance => {

@@ -2,6 +2,7 @@ import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { longestPause, unknownPauses } from '../../facts/pause-times.ts';
+import { boundRetries } from '../../facts/pauses.ts';
 import { boundElection } from '../../facts/worst-pause.ts';
 import { componentOf, deploymentAt } from '../../needs/service-graph.ts';
 import type { PauseTimes } from '../../services/timeline/incident.ts';
@@ -22,9 +23,17 @@ export class StatedPauses {
   /**
    * @param crashed the nodes that have crashed. The others that are missing are silent, which takes longer to notice.
    * @param untimed receives the components whose pauses are unknown.
+   * @param failedInSplit the nodes that fail, if there is a partition too.
    */
-  timesOf(crashed: readonly number[], { unknown, isCautious }: Figures, untimed: Set<number>): PauseTimes {
+  timesOf(
+    crashed: readonly number[],
+    { unknown, isCautious }: Figures,
+    untimed: Set<number>,
+    failedInSplit: readonly number[] = [],
+  ): PauseTimes {
     const { system } = this;
+    const retriesOf = (deployment: Deployment): number =>
+      failedInSplit.length === 0 ? 0 : boundRetries(system, deployment, (nodes) => nodes.some((node) => failedInSplit.includes(node)));
     const total = (stated: number, open: readonly Deployment[]): number | null => {
       for (const deployment of open) untimed.add(componentOf(system, deployment));
       return stated === 0 && open.length === 0 ? null : stated + unknown * open.length;
@@ -41,15 +50,12 @@ export class StatedPauses {
         };
         const key = `${component} ${faults.crashed} ${faults.omitting}`;
         const open = unknownOf(deployment).filter(({ members }) => members.some((node) => missing.includes(node)));
-        return total(
-          getOrInsert(this.known, key, () => longestPause(system, [deployment], faults).time),
-          open,
-        );
+        return total(getOrInsert(this.known, key, () => longestPause(system, [deployment], faults).time) + retriesOf(deployment), open);
       },
       election: (component) => {
         const deployment = deploymentAt(system, component) as Deployment;
         return total(
-          getOrInsert(this.known, `${component}`, () => boundElection(system, deployment)),
+          getOrInsert(this.known, `${component}`, () => boundElection(system, deployment)) + retriesOf(deployment),
           unknownOf(deployment).filter((each) => each === deployment),
         );
       },

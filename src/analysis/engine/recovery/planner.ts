@@ -3,6 +3,7 @@ import { uniqueBy } from '../../../base/group-by.ts';
 import { numbered } from '../../../base/numbered.ts';
 import { goalUnder } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
+import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
 import { longestPartition } from '../../facts/longest-partition.ts';
 import { ownerAt } from '../../needs/goal-owners.ts';
 import { judgedByGoals } from '../../needs/judged-by-goals.ts';
@@ -115,7 +116,8 @@ export class Planner implements Setting {
 
   /** The election after a stop is an estimate, which alone never misses a downtime goal. */
   private timesOf(disaster: Disaster, figures: Figures, untimed: Set<number>): PauseTimes {
-    const times = this.pauses.timesOf(faultsOfDisaster(disaster).crashed, figures, untimed);
+    const faults = faultsOfDisaster(disaster);
+    const times = this.pauses.timesOf(faults.crashed, figures, untimed, disaster.split ? goneNodes(this.system, faults) : []);
     return figures.isCautious ? times : { ...times, ...leastLoad, ...(this.waitsForRepairs && { skipsElections: true }) };
   }
 

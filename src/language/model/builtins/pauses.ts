@@ -32,6 +32,13 @@ export const pauseAttributes = {
     otherwise: 'the same as `p99`',
     example: '12s',
   },
+  retry: {
+    takes: 'Duration',
+    allowed: bounds.nonNegative,
+    summary: 'How much longer it can take if a partition makes the first attempt fail.',
+    otherwise: '0s',
+    example: '20s',
+  },
   every: {
     takes: 'Duration',
     allowed: bounds.positive,
