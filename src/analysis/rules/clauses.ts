@@ -6,7 +6,7 @@ import type { Expression, GivenName, IntrinsicName } from '../../language/model/
 import { conjuncts } from '../../language/model/conjuncts.ts';
 import { deploymentEnvironment } from '../../language/model/environment.ts';
 import { type Environment, EvaluationError, evaluate } from '../../language/model/evaluate/evaluate.ts';
-import { toQuorum } from '../../language/model/quorum-values.ts';
+import { nodesOfQuorum, toQuorum } from '../../language/model/quorum-values.ts';
 import type { QuorumSystem, Value } from '../../language/model/values.ts';
 import type { Formula } from '../../theory/quorums/formula.ts';
 import type { Facts } from '../facts/facts.ts';
@@ -118,6 +118,8 @@ class ClauseReader<C extends object> {
       this.weight = 0;
       return quorums(expression.arguments.map((argument) => toQuorum(evaluate(argument, this.environment))));
     }
+    const honest = this.reading.counts.includes('byzantine') ? this.listRequiredHonest(expression) : null;
+    if (honest) return this.reading.members({ kind: 'atleast', count: honest.length, of: honest.map((node) => ({ kind: 'node', node })) });
     const opaque = this.reading.opaque.find((name) => mentions(expression, 'intrinsic', name));
     if (opaque !== undefined) throw new Undecidable(`\`${opaque}\` depends on all allowed faults, not on those that happen`);
     if (!mentions(expression, 'intrinsic', predicate)) return this.arithmetic(expression);
@@ -139,6 +141,14 @@ class ClauseReader<C extends object> {
       if (typeof condition === 'boolean') return this.condition(condition ? expression.then : expression.otherwise);
     }
     throw new Undecidable(`it uses \`${predicate}\` in a negation or a comparison, so it might hold again after more nodes fail`);
+  }
+
+  /** The nodes in `byzantine_in(NODES) == 0`. Null for any other clause. */
+  private listRequiredHonest(expression: Expression): readonly number[] | null {
+    if (expression.kind !== 'binary' || expression.operator !== '==') return null;
+    const { left, right } = expression;
+    if (left.kind !== 'intrinsic' || left.name !== 'byzantine_in' || right.kind !== 'literal' || right.value !== 0) return null;
+    return left.arguments.flatMap((argument) => nodesOfQuorum(toQuorum(evaluate(argument, this.environment))));
   }
 
   private joined(operator: 'and' | 'or', left: C | boolean, right: C | boolean): C | boolean {
