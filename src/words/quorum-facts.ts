@@ -94,6 +94,7 @@ export const quorumFacts: FactTable<QuorumFact> = {
     sentence: ({ share, limit, blocksPerDelay }) =>
       `the adversary has ${formatRatio(share)} of the power, and needs only ${formatRatio(limit)} at ${formatNumber(blocksPerDelay)} ${agree(blocksPerDelay, 'block', 'blocks')} per delay`,
   },
+  forked: { sentence: ({ names }) => `${listNames(names)} can give conflicting answers` },
   deceived: { sentence: ({ names }) => `${listNames(names)} can act on wrong answers` },
   'implied-role': {
     sentence: ({ role, names }) => `the role ${quote(role)} isn't placed, so it runs on ${listNames(names)}`,

@@ -200,6 +200,8 @@ export type Cause =
       readonly violation: Violation;
       /** How long it takes to promote the standbys that lie, in ns. */
       readonly after: number;
+      /** What makes dependencies give wrong answers without being Byzantine. */
+      readonly forks: readonly Harm[];
     }
   /** This member can lead while its `leader needs` aren't met. */
   | {
@@ -270,8 +272,8 @@ export type Gap =
   | { readonly kind: 'unpromoted'; readonly origin: number }
   /** Timelines don't cover cut links, lost relays and faults in sequence, and only so many disasters and plans. */
   | { readonly kind: 'recovery'; readonly limit: 'kinds' | 'combinations' | 'plans' }
-  /** There are too many sets of Byzantine nodes to try, or no requirement decides what deceived members do. */
-  | { readonly kind: 'deception'; readonly origin: number; readonly isTooLarge: boolean }
+  /** There are too many sets of Byzantine nodes to try, several dependencies may not fork at once, or no requirement decides the rest. */
+  | { readonly kind: 'deception'; readonly origin: number; readonly isTooLarge: boolean; readonly hasRivalForks?: true }
   /** A leader may lose its `leader needs` in a way that the search doesn't cover, such as a partition. */
   | { readonly kind: 'leader'; readonly origin: number; readonly isRelayed?: true }
   /** A deployment may be overloaded. */

@@ -12,6 +12,7 @@ import { modelOf, nodeBudget } from '../rules/fault-models.ts';
 import { type Condition, componentAt, leavesOf, neededBy, type Threshold } from '../services/graph.ts';
 import { needOn, reliedOnBy, standbysOf, storeNeeds, storeOf } from '../services/stores.ts';
 import type { Harm, Verdicts, Violation } from './assessment.ts';
+import { type Forks, findForks } from './forks.ts';
 import type { Survivals } from './needs/survival.ts';
 import { listNodesUnder, listPromotions, type Moved, unmoved } from './promotions.ts';
 import { interchangeableNodes, spendingsOf } from './recovery/disasters.ts';
@@ -21,6 +22,7 @@ export const harmless: Verdicts = { harms: [], gaps: [] };
 
 interface Attack {
   readonly byzantine: number[];
+  readonly forks: readonly Harm[];
   readonly rest: readonly Budget[];
   readonly moved: Moved;
   /** What makes those stores move. */
@@ -35,8 +37,9 @@ const isByzantine = (budget: Budget): budget is NodeBudget => budget.kind === 'b
 const ascending = (nodes: Iterable<number>): number[] => [...new Set(nodes)].sort((a, b) => a - b);
 
 /**
- * A node believes its dependencies, so it acts like a Byzantine node once Byzantine nodes alone meet one of its needs. This search
- * tries each set of them, up to interchangeable nodes, and asks the protocol's requirements about the members that they deceive.
+ * A node believes its dependencies, so it acts like a Byzantine node once Byzantine nodes alone meet one of its needs, or
+ * deployments that fork do. This search tries each set of them, up to interchangeable nodes, and asks the protocol's requirements about
+ * the members that they deceive.
  */
 export class Deceptions {
   private readonly unsafe = new Map<string, boolean>();
@@ -48,8 +51,30 @@ export class Deceptions {
 
   /** The requirements of a deployment that hold under the faults themselves, but not with the members that they deceive. */
   of(component: number, faults: FaultModel | null): Verdicts {
-    const deployment = deploymentAt(this.survivals.system, component);
-    return deployment && faults?.budgets.some(isByzantine) ? this.search(component, deployment, faults) : harmless;
+    const { system } = this.survivals;
+    const deployment = deploymentAt(system, component);
+    if (!deployment) return harmless;
+    const model = faults ?? modelOf(system, []);
+    const { certain, possible } = findForks(system, this.listBelieved(deployment), faults, this.rulesOf);
+    if (certain.length === 0 && possible === null && !model.budgets.some(isByzantine)) return harmless;
+    const found = this.search(component, deployment, model, certain);
+    if (possible === null || found.gaps.length > 0) return found;
+    const worst = this.search(component, deployment, model, [possible]);
+    const isOpen = worst.gaps.length > 0 || worst.harms.length > found.harms.length;
+    return isOpen ? { ...found, gaps: [{ kind: 'deception', origin: component, isTooLarge: false, hasRivalForks: true }] } : found;
+  }
+
+  /** The other deployments whose answers can reach its members. */
+  private listBelieved(deployment: Deployment): Deployment[] {
+    const { system, graph } = this.survivals;
+    const groupsOf = (nodes: readonly number[]): number[] => nodes.map((node) => graph.nodes[node]?.component ?? -1);
+    const believed = new Set([componentOf(system, deployment), ...groupsOf(deployment.members)]);
+    for (const user of believed) {
+      const { nodes, components } = leavesOf(graph.components[user]?.believes ?? []);
+      const members = components.flatMap((each) => deploymentAt(system, each)?.members ?? []);
+      for (const each of [...components, ...groupsOf([...nodes, ...members])]) believed.add(each);
+    }
+    return [...believed].flatMap((each) => (each < 0 ? [] : (deploymentAt(system, each) ?? []))).filter((each) => each !== deployment);
   }
 
   /** The nodes whose lies can reach members of a deployment, ascending. */
@@ -63,19 +88,19 @@ export class Deceptions {
     return ascending([...nodes, ...members, ...listNodesUnder(graph, standbys), ...behind.flatMap((each) => nodesBehind(graph, each))]);
   }
 
-  private search(origin: number, deployment: Deployment, model: FaultModel): Verdicts {
+  private search(origin: number, deployment: Deployment, model: FaultModel, forkSets: Forks['certain']): Verdicts {
     const { system } = this.survivals;
     const suspects = new Set(model.budgets.filter(isByzantine).flatMap(({ nodes }) => nodes));
     const sources = this.sourcesOf(deployment).filter((node) => suspects.has(node));
-    if (sources.length === 0) return harmless;
+    if (sources.length + forkSets.length === 0) return harmless;
     const reported = new Set(this.rulesOf(deployment, model).violations.map(({ requirement }) => requirement));
     const harms: Harm[] = [];
     const isDecided = ifDecided(() => {
       let isCovered = true;
       const stopsAnyway = this.survivals.of(origin, model).kind === 'breach';
       const work = this.survivals.work();
-      for (const { byzantine, rest, moved, failures } of this.listAttacks(origin, model, sources, work)) {
-        const deceived = this.deceivedBy(byzantine, deployment, moved);
+      for (const { byzantine, forks, rest, moved, failures } of this.listAttacks(origin, model, sources, forkSets, work)) {
+        const deceived = this.deceivedBy(byzantine, deployment, moved, forks);
         if (deceived.length === 0) continue;
         const wider = { ...model, budgets: [this.allOf([...byzantine, ...deceived]), ...rest] };
         const after = [...moved.values()].reduce((sum, { time }) => sum + time, 0);
@@ -86,7 +111,7 @@ export class Deceptions {
             harms.push({
               outcomes: violation.requirement.outcomes,
               origin,
-              cause: { kind: 'deception', faults, deceived, violation, after },
+              cause: { kind: 'deception', faults, deceived, violation, after, forks },
             });
           }
         };
@@ -122,12 +147,25 @@ export class Deceptions {
   }
 
   /** Each choice of Byzantine nodes, first with all stores in place, and then after each promotion that the other budgets can cause. */
-  private *listAttacks(origin: number, model: FaultModel, sources: readonly number[], work: Work): Generator<Attack> {
+  private *listAttacks(
+    origin: number,
+    model: FaultModel,
+    sources: readonly number[],
+    forkSets: Forks['certain'],
+    work: Work,
+  ): Generator<Attack> {
+    for (const forks of forkSets) {
+      work.spend(workPerChoice);
+      yield { byzantine: [], forks, rest: model.budgets, moved: unmoved, failures: noFaults };
+    }
     for (const { byzantine, rest } of this.choices(model, sources, work)) {
-      yield { byzantine, rest, moved: unmoved, failures: noFaults };
       const exact = { ...model, budgets: [this.allOf(byzantine), ...rest] };
-      for (const { moved, faults } of listPromotions(this.survivals, origin, byzantine, exact, work))
-        yield { byzantine, rest, moved, failures: faults };
+      for (const forks of [[], ...forkSets]) {
+        work.spend(forks.length * workPerChoice);
+        yield { byzantine, forks, rest, moved: unmoved, failures: noFaults };
+        for (const { moved, faults } of listPromotions(this.survivals, origin, byzantine, exact, work))
+          yield { byzantine, forks, rest, moved, failures: faults };
+      }
     }
   }
 
@@ -155,10 +193,10 @@ export class Deceptions {
   }
 
   /** The honest members that act on wrong answers, which pass through any number of node groups, services and deployments. */
-  deceivedBy(byzantine: readonly number[], deployment: Deployment, moved: Moved = unmoved): number[] {
+  deceivedBy(byzantine: readonly number[], deployment: Deployment, moved: Moved = unmoved, forks: readonly Harm[] = []): number[] {
     const { system, graph } = this.survivals;
     const movable = new Set(moved.size === 0 ? [] : graph.components.flatMap(({ believes = [] }) => storeNeeds(graph, believes)));
-    const misled = new Set<number>();
+    const misled = new Set(forks.map(({ origin }) => origin));
     const isWrongNode = (node: number): boolean => byzantine.includes(node) || misled.has(graph.nodes[node]?.component ?? -1);
     const isWrong = (need: Condition): boolean => {
       const route = movable.has(need) && moved.get(storeOf(graph, need));

@@ -65,6 +65,7 @@ export function gapReason(graph: ServiceGraph, gap: Gap): string {
     case 'member-dependencies':
       return `members of ${name} can lose the needs of their node group`;
     case 'deception':
+      if (gap.hasRivalForks) return `it is unknown how many dependencies of ${name} these faults make unsafe at once`;
       return gap.isTooLarge ? `there are too many ways to lie to ${name}` : `no requirement of ${name} decides what deceived members do`;
     case 'leader':
       return `the leader of ${name} may stay in office while it can't use its \`leader needs\``;

@@ -60,6 +60,7 @@ export function harmFinding(engine: Engine, component: number, under: FaultModel
   const remedy =
     (timeline && adviseOnCongestion(timeline, component)) ||
     (findFact(explanation.facts, 'storm') && 'Retry less often, add capacity') ||
+    (findFact(explanation.facts, 'forked') && 'Make these dependencies safe') ||
     remedies[harm.cause.kind] ||
     'Give that dependency an alternative';
   return {

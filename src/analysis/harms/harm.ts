@@ -3,7 +3,7 @@ import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
 import type { Trigger } from '../../base/explanation/trigger.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { FaultSet } from '../../theory/quorums/fault-sets.ts';
-import { noFaults } from '../../theory/quorums/fault-sets.ts';
+import { hasFaults, noFaults } from '../../theory/quorums/fault-sets.ts';
 import type { Harm, LostData } from '../engine/index.ts';
 import { breachOf, type Engine, exceeds } from '../engine/index.ts';
 import { deploymentAt } from '../needs/service-graph.ts';
@@ -39,7 +39,12 @@ export function explainHarm(engine: Engine, component: number, model: PlannedFau
     case 'deception': {
       const { requirement, failure, facts } = cause.violation;
       const names = nodeNames(system, cause.deceived);
-      return { ...plain, facts: [...needs, { kind: 'deceived', names, nodes: names }, ...listViolationFacts(requirement, failure, facts)] };
+      const own: Fact[] = [{ kind: 'deceived', names, nodes: names }, ...listViolationFacts(requirement, failure, facts)];
+      const [fork] = cause.forks;
+      if (!fork) return { ...plain, facts: [...needs, ...own] };
+      const trigger = hasFaults(faults) ? plain.trigger : explainHarm(engine, fork.origin, model, fork).trigger;
+      const forked = cause.forks.map((each) => componentAt(graph, each.origin).name);
+      return { ...plain, trigger, facts: [...needs, { kind: 'forked', names: forked }, ...own] };
     }
     case 'leader':
       return { ...plain, facts: [...needs, explainLeader(engine, name, cause)] };

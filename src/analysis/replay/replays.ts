@@ -79,6 +79,9 @@ export function replayOfCause(system: System, component: number, model: FaultMod
     case 'requirement':
       return violationReplay(cause, outcomes, subject);
     case 'deception': {
+      // A run doesn't pass a fork on to the members that depend on it, so it shows the fork itself.
+      const [fork] = cause.forks;
+      if (fork) return replayOfCause(system, fork.origin, model, fork);
       // A run doesn't promote a node that already lies, so the lies begin a second after the promotion.
       const delay = cause.after > 0 ? cause.after + 1e9 : 0;
       const timed = faults

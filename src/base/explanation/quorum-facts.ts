@@ -62,6 +62,8 @@ export type QuorumFact =
   | { readonly kind: 'copies-behind'; readonly names: readonly string[]; readonly isPermanent: boolean }
   | { readonly kind: 'copies-lost' }
   | { readonly kind: 'outrun'; readonly share: number; readonly limit: number; readonly blocksPerDelay: number }
+  /** These deployments are unsafe, so their users can get conflicting answers. */
+  | { readonly kind: 'forked'; readonly names: readonly string[] }
   | { readonly kind: 'deceived'; readonly names: readonly string[] }
   | { readonly kind: 'implied-role'; readonly role: string; readonly names: readonly string[] }
   /** The share of `count` partitions that the faults hit, or that they may hit one at a time. */
