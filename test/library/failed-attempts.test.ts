@@ -52,12 +52,16 @@ test('the pause includes the wait for the second attempt', () => {
   };
   expect(pauseUnder(outage)).toBeLessThan(10e9);
   expect(pauseUnder(`${outage}  ${split}`)).toBeGreaterThan(pauseUnder(outage) + 20e9);
+  const limit = `${Math.ceil(pauseUnder(`${outage}  ${split}`) / 1e9)}s`;
+  expect(problemsOf(carts('10s', `${outage}  ${split}`, run(`downtime(Write) <= ${limit}`)).report.systems[0]!.code, 'Both', 10)).toEqual(
+    [],
+  );
 });
 
 test('so does the recovery time of a service', () => {
   const service = (rto: string): string => `service Cart { needs Redis  survives Bad with (rto: ${rto}) }`;
   const faults = `${outage}  ${split}`;
-  expect(carts('10s', faults, service('35s')).errors).toMatchObject([{ service: 'Cart', outcome: 'stops' }]);
+  expect(carts('10s', faults, service('40s')).errors).toMatchObject([{ service: 'Cart', outcome: 'stops' }]);
   expect(carts('10s', faults, service('65s')).errors).toEqual([]);
-  expect(problemsOf(carts('10s', faults, run('downtime(Write) <= 35s')).report.systems[0]!.code, 'Both', 5)).not.toEqual([]);
+  expect(problemsOf(carts('10s', faults, run('downtime(Write) <= 40s')).report.systems[0]!.code, 'Both', 5)).not.toEqual([]);
 });

@@ -68,6 +68,7 @@ export function factSamples(count: number): Fact[] {
     'copies-behind': both.map((isPermanent) => ({ names, isPermanent })),
     'copies-lost': [{}],
     outrun: [{ share: 0.4, limit: 0.2929, blocksPerDelay: 2 }],
+    forked: [{ names }],
     deceived: [{ names }],
     'implied-role': [{ role: 'controller', names }],
     partitions: both.flatMap((isAtOnce) => [0.5, 1].map((share) => ({ ...shards, share, isAtOnce }))),

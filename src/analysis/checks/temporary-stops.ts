@@ -13,6 +13,7 @@ import { tell } from '../../words/findings.ts';
 import { quote } from '../../words/grammar.ts';
 import type { TemporaryStop } from '../engine/index.ts';
 import { listFaults, listNodeFaults, partitionFault } from '../facts/named-faults.ts';
+import { boundRetries } from '../facts/pauses.ts';
 import { pauseBound } from '../facts/worst-pause.ts';
 import { explainSplit } from '../harms/network.ts';
 import { explainQuorumLoss } from '../harms/quorums.ts';
@@ -58,7 +59,10 @@ export function reportStop({ system, assumedHere }: SystemUnderCheck, subject: S
   const trigger = explainDisruption(system, stop);
   if (length !== null && length <= maxBriefStop) {
     const name = subject.deployment ? shortName(system, subject.deployment) : quote(subject.name);
-    const failover = longerFailover(subject.deployment ? pauseBound(system, subject.deployment) : 0, length);
+    const { deployment } = subject;
+    const gone = goneNodes(system, breach.faults);
+    const isHit = (nodes: readonly number[]): boolean => nodes.some((node) => gone.includes(node));
+    const failover = longerFailover(deployment ? pauseBound(system, deployment) + boundRetries(system, deployment, isHit) : 0, length);
     assumedHere(
       `you can tolerate short outages (${name} stops for up to ${formatDuration(length)} if ${phraseFaults(trigger)}${failover})`,
       subject.deployment,

@@ -5,6 +5,7 @@ import { asCarried } from '../../language/model/network/carriers.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import { type FaultSet, noFaults } from '../../theory/quorums/fault-sets.ts';
 import { boundReroute } from '../facts/links.ts';
+import { longestPartition } from '../facts/longest-partition.ts';
 import { pauseSignatures, unknownPauses } from '../facts/pause-times.ts';
 import { boundRetries } from '../facts/pauses.ts';
 import { pauseBound, worstPause } from '../facts/worst-pause.ts';
@@ -157,9 +158,7 @@ export class Pauses {
       // A side of a partition can lack any nodes.
       canFail: (condition) => isSplit || this.survivals.canFail(condition, model),
     };
-    const failures = model.budgets.filter(({ kind }) => kind === 'crash' || kind === 'outage' || kind === 'omission');
-    const canFail = (nodes: readonly number[]): boolean => failures.some((budget) => reaches(system, budget, new Set(nodes)));
-    const retries = system.deployments.map((deployment) => (isSplit ? boundRetries(system, deployment, canFail) : 0));
+    const retries = system.deployments.map((deployment) => (isSplit ? waitForRetry(system, deployment, model) : 0));
     const times = new Outage(graph, {}).pauses((deployment) => (worst[deployment]?.time ?? 0) + (retries[deployment] ?? 0), possible);
     const witnessOf = (component: number, seen: Set<number>): FaultWitness | null => {
       const { kind, index, needs } = componentAt(graph, component);
@@ -172,6 +171,13 @@ export class Pauses {
     };
     return times.map((time, component) => ({ time, least: time, witness: witnessOf(component, new Set([component])) }));
   }
+}
+
+/** An attempt to fail over can miss at the end of a partition, so the wait for the next one comes on top of that. */
+function waitForRetry(system: System, deployment: Deployment, model: FaultModel): number {
+  const failures = model.budgets.filter(({ kind }) => kind === 'crash' || kind === 'outage' || kind === 'omission');
+  const wait = boundRetries(system, deployment, (nodes) => failures.some((budget) => reaches(system, budget, new Set(nodes))));
+  return wait === 0 ? 0 : wait + (longestPartition({ model }) ?? 0);
 }
 
 function asPartition({ nodes }: System, faults: FaultSet): FaultWitness {

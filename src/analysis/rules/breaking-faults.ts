@@ -6,6 +6,7 @@ import type { FaultModel } from '../../language/model/system.ts';
 import { withDomains } from '../../theory/quorums/domain-faults.ts';
 import { type FaultKinds, type FaultSet, noFaults, unresponsive } from '../../theory/quorums/fault-sets.ts';
 import { Facts, kindsCounted } from '../facts/facts.ts';
+import { longestPartition } from '../facts/longest-partition.ts';
 import { budgetsThatLose, type DataLoss, type DiskLoss, diskLosses } from '../facts/lost-disks.ts';
 import { listCuts, listDamage, listFaults, listLosses, partitionFault } from '../facts/named-faults.ts';
 import { evaluateRequirement, type RequirementOutcome } from './evaluate.ts';
@@ -48,10 +49,12 @@ export function listBreakingFaults(
   if (network && cause.kind !== 'available') return listDamage(system, network);
   if (failure.load) return [...listFaults(system, failure.load.faults), ...listCuts(system, failure.load.cut)];
   const lost = lossOf(failure, facts);
+  const isSplitToo = failure.counted !== undefined && failure.used.has('longest_partition') && longestPartition(facts) !== 0;
   return [
     ...listFaults(system, faults ?? noFaults),
     ...(lost ? listLosses(system, lost.loss, lost.faults) : []),
     ...(cause.kind === 'available' && cause.loss.how === 'partition' ? [{ ...partitionFault, lasts: Infinity }] : []),
+    ...(isSplitToo ? [partitionFault] : []),
   ];
 }
 
