@@ -18,7 +18,7 @@ describe('every risk of the library names its faults', () => {
     ...['longest_partition', 'longest_pause', 'largest_skew', 'can_lose', 'can_forget', 'can_restart', 'can_disturb'],
   ];
   /** Each is true if nothing fails. */
-  const signsOfCalm = ['available', 'keeps_data', 'keeps_disks', 'keeps_writes', 'keeps_last', 'fail_only_with'];
+  const signsOfCalm = ['available', 'keeps_data', 'keeps_disks', 'keeps_writes', 'keeps_last', 'fail_only_with', 'stays_connected'];
 
   const mentionsAny = (code: Expression, names: string[]) =>
     names.some((name) => mentioned(code, 'given').has(name) || mentioned(code, 'intrinsic').has(name));
