@@ -1,6 +1,7 @@
 /* The members of each protocol and product are behind one relay, which fails. Only those that work alone may survive that. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { Engine } from '../../src/analysis/engine/index.ts';
 import { exampleFile } from '../../src/language/frontend/product-comment.ts';
 import { checkedFile, runnableFiles } from '../support/library.ts';
 import { libraryProducts } from '../support/products.ts';
@@ -99,5 +100,12 @@ describe('a protocol of your own', () => {
     ['available(atleast(1, members)) and connected_share > 0%', 2, []],
   ])('with `%s`, after %i of 2 relays fail', (requirement, relays, errors) => {
     expect(listErrors(own(requirement, relays))).toEqual(errors);
+  });
+
+  test('its routes say nothing about the crash of a member', () => {
+    const text = own('n > 1', 1).replace('of switch', 'of server');
+    const system = checkedFile('lost-relay.dsys', text).systems[0]!.system!;
+    const { gaps } = new Engine(system).rulesOf(system.deployments[0]!, system.faultModels[0]!);
+    expect(gaps.map(({ kind }) => kind)).toContain('uncovered');
   });
 });

@@ -198,6 +198,8 @@ export interface Requirement {
   readonly because: string | null;
   /** The labelled lines of its comment in the library, such as `Duration: {2 * timeout}`. CONTRIBUTING.md lists the labels. */
   readonly hints?: readonly { readonly label: string; readonly sentence: Sentence }[];
+  /** Set if nobody has written it. It then says nothing about which faults the protocol tolerates. */
+  readonly isImplied?: true;
   readonly span: Span;
 }
 

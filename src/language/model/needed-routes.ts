@@ -41,7 +41,7 @@ function buildRequirement({ nameSpan: span, requirements }: ProtocolCode): Requi
   const outcomes: Outcomes = ['stops', ...new Set(ofPartition.filter((outcome) => outcome !== 'stops'))];
   const condition: Expression = { kind: 'given', name: 'stays_connected', type: { kind: 'Bool' }, span };
   const because = 'its members send each other messages, so they need routes between them';
-  return { kind: 'liveness', condition, text: 'stays_connected', outcomes, sentences: [], because, span };
+  return { kind: 'liveness', condition, text: 'stays_connected', outcomes, sentences: [], because, isImplied: true, span };
 }
 
 function rulesOutPartitions({ condition }: Requirement): boolean {

@@ -100,7 +100,7 @@ const usedWords = new WeakMemo<ProtocolCode, UsedWords>();
 
 function wordsUsedBy({ requirements, constants, functions }: ProtocolCode): UsedWords {
   const of = (wanted: keyof UsedWords): Set<string> => {
-    const code = [requirements.filter(({ kind }) => kind === wanted), constants, functions];
+    const code = [requirements.filter(({ kind, isImplied }) => kind === wanted && !isImplied), constants, functions];
     return new Set([...mentioned(code, 'intrinsic'), ...mentioned(code, 'given')]);
   };
   return { safety: of('safety'), liveness: of('liveness') };
