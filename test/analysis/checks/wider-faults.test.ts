@@ -109,7 +109,9 @@ describe('one side of a partition must have all roles', () => {
     const routed = (relays: number) =>
       check(`node x[3]  node y[3]  node relay[${relays}]  link x -- x  link y -- y  link x -- relay  link y -- relay
         faults F { crash 1 of x + y + relay }  run ElasticsearchShard on data: x, master: y`);
-    expect(routed(1).said('risk')).toMatch(/is down until a repair if `relay.*` crashes/);
+    const stops = (relays: number) => routed(relays).report.findings.filter(({ code }) => code === 'DS3013');
+    expect(stops(1)).toMatchObject([{ severity: 'error', outcome: 'stops', witness: { nodes: [expect.stringMatching(/^relay/)] } }]);
+    expect(stops(2)).toEqual([]);
     expect(routed(2).said('risk')).not.toMatch(/stops|is down/);
   });
 
