@@ -2,7 +2,7 @@ import { getOrInsert } from '../../base/get-or-insert.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { ifDecided } from '../../base/work.ts';
 import { asCarried } from '../../language/model/network/carriers.ts';
-import type { FaultModel, System } from '../../language/model/system.ts';
+import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { type FaultSet, noFaults } from '../../theory/quorums/fault-sets.ts';
 import { boundReroute } from '../facts/links.ts';
 import { longestPartition } from '../facts/longest-partition.ts';
