@@ -60,7 +60,7 @@ export interface Pool {
   readonly work?: { readonly cpu: Distribution; readonly weight: number };
   /** Set if a call goes to the least busy of this many nodes, or with 0 of all. */
   readonly choices?: number;
-  /** The rate that the need states. It doesn't depend on the requests that reach it. */
+  /** The rate that the need states. It includes the requests that reach it, and is their floor. Their retries come on top. */
   readonly rate?: number;
   /** Of all needs on these nodes: what the working nodes share, and what the busiest gets on top of its share. */
   readonly shared: Load;

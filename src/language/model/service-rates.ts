@@ -26,7 +26,7 @@ export function findServiceRate(system: System, node: number, isUp: (node: numbe
   const pools = listPools(system).filter(({ nodes }) => nodes.includes(node));
   const stated = pools.reduce((sum, { rate = 0 }) => sum + rate, 0);
   const rates = pools.flatMap((pool): ServiceRate | [] => {
-    if (pool.rate !== undefined) return [];
+    if (pool.rate !== undefined && pool.shared.least <= stated) return [];
     const working = pool.nodes.filter(isUp);
     const share = capacityOfNode(system, node) / working.reduce((sum, each) => sum + capacityOfNode(system, each), 0) || 0;
     const shared = share * Math.max(0, pool.shared.least - stated);

@@ -183,7 +183,7 @@ class Round {
       const busy = (total * mean) / 1e9;
       return { workers: count, mean, secondMoment, cost: rate > 0 ? busy / count / rate : 0 };
     };
-    const own = serve(workers, () => noDelay, takesCore);
+    const own = serve(workers, () => noDelay);
     // A node has a whole number of workers, but its capacity is exact.
     const stretch = (workers * 1e9) / capacity / serviceOf(findWork(node)).mean || 0;
     const cores = { workers, cost: stretch * own.cost, mean: stretch * own.mean, secondMoment: stretch ** 2 * own.secondMoment };
@@ -244,11 +244,6 @@ class Round {
   private hasQueuesBehind(arrivals: Arrivals): boolean {
     return this.timeCalls(arrivals, arrivals.later).mean > (1 + notableWait) * this.timeCalls(arrivals, arrivals.later, 0).mean;
   }
-}
-
-/** A rate that a need states stands for the requests that reach it, however many they are. */
-function takesCore({ station }: Arrivals): boolean {
-  return station.pool.rate === undefined;
 }
 
 function addTimes(first: ServiceTime, second: ServiceTime): ServiceTime {

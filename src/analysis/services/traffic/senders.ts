@@ -1,10 +1,12 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { once } from '../../../base/once.ts';
+import type { Pool } from '../../../base/traffic.ts';
 import type { ServiceGraph, Source } from '../graph.ts';
 import type { Entry } from './flows.ts';
 import type { Station } from './hops.ts';
 import type { ChangeHops } from './known-routes.ts';
 import { type Rates, statedPools } from './pools.ts';
-import { keyOfStation, sharesOf, utilizationAt, type Visit, visitsOf } from './visits.ts';
+import { countStatedCalls, keyOfStation, sharesOf, utilizationAt, type Visit, visitsOf } from './visits.ts';
 import { withStations } from './with-stations.ts';
 
 type Use = readonly [source: Source, visit: Visit];
@@ -20,7 +22,7 @@ export class Senders {
 
   constructor(
     private readonly graph: ServiceGraph,
-    entries: readonly Entry[],
+    private readonly entries: readonly Entry[],
   ) {
     this.uses = entries.flatMap(({ source, hops }) => [...visitsOf(graph, hops).values()].map((visit): Use => [source, visit]));
     for (const use of this.uses) for (const node of use[1].station.nodes) getOrInsert(this.usesByNode, node, () => []).push(use);
@@ -43,9 +45,19 @@ export class Senders {
 
   private countArriving(station: Station): Rates {
     const { shared, pinned } = this.sumRates(station, ({ rate }) => rate);
-    const withStated = shared + sumStatedRates(this.graph, station);
+    const withStated = listStatedPools(this.graph, station).reduce((sum, pool) => sum + this.countUnsent(pool), shared);
     return { shared: Math.min(station.shared, withStated), pinned: Math.min(station.pinned, pinned) };
   }
+
+  /** The part of a stated rate that no workload sends. */
+  private countUnsent(pool: Pool): number {
+    const sent = this.statedCalls().reduce((sum, [source, calls]) => sum + source.rate * (calls.get(pool) ?? 0), 0);
+    return Math.max(0, (pool.rate ?? 0) - sent);
+  }
+
+  private readonly statedCalls = once((): (readonly [Source, ReadonlyMap<Pool, number>])[] =>
+    this.entries.map(({ source, hops }) => [source, countStatedCalls(this.graph, hops)]),
+  );
 
   /** A need that has other nodes too sends only a part of its calls here. */
   private listCalls({ nodes }: Station): [Source, Rates][] {
@@ -60,7 +72,10 @@ export class Senders {
 }
 
 /** The rates that `serving` needs state for the nodes of a station. */
-export function sumStatedRates(graph: ServiceGraph, { pool, mergedNodes = pool.nodes }: Station): number {
-  const beside = statedPools(graph).filter(({ nodes }) => nodes.some((node) => mergedNodes.includes(node)));
-  return beside.reduce((sum, { rate = 0 }) => sum + rate, 0);
+export function sumStatedRates(graph: ServiceGraph, station: Station): number {
+  return listStatedPools(graph, station).reduce((sum, { rate = 0 }) => sum + rate, 0);
+}
+
+function listStatedPools(graph: ServiceGraph, { pool, mergedNodes = pool.nodes }: Station): Pool[] {
+  return statedPools(graph).filter(({ nodes }) => nodes.some((node) => mergedNodes.includes(node)));
 }

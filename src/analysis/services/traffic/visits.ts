@@ -1,6 +1,6 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { WeakMemo } from '../../../base/memo.ts';
-import { hottestShare } from '../../../base/traffic.ts';
+import { hottestShare, type Pool } from '../../../base/traffic.ts';
 import { balancedShares } from '../../../theory/probability/balancing.ts';
 import { type Count, compound, countOf, once } from '../../../theory/probability/counts.ts';
 import type { ServiceGraph } from '../graph.ts';
@@ -79,11 +79,11 @@ export function visitsOf(graph: ServiceGraph, hops: readonly Hop[]): ReadonlyMap
 }
 
 function addVisit(graph: ServiceGraph, earlier: Visit | undefined, station: Station, calls: number): Visit {
-  const { routing, rate, work } = station.pool;
+  const { routing, work } = station.pool;
   const times = calls * (work?.weight ?? 1);
   const perRequest = { shared: earlier?.perRequest.shared ?? 0, pinned: earlier?.perRequest.pinned ?? 0 };
   if (routing !== 'any') perRequest.pinned += times * (sharesOf(graph, station)[0] ?? 0);
-  else if (rate === undefined) perRequest.shared += times;
+  else perRequest.shared += times;
   const utilization = utilizationAt(graph, station, station);
   // Keys make the figure an estimate, whichever need comes first.
   const rank = (each: Station, load: number): number => load * (each.pool.keys ? 1 + 1e-9 : 1);
@@ -97,6 +97,17 @@ export function countCalls(graph: ServiceGraph, hops: readonly Hop[]): ReadonlyM
   const { stages, ends } = new CallGraph(graph, hops);
   const counts = countPasses(stages);
   return new Map(Array.from(ends, ([key, stage]) => [key, counts[stage] as Count]));
+}
+
+/** The mean number of calls that one request makes to each need that states a rate. */
+export function countStatedCalls(graph: ServiceGraph, hops: readonly Hop[]): Map<Pool, number> {
+  const { stages, stops } = new CallGraph(graph, hops);
+  const means = averagePasses(stages);
+  const calls = new Map<Pool, number>();
+  for (const { station, stage } of stops) {
+    if (station.pool.rate !== undefined) calls.set(station.pool, (calls.get(station.pool) ?? 0) + (means[stage] as number));
+  }
+  return calls;
 }
 
 /** Some hops as stages. The hops of a service are one stage, however many paths lead to them. */

@@ -15,6 +15,7 @@ import { NodeQueue } from './node-queue.ts';
 import type { RequestRoutes } from './request-routes.ts';
 import type { Process, Scheduler, Suspension } from './scheduler.ts';
 import type { Slowdowns } from './slowdowns.ts';
+import { StatedLoad } from './stated-load.ts';
 import type { WorkerLog } from './worker-log.ts';
 
 /** One try of a request. Times are in ns. */
@@ -28,6 +29,8 @@ export interface Attempt {
   waited: number;
   longestWait: number;
   readonly timeout: number | null;
+  /** False for a retry, and for an attempt that has waited for the end of an outage. */
+  readonly isFresh: boolean;
   /** The random numbers that all tries of a request share, because they make the same calls with the same keys. */
   readonly choices: number[];
   chosen: number;
@@ -58,6 +61,7 @@ export class Journeys {
   /** The calls that wait for an outage to end. */
   private readonly stalled: (() => void)[] = [];
   private readonly isLayered: boolean;
+  private readonly stated = new StatedLoad();
   private readonly samplers = new Map<Distribution, Sampler>();
 
   /** @param onCall is told whenever a call of one service to another has ended. */
@@ -177,9 +181,10 @@ export class Journeys {
 
   /** One of the requests that a need states by their rate. It holds no worker, so it only waits for a core. */
   load(station: Station, now: number, timeout: number | null): void {
+    if (this.stated.takeCredit(station.pool)) return;
     const queue = this.queueOf(station.nodes[this.choice.at(station, this.random.nextFloat())] ?? -1);
     const wait = queue?.waitAt(now, timeout) ?? 0;
-    if (wait <= timeoutsInQueue * (timeout ?? Infinity)) queue?.serve(now + queue.waitForCore(now), true);
+    if (wait <= timeoutsInQueue * (timeout ?? Infinity)) queue?.serve(now + queue.waitForCore(now));
   }
 
   private *call({ component, hops }: Hop & { readonly kind: 'service' }, attempt: Attempt, caller: number): Journey {
@@ -232,16 +237,17 @@ export class Journeys {
     if (queue) {
       if (this.isLayered) addCount(this.choice.connections, node, 1);
       yield attempt.now;
-      const { rate, work } = station.pool;
+      const { work } = station.pool;
+      if (attempt.isFresh) this.stated.countCall(station.pool);
       const figures = this.graph.nodes[node];
       const limit = findQueueLimit(figures, attempt.timeout);
-      const expected = queue.waitAt(attempt.now, attempt.timeout, rate === undefined);
+      const expected = queue.waitAt(attempt.now, attempt.timeout);
       const isAdmitted = queue.held ? yield* queue.held.take(limit) : expected <= limit;
       if (queue.held) this.log?.addArrival(node, attempt.service, attempt.now, this.clock.now, isAdmitted);
       const wait = queue.held ? this.clock.now - attempt.now + queue.waitForCore(this.clock.now) : expected;
       addWait(attempt, wait);
       if (figures?.queue) queue.countAdmission(isAdmitted, attempt.now);
-      if (isAdmitted) attempt.now += wait + queue.serve(attempt.now + wait, rate === undefined, work && this.findSampler(work.cpu));
+      if (isAdmitted) attempt.now += wait + queue.serve(attempt.now + wait, work && this.findSampler(work.cpu));
       else {
         attempt.failure = figures?.queue ? 'rejected' : 'lost';
         attempt.now += figures?.queue ?? 0;

@@ -71,8 +71,8 @@ export class NodeQueue {
     return this.cores.waitAt(now);
   }
 
-  /** How long a request that arrives now would wait, or with held workers the first in line has. For `occupies`, see `serve`. */
-  waitAt(now: number, timeout: number | null, occupies = true): number {
+  /** How long a request that arrives now would wait, or with held workers the first in line has. */
+  waitAt(now: number, timeout: number | null): number {
     const wait = this.waitForCore(now) + (this.held?.longestWait ?? 0);
     if (wait === 0 && now - this.idleAt > shortestBacklog) this.busy.push({ from: this.idleAt, to: now });
     if (wait === 0) this.idleAt = now;
@@ -83,7 +83,7 @@ export class NodeQueue {
     this.wasBehind = isBehind;
     const window = Math.floor((windows * now) / this.end);
     if (window >= windows) return wait;
-    if (occupies) this.loads[window] = (this.loads[window] as number) + this.loadOfOne;
+    this.loads[window] = (this.loads[window] as number) + this.loadOfOne;
     if (this.held) {
       const found = getOrInsert(this.found, window, () => ({ arrivals: 0, taken: 0 }));
       found.arrivals++;
@@ -93,10 +93,10 @@ export class NodeQueue {
     return wait;
   }
 
-  /** Returns how long the work takes. Without `occupies`, the load is there already, as a rate that a need states. */
-  serve(start: number, occupies: boolean, cpu: Sampler = this.work): number {
+  /** Returns how long the work takes. */
+  serve(start: number, cpu: Sampler = this.work): number {
     const work = cpu.draw(this.random);
-    if (occupies) this.cores.occupy(start, work);
+    this.cores.occupy(start, work);
     return this.endOf(start, work) - start;
   }
 

@@ -252,6 +252,7 @@ export class Requests {
       waited: 0,
       longestWait: 0,
       timeout,
+      isFresh: this.clock.now === request.arrival,
       choices: request.choices,
       chosen: 0,
     };

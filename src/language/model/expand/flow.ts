@@ -9,7 +9,7 @@ import { allNeeds, type Dependencies, type Need, type Service } from '../service
 import type { Deployment, System } from '../system.ts';
 import type { TrafficSource } from '../traffic.ts';
 import { sumAroundCycle } from './cycle-rates.ts';
-import { constantRate, noRate, productOf, type Rate, sumOf, variableRate } from './rates.ts';
+import { boundRate, constantRate, noRate, productOf, type Rate, raisedTo, sumOf, variableRate } from './rates.ts';
 
 /* Follows requests from the workloads along the needs. Rates multiply along a path, and add up where paths meet. */
 
@@ -24,6 +24,8 @@ export interface Use {
   /** The values that the variables of its own line have while it is in use. */
   readonly given: ReadonlyMap<number, 0 | 1>;
   readonly doubt: LoadDoubt | undefined;
+  /** Set if the need states a rate, and the workloads never send more. */
+  readonly isStated?: boolean;
 }
 
 /** A variable that is 1 while the items of a need before this one don't meet it. */
@@ -266,10 +268,11 @@ export class Flow {
     const [written] = need.of;
     const rate = productOf(inflow.rate, inUse);
     const doubt = ownDoubt ?? inflow.doubt ?? (isReached(inflow) ? undefined : 'unreached');
-    this.uses.set(
-      need,
-      stated === undefined ? { rate, given, doubt } : { rate: productOf(constantRate(stated), inUse), given, doubt: undefined },
-    );
+    if (stated === undefined) this.uses.set(need, { rate, given, doubt });
+    else {
+      const isStated = boundRate(inflow.rate) <= stated;
+      this.uses.set(need, { rate: productOf(raisedTo(stated, inflow.rate), inUse), given, doubt: undefined, isStated });
+    }
     if (written?.kind === 'deployment') this.send(this.ownerOf(written), { ...inflow, rate });
     const groups = groupBy(nodes, (node) => this.groupOf(node));
     const weightOf = (some: readonly number[]): number => some.reduce((sum, node) => sum + (capacityOfNode(this.system, node) || 1), 0);

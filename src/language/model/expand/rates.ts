@@ -53,6 +53,30 @@ export function withoutRelief(rate: Rate): Rate {
   return new Map([...rate].filter(([, factor]) => factor > 0));
 }
 
+/** With more variables, `raisedTo` only gives an upper bound, because the exact result can have a term for each set of them. */
+const mostVariables = 6;
+
+/** No less than the largest value of a rate. */
+export function boundRate(rate: Rate): number {
+  return [...rate].reduce((sum, [term, factor]) => (term === '' || factor > 0 ? sum + factor : sum), 0);
+}
+
+/** The larger of a rate and a constant, for each value of the variables. It expands f = f(0) + x (f(1) − f(0)) for one at a time. */
+export function raisedTo(floor: number, rate: Rate): Rate {
+  if (boundRate(rate) <= floor) return constantRate(floor);
+  const variables = [...new Set([...rate.keys()].flatMap(variablesOf))];
+  const [first] = variables;
+  if (first === undefined) return rate;
+  if (variables.length > mostVariables) return sumOf([withoutRelief(rate), constantRate(Math.max(0, floor - (rate.get('') ?? 0)))]);
+  const raiseWith = (value: 0 | 1): Rate =>
+    raisedTo(
+      floor,
+      substituted(rate, (variable) => (variable === first ? value : undefined)),
+    );
+  const usual = raiseWith(0);
+  return sumOf([usual, productOf(variableRate(first), raiseWith(1)), productOf(variableRate(first, -1), usual)]);
+}
+
 /** Terms that cancel out leave a rounding error of at most this share. */
 const cancelled = 1e-12;
 

@@ -161,7 +161,7 @@ class SharedLoads {
   }
 
   private carries({ pool }: PoolNeed, demand: Demand): Need {
-    const factor = this.hasFigures && this.poolsOn.get(pool.nodes[0] ?? -1)?.some((each) => each.pool.rate === undefined) ? saturation : 1;
+    const factor = this.hasFigures && this.poolsOn.get(pool.nodes[0] ?? -1)?.some((each) => !this.useOf(each).isStated) ? saturation : 1;
     const scaled = ({ least, extra }: Load): Load => ({ least: least * factor, extra: extra.map((each) => each * factor) });
     const parted = demand.parted.map((load) => ({ ...load, ...scaled(load) }));
     const need = carries(

@@ -113,7 +113,8 @@ export function expandSources(
 ): TrafficSource[] {
   const ofServices = (context.code.serviceCalls ?? []).flatMap((code) => expandServiceCall(context, code) ?? []);
   const lines = [...services.flatMap(({ needs, prefers }) => [...needs, ...prefers]), ...dependencies.flatMap(({ needs }) => needs)];
-  if (ofServices.length === 0 && (workloads.length === 0 || !allNeeds(lines).some(saysHowRequestsFlow))) return [];
+  const isFollowed = (): boolean => allNeeds(lines).some(saysHowRequestsFlow) || reachesStatedRate(services, dependencies);
+  if (ofServices.length === 0 && (workloads.length === 0 || !isFollowed())) return [];
   const ofOperations = workloads.flatMap(({ name, clients, calls }) =>
     calls.flatMap(({ deployment, rate, limit, arrival, timeout, start, span }): TrafficSource | [] => {
       if (rate === null || limit !== null || clients.length === 0) return [];
@@ -126,6 +127,17 @@ export function expandSources(
 
 function saysHowRequestsFlow(need: Need): boolean {
   return need.kind === 'atleast' && (need.calls !== undefined || (need.pool !== undefined && need.pool.rate === undefined));
+}
+
+/** Whether the calls of operations can exceed a rate that a need states. They only get there through dependencies. */
+function reachesStatedRate(services: System['services'], dependencies: System['dependencies']): boolean {
+  const reached = new Set(allNeeds(dependencies.flatMap(({ needs }) => needs)));
+  for (const need of reached) {
+    if (need.kind === 'atleast' && need.pool?.rate !== undefined) return true;
+    const callee = need.kind === 'service' ? services[need.service] : undefined;
+    for (const next of callee ? allNeeds([...callee.needs, ...callee.prefers]) : []) reached.add(next);
+  }
+  return false;
 }
 
 function expandServiceCall(context: ExpandContext, code: ServiceCallCode): TrafficSource | null {

@@ -1,0 +1,19 @@
+/* What `check` says about one system, and what its scenarios measure. */
+import { replaysOf, resultsOf } from './replays.ts';
+
+export function judgeBoth(lines: string, imports = '') {
+  const { checked, shown, system, run } = replaysOf(`${imports}\nsystem S {\n${lines}\n}`);
+  const errors = shown.filter(({ severity }) => severity === 'error');
+  const verdictOf = (scenario: string) => resultsOf(checked.code, [scenario])[0]!.verdicts.find(({ measured }) => measured?.length)!;
+  return {
+    system,
+    errors,
+    codes: errors.map(({ code }) => code),
+    warnings: shown.filter(({ severity }) => severity === 'warning').map(({ code }) => code),
+    gaps: checked.caveats.flatMap((each) => ('gap' in each && each.gap ? each.gap.name : [])),
+    verdictOf,
+    /** The first figure that the scenario expects. */
+    measure: (scenario: string) => verdictOf(scenario).measured![0]!.value!,
+    replay: (at = 0) => run(errors[at]!.replay!).outcome,
+  };
+}
