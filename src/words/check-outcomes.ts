@@ -1,7 +1,7 @@
 import type { CheckOutcome, GoalName } from '../base/explanation/check-outcomes.ts';
 import type { Outcome } from '../base/explanation/explanation.ts';
 import { predicateOf } from '../base/outcomes.ts';
-import { counted, enumerated, formatRatio, formatTime } from '../base/units.ts';
+import { counted, enumerated, formatRatio, formatShare, formatTime } from '../base/units.ts';
 import type { OutcomeTable } from './grammar.ts';
 import { agree, listNames, quote } from './grammar.ts';
 
@@ -51,6 +51,7 @@ export const checkOutcomes: OutcomeTable<CheckOutcome> = {
   'retry-storm': (subject) => `${subject} can stay overloaded after a short stall`,
   'cold-start': (subject, { caches }) => `${subject} can stay down after ${listNames(caches)} ${agree(caches, 'is', 'are')} emptied`,
   timeouts: (subject) => `${subject} answers too late`,
+  'lost-requests': (subject, { share }) => `${subject} fails ${share >= 1 ? 'all' : `about ${formatShare(share)}`} of its requests`,
   'no-safe-order': (subject) => `${subject} has no safe order`,
   stranded: (subject, { afterFullRestart }) => `${subject} never comes back by itself${afterFullRestart ? ' after a full restart' : ''}`,
   unserved: (subject, { side, from }) =>
@@ -62,5 +63,5 @@ export function phraseAlways(outcome: Outcome): string {
   const always = ', even without faults';
   if (outcome.kind === 'harmed') return outcome.outcomes.join() === 'stops' ? always : ' as configured';
   if (outcome.kind === 'missed-goal') return outcome.goals.some((goal) => goal === 'availability' || goal === 'expectation') ? '' : always;
-  return ['outage', 'split', 'misses-members', 'overloaded', 'busy-links', 'unrouted', 'timeouts'].includes(outcome.kind) ? always : '';
+  return ['outage', 'split', 'misses-members', 'overloaded', 'busy-links', 'unrouted', 'timeouts', 'lost-requests'].includes(outcome.kind) ? always : '';
 }

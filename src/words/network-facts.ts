@@ -40,6 +40,12 @@ export const networkFacts: FactTable<NetworkFact> = {
       return `${route} still takes ${link}, whose \`reroute\` is ${formatTime(cause.reroute)}`;
     },
   },
+  'lossy-link': {
+    sentence({ ends, share }) {
+      const link = ends.length > 1 ? `link ${quote(ends.join(' -- '))}` : `the link of ${listNames(ends)} to its callers`;
+      return `${link} loses ${share >= 1 ? 'all' : formatShare(share)} of its messages`;
+    },
+  },
   disconnected: { sentence: () => "it needs every member to reach every other, and some can't" },
   nat: { sentence: () => "nodes behind NAT can't dial each other" },
   'no-carrier': {

@@ -45,6 +45,10 @@ function helpWith(fact: Fact): string | null {
       return `Add a replacement for ${listNames(fact.names)}, or let it take over sooner.`;
     case 'split':
       return 'Add a link between the parts.';
+    case 'lossy-link':
+      return 'Give the calls a `timeout` and more `retries`, or relax the expectation.';
+    case 'no-path':
+      return 'Add a link between them, or let a node between them forward.';
     case 'dead-route':
       if (fact.cause === 'hold') return 'Shorten the `hold`, or relax the expectation.';
       return fact.cause === 'omission' ? 'Routes avoid only relays that crash, so link these nodes directly.' : 'Lower `reroute`.';

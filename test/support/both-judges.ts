@@ -1,10 +1,14 @@
 /* What `check` says about one system, and what its scenarios measure. */
-import { replaysOf, resultsOf } from './replays.ts';
+import { defaultLimits } from '../../src/pipeline/api.ts';
+import { replaysOf } from './replays.ts';
+import { runScenarios } from './run-scenarios.ts';
 
 export function judgeBoth(lines: string, imports = '') {
   const { checked, shown, system, run } = replaysOf(`${imports}\nsystem S {\n${lines}\n}`);
   const errors = shown.filter(({ severity }) => severity === 'error');
-  const verdictOf = (scenario: string) => resultsOf(checked.code, [scenario])[0]!.verdicts.find(({ measured }) => measured?.length)!;
+  const request = { code: checked.code, seed: null, runs: null, trace: false, constants: {}, limits: defaultLimits };
+  const verdictOf = (scenario: string, summary = true) =>
+    runScenarios({ ...request, scenarios: [scenario], summary }).results[0]!.verdicts.find(({ measured }) => measured?.length)!;
   return {
     system,
     errors,
@@ -13,7 +17,7 @@ export function judgeBoth(lines: string, imports = '') {
     gaps: checked.caveats.flatMap((each) => ('gap' in each && each.gap ? each.gap.name : [])),
     verdictOf,
     /** The first figure that the scenario expects. */
-    measure: (scenario: string) => verdictOf(scenario).measured![0]!.value!,
+    measure: (scenario: string) => verdictOf(scenario, false).measured![0]!.value!,
     replay: (at = 0) => run(errors[at]!.replay!).outcome,
   };
 }

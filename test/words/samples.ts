@@ -92,6 +92,10 @@ export function factSamples(count: number): Fact[] {
     targets: [{ from: 'wallet', names: ['validator[2]'] }],
     'idle-targets': [{ name: 'Site', names: ['web[0]'] }],
     'dead-route': (['hold', 'omission', { reroute: 40e9 }] as const).map((cause) => ({ from: 'a', to: 'c', ends: ['a', 'b'], cause })),
+    'lossy-link': [
+      { ends: ['a', 'b'], share: 0.3 },
+      { ends: ['a'], share: 1 },
+    ],
     'random-share': [{ share: 0.9939 }],
     'too-far': [
       { names: nameNodes(2), distance: count + 1, limit: count, unit: 'hops' },
@@ -236,6 +240,7 @@ const outcomes: { [Kind in CheckOutcome['kind']]: Omit<Extract<CheckOutcome, { k
   'retry-storm': [{}],
   'cold-start': [{ caches: ['cache'] }],
   timeouts: [{}],
+  'lost-requests': [{ share: 0.51 }, { share: 1 }],
   stranded: [{}],
   unserved: [{ side: ['east'], from: ['west'] }],
 };

@@ -25,6 +25,7 @@ import type { Hop, Station } from '../services/traffic/hops.ts';
 import type { Untimed } from '../services/traffic/latency.ts';
 import type { Retries } from '../services/traffic/retries.ts';
 import type { FullLink } from './full-links.ts';
+import type { LossyLink } from './lossy-links.ts';
 import type { Breach } from './needs/gate-faults.ts';
 
 /**
@@ -363,6 +364,8 @@ export interface LoadMiss extends LoadFigure {
   readonly sample: LoadSample;
   /** Set if the figure is what an overloaded link drops. */
   readonly fullLink?: FullLink;
+  /** Set if lost messages cause the figure. */
+  readonly lossyLink?: LossyLink;
   /** Whether some load is unknown, so that the figure may be worse. */
   readonly isBound?: boolean;
 }
@@ -377,8 +380,10 @@ export type LoadGap =
   | { readonly kind: 'no-capacity' }
   /** No request gets through at any moment. */
   | { readonly kind: 'unserved' }
-  /** The fault model slows its nodes down or loses their messages, and no figure includes that. */
+  /** The fault model slows its nodes down or loses the messages of a deployment, and no figure includes that. */
   | { readonly kind: 'degraded' }
+  /** The bounds on what lost messages do lie on both sides of the limit. */
+  | { readonly kind: 'losses' }
   /** Its requests may cross a link that `traffic` overloads. */
   | { readonly kind: 'full-link' }
   | { readonly kind: 'other'; readonly gap: Gap };
@@ -398,6 +403,12 @@ export type LoadRisk = {
   | { readonly kind: 'timeouts'; readonly source: Source; readonly late: number; readonly failures: number }
 );
 
+/** Links lose all attempts of some requests of a source. Without a `miss`, dsys can't tell whether they are most. */
+export interface LostRequests {
+  readonly source: Source;
+  readonly miss: LoadMiss | null;
+}
+
 /** The queries about load on the timelines of one service under one fault model. */
 export interface ServiceLoad {
   /** False if a quick bound shows that the faults leave all of its nodes some headroom. */
@@ -415,6 +426,8 @@ export interface ServiceLoad {
   /** For each of its sources, what the worst lasting state in which it serves risks. */
   risks(): LoadRisk[];
   coldRisk(): LoadRisk | null;
+  /** Empty if a goal for `success` says how many requests may fail. */
+  listLost(): LostRequests[];
   /** Whether requests that are in time on the usual routes may fail on others. */
   mayFailOnDetours(): boolean;
 }

@@ -9,7 +9,7 @@ import type { FaultModel } from '../../language/model/system.ts';
 import { noFaults } from '../../theory/quorums/fault-sets.ts';
 import { figureOf, findLateFailures, isFragile, isWithinError, unluckyFactorOf } from '../needs/load-figures.ts';
 import type { ServiceGraph, Source } from '../services/graph.ts';
-import { switchesOf } from '../services/graph.ts';
+import { componentAt, switchesOf } from '../services/graph.ts';
 import { fixedPauses, type Incident, lastingIncident, waiting } from '../services/timeline/incident.ts';
 import { wholeScopeOf } from '../services/timeline/scope.ts';
 import { returnOf, timelineOf } from '../services/timeline/timeline.ts';
@@ -25,9 +25,11 @@ import { sumStatedRates } from '../services/traffic/senders.ts';
 import { findSuccess, isRefined } from '../services/traffic/timeouts.ts';
 import { bottleneckOf, countCalls, keyOfStation, type Visit, visitsOf } from '../services/traffic/visits.ts';
 import { findWorkerDoubts } from '../services/traffic/worker-doubts.ts';
-import type { LoadGap, LoadMiss, LoadRisk, LoadSample, Recovery, ServiceLoad } from './assessment.ts';
+import type { LoadGap, LoadMiss, LoadRisk, LoadSample, LostRequests, Recovery, ServiceLoad } from './assessment.ts';
 import type { DetourLoad } from './detour-load.ts';
 import type { FullLinks } from './full-links.ts';
+import type { LossyLinks } from './lossy-links.ts';
+import { LossyLoad } from './lossy-load.ts';
 import { highest } from './recovery/goals.ts';
 
 /** Percentiles are computed for this many moments, those with the longest means. */
@@ -36,6 +38,9 @@ const mostPercentiles = 6;
 /** Fewer timeouts are left to goals for latency. */
 const notableTimeouts = 0.05;
 
+/** A service that fails this share of its requests is down. */
+const mostRequests = 0.5;
+
 /** What starts an overload. It lasts for long enough that switches react, in ns. */
 const trigger = { factor: 20, heals: 600e9 };
 
@@ -43,6 +48,7 @@ const roundingError = 1e-9;
 
 export class LoadQueries implements ServiceLoad {
   private readonly graph: ServiceGraph;
+  private readonly losses: LossyLoad | null;
 
   /** @param recovery null if nothing fails. */
   constructor(
@@ -54,19 +60,25 @@ export class LoadQueries implements ServiceLoad {
     private readonly detours: DetourLoad | null,
     private readonly fullLinks: () => FullLinks,
     private readonly successGoals: readonly Goal[],
+    lossyLinks: LossyLinks | null,
   ) {
     this.graph = calm.graph;
+    this.losses = lossyLinks && new LossyLoad(calm, service, lossyLinks, () => this.moments().filter(({ mayGoUnnoticed }) => !mayGoUnnoticed));
   }
 
+  /** Moments with equal loads can still differ in the links that their requests cross. */
+  private readonly moments = once(
+    (): readonly LoadSample[] => this.recovery()?.samples() ?? [this.sampleOf(this.calm.warm)].filter((each) => each !== null),
+  );
+
   readonly samples = once((): readonly LoadSample[] => {
-    const all = this.recovery()?.samples() ?? [this.sampleOf(this.calm.warm)].filter((each) => each !== null);
     const keyOf = ({ hops, serves, isLasting, mayGoUnnoticed }: LoadSample): string => {
       const reply = isRefined(this.graph, hops) ? latencyOf(this.graph, hops, []).reply : null;
       const visits = [...visitsOf(this.graph, hops).values()];
       const kinds = (nodes: readonly number[]): string => `${nodes.map((node) => this.graph.traffic?.kinds[node]).sort()}`;
       return `${serves} ${isLasting} ${mayGoUnnoticed} ${reply?.success} ${reply?.delay.key} ${visits.map(({ station: { pool, places }, utilization }) => `${pool.nodes[0]} ${kinds(places)} ${utilization}`)}`;
     };
-    return uniqueBy(all, keyOf);
+    return uniqueBy(this.moments(), keyOf);
   });
 
   busiest(): LoadSample | null {
@@ -153,6 +165,8 @@ export class LoadQueries implements ServiceLoad {
       return breaksWith({ ...(least.value < worst.value * (1 - roundingError) ? least : worst), isBound });
     const dropped = measure === 'failures' ? this.findDropped() : null;
     if (dropped && dropped.value > limit) return breaksWith(dropped);
+    const lost = this.losses?.findMiss(goal, this.isPaid(goal));
+    if (lost) return breaksWith(lost);
     const limited = this.recovery()?.limit;
     return verdictOn<LoadMiss, LoadGap>(
       worst,
@@ -163,6 +177,7 @@ export class LoadQueries implements ServiceLoad {
         ...(failures > 0 ? [{ kind: 'failures', share: failures } as const] : []),
         ...(measure === 'utilization' && worst.value === 0 ? [{ kind: 'no-capacity' } as const] : []),
         ...(this.isDegraded() ? [{ kind: 'degraded' } as const] : []),
+        ...(this.losses?.mayMiss(goal, this.isPaid(goal)) ? [{ kind: 'losses' } as const] : []),
         ...(measure !== 'utilization' && this.fullLinks().mayCross ? [{ kind: 'full-link' } as const] : []),
         ...doubted.map(({ doubt, nodes }) => ({ kind: 'other', gap: { kind: 'traffic', doubt, nodes } }) as const),
         ...(this.samples().some(({ mayGoUnnoticed }) => mayGoUnnoticed) ? [{ kind: 'other', gap: { kind: 'onset' } } as const] : []),
@@ -172,11 +187,17 @@ export class LoadQueries implements ServiceLoad {
     );
   }
 
-  /** As in a run, a latency only leaves out the failed requests that a goal for `success` pays for. An outage is judged as such. */
-  private findUnpaidFailures({ measure, limit, faultModels }: LoadGoal): number {
+  /** As in a run, a latency only leaves out the failed requests that a goal for `success` pays for. */
+  private isPaid({ faultModels }: Pick<LoadGoal, 'faultModels'>): boolean {
     // A goal with `under` covers the time without faults only as a part of its fault models.
     const model = this.model?.name ?? faultModels?.[0];
-    if (!isLatency(measure) || this.successGoals.some((goal) => covers(goal, model))) return 0;
+    return this.successGoals.some((goal) => covers(goal, model));
+  }
+
+  /** An outage is judged as such. */
+  private findUnpaidFailures(goal: LoadGoal): number {
+    const { measure, limit } = goal;
+    if (!isLatency(measure) || this.isPaid(goal)) return 0;
     const serving = [...this.judged(), ...this.rerouted()].filter(({ serves }) => serves);
     return serving.reduce((most, { hops }) => Math.max(most, findLateFailures(this.graph, this.service, hops, measure, limit)), 0);
   }
@@ -206,6 +227,18 @@ export class LoadQueries implements ServiceLoad {
     return sample ? sources.flatMap((source) => this.riskOf(source, sample) ?? this.findDetourRisk(source) ?? []) : [];
   }
 
+  listLost(): LostRequests[] {
+    const { graph, service, losses } = this;
+    if (losses === null || this.isPaid({})) return [];
+    const sources = graph.traffic?.sources.filter(({ component }) => component === service) ?? [];
+    return sources.flatMap((source) => {
+      const miss = losses.findFailures(source);
+      const share = miss?.value ?? 0;
+      const isOpen = share < mostRequests && losses.findDoubt(source, mostRequests);
+      return [...(share >= notableTimeouts ? [{ source, miss }] : []), ...(isOpen ? [{ source, miss: null }] : [])];
+    });
+  }
+
   private findDetourRisk(source: Source): LoadRisk | null {
     const serving = this.detours?.mayMatter(this.service) ? this.rerouted().filter(({ serves }) => serves) : [];
     const slowest = highest(serving, ({ hops }) => [latencyOf(this.graph, hops, source.clients).delay.mean]);
@@ -232,12 +265,13 @@ export class LoadQueries implements ServiceLoad {
   }
 
   private isDegraded(): boolean {
-    const visited = new Set(
-      this.samples().flatMap(({ hops }) => [...visitsOf(this.graph, hops).values()].flatMap(({ station }) => station.nodes)),
-    );
-    const hits = (nodes: readonly number[] | null): boolean => nodes === null || nodes.some((node) => visited.has(node));
+    const stations = this.samples().flatMap(({ hops }) => [...visitsOf(this.graph, hops).values()].map(({ station }) => station));
+    const visited = new Set(stations.flatMap(({ nodes }) => nodes));
+    const hits = (nodes: readonly number[]): boolean => nodes.some((node) => visited.has(node));
+    const deployments = new Set(stations.flatMap(({ deployment }) => deployment ?? []));
+    const members = new Set([...deployments].flatMap((deployment) => componentAt(this.graph, deployment).members));
     return (this.model?.budgets ?? []).some((budget) => {
-      if (budget.kind === 'loss') return budget.probability > 0 && hits(budget.nodes);
+      if (budget.kind === 'loss') return budget.probability > 0 && members.size > 1 && (budget.nodes?.some((node) => members.has(node)) ?? true);
       if (budget.kind !== 'timing' || budget.count === 0 || budget.factor === 1) return false;
       return hits(budget.nodes.filter((node) => !isSlowdown(budget) || this.graph.nodes[node]?.capacity === undefined));
     });

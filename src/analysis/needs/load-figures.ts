@@ -19,7 +19,7 @@ export interface LoadFigure {
 }
 
 /** Failures come from the tails of distributions. */
-const failureError = 2;
+export const failureError: number = 2;
 
 export function isWithinError({ value, error }: LoadFigure, limit: number): boolean {
   return error === Infinity || (value < limit * error && limit < value * error);

@@ -5,8 +5,9 @@ import { capacityOf, workersOf } from '../../language/model/capacity.ts';
 import { hasLoadGoals } from '../../language/model/service-goal.ts';
 import { listPools } from '../../language/model/service-rates.ts';
 import type { LinkAttributes, Network, NodeAttributes, System } from '../../language/model/system.ts';
-import { Paths } from '../../theory/paths/paths.ts';
+import { type Hop, Paths } from '../../theory/paths/paths.ts';
 import type { GraphNode, Traffic, Trip } from '../services/graph.ts';
+import { measureTrip } from '../services/traffic/timeouts.ts';
 
 export function servingFigures(
   attributes: NodeAttributes,
@@ -61,8 +62,16 @@ export function listLatencies({ classes }: Network, route: readonly { readonly l
     .map(({ latency }) => latency);
 }
 
+/** Requests spread over equal routes, so the slowest of them counts. */
 export function followRoute(paths: Paths, from: number, to: number): Trip {
   const { network, arcs } = paths;
+  if (!network.complete && paths.hasEqualRoutes) {
+    const takeSlowest = (next: readonly (readonly [Hop, readonly Distribution[]])[]): readonly Distribution[] =>
+      next
+        .map(([hop, rest]) => [...listLatencies(network, [hop]), ...rest])
+        .reduce((slowest, trip) => (measureTrip(trip) > measureTrip(slowest) ? trip : slowest));
+    return paths.foldRoutes(from, to, [], takeSlowest);
+  }
   // In a complete network, a node stands for all of its kind, which have links to each other.
   const route = network.complete ? [{ linkClass: arcs.classOf(from, to) }] : paths.findRoute(from, to);
   return route && listLatencies(network, route);

@@ -20,6 +20,8 @@ export type NetworkFact =
       readonly ends: readonly [string, string];
       readonly cause: 'hold' | 'omission' | { readonly reroute: number };
     }
+  /** A client that is nowhere isn't among the `ends`. */
+  | { readonly kind: 'lossy-link'; readonly ends: readonly string[]; readonly share: number }
   | { readonly kind: 'disconnected' }
   | { readonly kind: 'nat' }
   /** A path is left through these groups, but they pass nothing on. */

@@ -63,7 +63,7 @@ export class Paths {
 
   /** The arc on which a message from `from` to `to` leaves `at`, or -1. */
   findNextArc(at: number, from: number, to: number): number {
-    if (!this.state.isMultipath && !this.network.copy) {
+    if (!this.hasEqualRoutes) {
       const direct = this.arcs.find(at, to);
       return direct >= 0 && this.state.cost[direct] !== Infinity ? direct : this.treeTo(to).firstArc[at]!;
     }
@@ -71,18 +71,46 @@ export class Paths {
     return next.length === 0 ? -1 : next[mix(mix(mix(from + 1) + to) + at) % next.length]!;
   }
 
-  /** The hops of a message; null if it has no route. */
-  findRoute(from: number, to: number): Hop[] | null {
+  /** Whether a node can have several arcs for one target. */
+  get hasEqualRoutes(): boolean {
+    return this.state.isMultipath || this.network.copy !== undefined;
+  }
+
+  /**
+   * The hops of a message; null if it has no route.
+   * @param choose picks one of several equal arcs, in place of the hash.
+   */
+  findRoute(from: number, to: number, choose?: (arcs: readonly number[]) => number): Hop[] | null {
     const { arcs } = this;
     if (this.network.complete && from !== to) return [{ from, to, linkClass: arcs.classOf(from, to), arc: -1 }];
     const hops: Hop[] = [];
     for (let at = from; at !== to; ) {
-      const arc = this.findNextArc(at, from, to);
+      const equal = choose && this.hasEqualRoutes ? this.listNextArcs(at, to) : [];
+      const arc = choose && equal.length > 1 ? choose(equal) : this.findNextArc(at, from, to);
       if (arc < 0) return null;
       hops.push({ from: at, to: arcs.to[arc]!, linkClass: arcs.linkClass[arc]!, arc });
       at = arcs.to[arc]!;
     }
     return hops;
+  }
+
+  /**
+   * Computes a value over all equal routes, from the target back to the sender. Null if there is no route. The links must be listed.
+   * @param combine gets each arc that leaves a node, with the value of its far end.
+   */
+  foldRoutes<Value>(from: number, to: number, atTarget: Value, combine: (next: readonly (readonly [Hop, Value])[]) => Value): Value | null {
+    const { arcs } = this;
+    const values = new Map([[to, atTarget]]);
+    for (const open = [from]; open.length > 0; ) {
+      const at = open.pop()!;
+      if (values.has(at)) continue;
+      const next = this.listNextArcs(at, to).map((arc): Hop => ({ from: at, to: arcs.to[arc]!, linkClass: arcs.linkClass[arc]!, arc }));
+      if (next.length === 0) return null;
+      const waiting = next.filter((hop) => !values.has(hop.to));
+      if (waiting.length > 0) open.push(at, ...waiting.map((hop) => hop.to));
+      else values.set(at, combine(next.map((hop) => [hop, values.get(hop.to) as Value])));
+    }
+    return values.get(from) as Value;
   }
 
   /** The arcs whose failure, or that of their far end, can change the route of a message. The links must be listed. */

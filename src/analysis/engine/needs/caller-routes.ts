@@ -89,10 +89,11 @@ export class CallerRoutes {
         ends: [this.arcs.from[arc]!, this.arcs.to[arc]!],
         reroute,
       });
-      const [broken] = own.filter((arc) => damage.broken.includes(arc)).sort((a, b) => this.rerouteOf(a) - this.rerouteOf(b));
-      if (broken !== undefined) return { kind: 'lost', route: describe(broken, this.rerouteOf(broken)) };
       // Any of the equal routes may be the one that a message takes.
-      const dropping = (paths.network.isMultipath ? deciding : own).find((arc) => damage.silent.has(this.arcs.to[arc]!));
+      const possible = paths.hasEqualRoutes ? deciding : own;
+      const [broken] = possible.filter((arc) => damage.broken.includes(arc)).sort((a, b) => this.rerouteOf(a) - this.rerouteOf(b));
+      if (broken !== undefined) return { kind: 'lost', route: describe(broken, this.rerouteOf(broken)) };
+      const dropping = possible.find((arc) => damage.silent.has(this.arcs.to[arc]!));
       if (dropping !== undefined) silent ??= describe(dropping, Infinity);
       arcs.push(...deciding);
     }

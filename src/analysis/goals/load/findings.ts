@@ -1,6 +1,7 @@
 import type { Explanation, Fact, Outcome } from '../../../base/explanation/explanation.ts';
-import { noTrigger } from '../../../base/explanation/trigger.ts';
+import { noTrigger, type Trigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
+import { uniqueBy } from '../../../base/group-by.ts';
 import type { LoadMeasure, Replay, ReplayFault } from '../../../base/replay.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { LoadGoal, LoadMetric } from '../../../language/model/service-goal.ts';
@@ -9,11 +10,12 @@ import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import { tell } from '../../../words/findings.ts';
 import { breachOf, type Engine, type LoadMiss, type LoadRisk, type LoadSample } from '../../engine/index.ts';
-import { explainTrigger } from '../../harms/trigger.ts';
+import { explainTrigger, triggerWithin } from '../../harms/trigger.ts';
 import { figureOf } from '../../needs/load-figures.ts';
 import { WitnessFaults } from '../../replay/witness-faults.ts';
 import { explainGauge } from '../../rules/gauge-facts.ts';
 import { foldNodeNames } from '../../services/chain-facts.ts';
+import type { Source } from '../../services/graph.ts';
 import type { Station } from '../../services/traffic/hops.ts';
 import { nameServers } from '../../services/traffic/jam-facts.ts';
 import { timeoutsInQueue } from '../../services/traffic/node-waits.ts';
@@ -45,7 +47,7 @@ export class LoadFindings {
   missed(goal: LoadGoal, miss: LoadMiss): Finding {
     const { graph } = this.engine;
     const { measure, limit, span } = goal;
-    const { sample, value, fullLink, isBound } = miss;
+    const { sample, value, isBound } = miss;
     const busiest = bottleneckOf(graph, sample.hops);
     const cause: Fact[] =
       busiest && (measure !== 'failures' || busiest.utilization > busy)
@@ -57,7 +59,7 @@ export class LoadFindings {
         ? ({ metric: 'success', predicted: 1 - value, goal: 1 - limit } as const)
         : { metric: measure, predicted: value, goal: limit };
     return {
-      ...this.about(sample),
+      ...this.about(sample, miss),
       code: 'DS3907',
       severity: 'error',
       span,
@@ -67,18 +69,32 @@ export class LoadFindings {
           { kind: 'missed-goal', goals: [measure] },
           measure === 'utilization' && busiest
             ? [{ kind: 'busy', ...nameServers(graph, busiest.station), utilization: value, limit }]
-            : [...(this.explainFullLink(miss) ?? this.explainDetour(sample) ?? cause), compared],
+            : [...(this.explainLink(miss) ?? this.explainDetour(sample) ?? cause), compared],
+          miss,
         ),
       ),
-      help: fullLink
-        ? 'Give that link more `bandwidth`, or send less `traffic` across it.'
-        : adviseOnMiss(measure, sample, busiest?.utilization ?? 0),
+      help: adviseOnMiss(measure, miss, busiest?.utilization ?? 0),
       numbers: { [measure]: value, goal: limit },
       replay: this.replayOf(this.faultsOf(sample), {
         ...figure,
         ...(isBound && { predicted: null }),
         ...(sample.phase && { phase: sample.phase }),
       }),
+    };
+  }
+
+  /** DS3909 for requests that links lose. */
+  lost({ span }: Source, miss: LoadMiss): Finding {
+    const { sample, value } = miss;
+    return {
+      ...this.about(sample, miss),
+      code: 'DS3909',
+      severity: value >= 0.5 ? 'error' : 'warning',
+      span,
+      ...tell(this.explain(sample, { kind: 'lost-requests', share: value }, this.explainLink(miss) ?? [], miss)),
+      help: adviseOnMiss('failures', miss, 0),
+      numbers: { failures: value },
+      replay: this.replayOf(this.faultsOf(sample), { metric: 'success', predicted: 1 - value, goal: null }),
     };
   }
 
@@ -143,7 +159,8 @@ export class LoadFindings {
     };
   }
 
-  private explainFullLink({ fullLink }: LoadMiss): Fact[] | null {
+  private explainLink({ fullLink, lossyLink }: LoadMiss): Fact[] | null {
+    if (lossyLink) return [{ kind: 'lossy-link', ends: nodeNames(this.engine.system, lossyLink.ends), share: lossyLink.share }];
     return fullLink ? [explainGauge(this.engine.system, fullLink.sent, fullLink.load, fullLink.gauge, null)] : null;
   }
 
@@ -155,14 +172,17 @@ export class LoadFindings {
     return { kind: 'slow', nodes: nodeNames(this.engine.system, nodes), amount: stall.factor, at, lasts: stall.timeouts * timeout };
   }
 
-  private about({ faults, sides, cut }: LoadSample): Pick<Finding, 'service' | 'faultModel' | 'witness'> {
+  private about({ faults, sides, cut }: LoadSample, miss?: LoadMiss): Pick<Finding, 'service' | 'faultModel' | 'witness'> {
     const { service, model, engine } = this;
-    if (model === null || !hasFaults(faults)) return { service: service.name, ...(model && (sides || cut) && { faultModel: model.name }) };
+    const needsModel = sides || cut || miss?.lossyLink?.hasBudget;
+    if (model === null || !hasFaults(faults)) return { service: service.name, ...(model && needsModel && { faultModel: model.name }) };
     return { service: service.name, faultModel: model.name, witness: faultSetWitness(engine.system, faults) };
   }
 
-  private explain(sample: LoadSample, outcome: Outcome, facts: readonly Fact[]): Explanation {
-    const trigger = explainTrigger(this.engine.system, this.model, { ...breachOf(sample), cut: sample.cut });
+  private explain(sample: LoadSample, outcome: Outcome, facts: readonly Fact[], miss?: LoadMiss): Explanation {
+    const { model } = this;
+    const others = explainTrigger(this.engine.system, model, { ...breachOf(sample), cut: sample.cut });
+    const trigger = model && miss?.lossyLink?.hasBudget ? addLosses(model, others) : others;
     return {
       subject: { kind: 'service', name: this.service.name },
       outcome,
@@ -181,8 +201,18 @@ export class LoadFindings {
   }
 }
 
-function adviseOnMiss(measure: LoadMetric, { isDetour }: LoadSample, utilization: number): string {
-  if (isDetour) return 'Add a faster backup link, or make fewer calls.';
+function addLosses(model: FaultModel, trigger: Trigger): Trigger {
+  const budgets = model.budgets.filter(({ kind }) => kind === 'loss');
+  const { faults, lines = [] } = triggerWithin(model, budgets, [{ kind: 'messages', names: ['lose'] }]);
+  return { ...trigger, faults: [...trigger.faults, ...faults], lines: uniqueBy([...(trigger.lines ?? []), ...lines], ({ span }) => span) };
+}
+
+function adviseOnMiss(measure: LoadMetric, { sample, fullLink, lossyLink, value }: LoadMiss, utilization: number): string {
+  if (fullLink) return 'Give that link more `bandwidth`, or send less `traffic` across it.';
+  if (lossyLink?.share === 1) return 'Give the requests a route without that link.';
+  if (lossyLink && (measure === 'failures' || value === Infinity)) return 'Give the calls a `timeout` and more `retries`.';
+  if (lossyLink) return 'Shorten the `timeout` of the calls, so that they retry sooner.';
+  if (sample.isDetour) return 'Add a faster backup link, or make fewer calls.';
   if (measure === 'utilization' || utilization > busy) return 'Add nodes there, or send it fewer calls.';
   if (measure === 'failures') return 'Raise the timeouts and limits on its way, or move an item to `prefers`.';
   return 'Make fewer calls, or shorten their `cpu` or their links.';

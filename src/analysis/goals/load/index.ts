@@ -49,6 +49,7 @@ export const loadGoal: GoalKind<Service, LoadScore> = {
 
   explain(sheet, service, scores) {
     explainRisks(sheet, service);
+    explainLost(sheet, service);
     for (const score of scores) {
       if (score.verdict.kind === 'breaks') explainMisses(sheet, service, score);
       else sheet.remarks.gaps.push(...describeGaps(sheet.card.engine, score).slice(0, 1));
@@ -104,7 +105,7 @@ function explainMisses(sheet: Sheet, service: Service, { goal, cases }: LoadScor
     return verdict.kind !== 'breaks' && !gapsOf(verdict).some((gap) => gap.kind === 'other' && isWorkLimit(gap.gap));
   };
   for (const { faults, miss } of misses[0]?.faults === null ? misses.slice(0, 1) : misses) {
-    const nodes = miss.fullLink ? [] : (bottleneckOf(engine.graph, miss.sample.hops)?.station.pool.nodes ?? []);
+    const nodes = (miss.fullLink ?? miss.lossyLink) ? [] : (bottleneckOf(engine.graph, miss.sample.hops)?.station.pool.nodes ?? []);
     const missed = new LoadFindings(engine, service, faults).missed(goal, miss);
     const search = addNodes(nodes, listLoadCases(sheet.card, service, goal), isMet, (each) => loadVerdict(each, goal).kind === 'holds');
     const finding = addFinding(sheet, missed, search, adviseSharing(engine.graph, service.index, nodes));
@@ -141,6 +142,20 @@ function explainRisks(sheet: Sheet, service: Service): void {
     const finding = new LoadFindings(engine, service, faults).risk(risk);
     addFinding(sheet, finding, addNodes(nodes, asked, isGone), adviseSharing(engine.graph, service.index, nodes));
   }
+}
+
+/** The worst fault model of each source is reported. */
+function explainLost({ card, remarks }: Sheet, service: Service): void {
+  const { engine } = card;
+  if (!engine.graph.traffic?.sources.some(({ component }) => component === service.index)) return;
+  const found = listLoadCases(card, service).flatMap(({ load, faults }) => load?.listLost().map((lost) => ({ ...lost, faults })) ?? []);
+  const worstFirst = found.toSorted((a, b) => (b.miss?.value ?? 0) - (a.miss?.value ?? 0));
+  for (const { source, miss, faults } of uniqueBy(worstFirst, (each) => each.source)) {
+    if (miss) remarks.findings.push(new LoadFindings(engine, service, faults).lost(source, miss));
+  }
+  if (found.every(({ miss }) => miss !== null)) return;
+  const rest = ' can answer most requests despite lost messages and their retries; a run can decide';
+  remarks.gaps.push({ id: gapId('service-load'), lead: 'whether', rest });
 }
 
 function describeOpenRisk({ graph }: Engine, { station }: LoadRisk): GapItem {
@@ -203,7 +218,8 @@ function loadGapText({ graph }: Engine, { measure, limit }: LoadGoal, model: Fau
     const failing = `about ${formatShare(gap.share)} of its requests fail${model ? ` under \`${model.name}\`` : ''}`;
     return `${failing} and count as infinitely late; if some may fail, add \`requires success >= …\``;
   }
-  if (gap.kind === 'degraded') return `\`${model?.name}\` slows its nodes down or loses their messages`;
+  if (gap.kind === 'degraded') return `\`${model?.name}\` slows its nodes down or loses the messages of a deployment`;
+  if (gap.kind === 'losses') return `lost messages may or may not miss it${model ? ` under \`${model.name}\`` : ''}; a run can decide`;
   if (gap.kind === 'full-link')
     return `its requests may cross a link that \`traffic\` overloads${model ? ` under \`${model.name}\`` : ''}; a run can decide`;
   if (gap.kind === 'other') return gapReason(graph, gap.gap);

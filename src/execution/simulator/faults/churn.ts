@@ -45,7 +45,7 @@ export class Churn {
     const action = this.faults.chosen(this.cause);
     if (action?.kind !== 'churn') return;
     const links = targetedLinks(action);
-    if (links) for (const [a, b] of this.pairs(links)) this.enter((back) => this.linkDown(a, b, back));
+    if (links) for (const [a, b] of this.pairs(links)) this.enter((back) => this.linkDown(a, b, action.copy, back));
     else for (const node of action.nodes) this.enter((back) => this.absent(node, back));
   }
 
@@ -85,8 +85,8 @@ export class Churn {
     this.kernel.at(back, { run: () => this.inject({ kind: 'join', nodes: [node] }) });
   }
 
-  private linkDown(a: number, b: number, back: number): void {
-    this.inject({ kind: 'cut', from: [a], to: [b], for: back - this.kernel.now });
+  private linkDown(a: number, b: number, copy: number | null, back: number): void {
+    this.inject({ kind: 'cut', from: [a], to: [b], copy, for: back - this.kernel.now });
   }
 
   private inject(action: GivenAction): void {

@@ -24,12 +24,20 @@ export interface LinkRule {
   readonly to: Uint8Array;
   /** The affected links: from `from` to `to`, between the sets in both directions, or every link with an end in `from`. */
   readonly where: 'along' | 'between' | 'either-end';
+  /** Which of the parallel links between two nodes it affects; null for all. */
+  readonly copy: number | null;
   /** A probability (`lose`, `duplicate`, `reorder`), a factor (`slow`) or ns (`delay`). */
   readonly amount: number;
   /** The affected message types by deployment. Null affects all messages, including calls and answers. */
   readonly messages: readonly ReadonlySet<number>[] | null;
   /** Absent for the rule of a fault budget. */
   readonly action?: PlainAction;
+}
+
+/** The rules that affect requests to services, from one time until the next period. */
+export interface RulePeriod {
+  readonly from: number;
+  readonly rules: readonly LinkRule[];
 }
 
 /** The combined effect of all rules on one message. */
@@ -52,6 +60,8 @@ interface Effect {
  */
 export class LinkFaults {
   active: boolean;
+  /** Requests are sent after the run. It is empty if no rule has affected them. */
+  readonly periods: RulePeriod[] = [];
   private readonly rules: LinkRule[] = [];
   private readonly held = new Map<LinkRule, LinkTransit[]>();
   private readonly always: boolean;
@@ -69,6 +79,7 @@ export class LinkFaults {
   add(rule: LinkRule): void {
     this.rules.push(rule);
     this.active = true;
+    this.notePeriod(rule);
     this.kernel.networkMonitor?.routesChanged();
   }
 
@@ -77,6 +88,7 @@ export class LinkFaults {
     const at = this.rules.indexOf(rule);
     if (at < 0) return;
     this.rules.splice(at, 1);
+    this.notePeriod(rule);
     this.kernel.networkMonitor?.routesChanged();
     const held = this.held.get(rule) ?? [];
     this.held.delete(rule);
@@ -133,6 +145,10 @@ export class LinkFaults {
     return this.rules.reduce((sum, rule) => (rule.kind === 'delay' && this.affects(rule, slot) ? sum + rule.amount : sum), 0);
   }
 
+  private notePeriod(changed: LinkRule): void {
+    if (affectsRequests(changed)) this.periods.push({ from: this.kernel.now, rules: this.rules.filter(affectsRequests) });
+  }
+
   private launch(passage: LinkTransit, { factor, delay }: Effect, reorder: number): void {
     const { slot, at, via, bytes, linkClass } = passage;
     const arrival = this.kernel.network.arrivalOf(slot, at, via, bytes, linkClass, factor, delay);
@@ -181,14 +197,20 @@ export class LinkFaults {
     const cell = slot << 3;
     const [head, index] = [cells[cell] as number, cells[cell + Cell.index] as number];
     const [at, via] = [cells[cell + Cell.hop] as number, cells[cell + Cell.node] as number];
-    if (!covers(rule, at, via)) return false;
+    if (!covers(rule, at, via, this.kernel.network.linkCopyOf(slot))) return false;
     if (rule.messages === null) return true;
     return ((head >> 4) & 3) === Category.protocol && rule.messages[head >> 8]?.has(index) === true;
   }
 }
 
-/** Whether a rule concerns the link from `at` to `via`. */
-export function covers({ from, to, where }: LinkRule, at: number, via: number): boolean {
+/** Requests use connections, which hide duplicates and reordering. */
+function affectsRequests({ kind, messages }: LinkRule): boolean {
+  return messages === null && kind !== 'duplicate' && kind !== 'reorder';
+}
+
+/** Whether a rule concerns one of the links from `at` to `via`. */
+export function covers({ from, to, where, copy: only }: LinkRule, at: number, via: number, copy: number): boolean {
+  if (only !== null && only !== copy) return false;
   if (where === 'either-end') return from[at] === 1 || from[via] === 1;
   return (from[at] === 1 && to[via] === 1) || (where === 'between' && from[via] === 1 && to[at] === 1);
 }

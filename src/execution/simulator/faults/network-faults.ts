@@ -1,5 +1,5 @@
 import type { ActionOf, PlainAction } from '../../../language/model/builtins/fault-actions.ts';
-import { targetedLinks } from '../../../language/model/fault-targets.ts';
+import { targetedCopy, targetedLinks } from '../../../language/model/fault-targets.ts';
 import type { Kernel } from '../kernel.ts';
 import { EventKind } from '../trace/trace.ts';
 import { actionDetail, namesOf } from './action-detail.ts';
@@ -75,6 +75,7 @@ export class NetworkFaults {
       from: this.mask(from),
       to: this.mask(to),
       where: 'one_way' in action && !action.one_way ? 'between' : 'along',
+      copy: targetedCopy(action),
       messages: message === null ? null : this.indicesOf(message),
     };
     linkFaults.add(rule);

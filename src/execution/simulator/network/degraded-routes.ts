@@ -185,8 +185,9 @@ export class DegradedRoutes {
 
   private measureArc(arc: number): number {
     const { known, omitting, slowness, rules } = this.degradation;
-    const { from, to, latency } = this.tree.state.arcs;
-    const own = rules.filter((rule) => covers(rule, from[arc]!, to[arc]!));
+    const { arcs } = this.tree.state;
+    const { from, to, latency } = arcs;
+    const own = rules.filter((rule) => covers(rule, from[arc]!, to[arc]!, arcs.copyOf(arc)));
     for (const { action } of own) if (action) this.met.add(action);
     if (known.unnoticed.has(arc) || omitting.has(to[arc]!) || own.some(({ kind }) => kind === 'hold')) return Infinity;
     const factor = own.reduce((all, { kind, amount }) => (kind === 'slow' ? all * amount : all), slowness.get(from[arc]!) ?? 1);

@@ -91,7 +91,7 @@ export class Network {
       const ends = new Uint8Array(nodes);
       for (const node of budget.nodes ?? ends.keys()) ends[node] = 1;
       const kind = budget.kind === 'loss' ? 'loss' : 'duplicate';
-      this.linkFaults.add({ kind, from: ends, to: ends, where: 'either-end', amount: budget.probability, messages: null });
+      this.linkFaults.add({ kind, from: ends, to: ends, where: 'either-end', amount: budget.probability, copy: null, messages: null });
     }
   }
 

@@ -1,7 +1,7 @@
 import type { Random } from '../../../base/random.ts';
 import type { Network, System } from '../../../language/model/system.ts';
 import { measureLoads } from '../../../theory/paths/link-loads.ts';
-import { type Hop, Paths } from '../../../theory/paths/paths.ts';
+import { Paths } from '../../../theory/paths/paths.ts';
 
 /** The faults of one moment, as the routers know them. */
 export interface RouteFaults {
@@ -30,14 +30,18 @@ export class RouteState {
     this.paths = new Paths(network, system.nodes.length, cut.size > 0 ? { down, isCut: (arc) => cut.has(arc) } : { down });
   }
 
-  /** Null if a message doesn't arrive. */
-  findWorkingRoute(from: number, to: number): Hop[] | null {
-    const route = this.paths.findRoute(from, to);
-    return route?.some(({ arc }) => this.faults.unnoticed.has(arc)) ? null : route;
+  /** Whether the messages of a protocol arrive, which always take the same one of their equal routes. */
+  delivers(from: number, to: number): boolean {
+    const { paths, faults } = this;
+    if (faults.unnoticed.size === 0) return paths.reaches(from, to);
+    return paths.findRoute(from, to)?.every(({ arc }) => !faults.unnoticed.has(arc)) ?? false;
   }
 
-  delivers(from: number, to: number): boolean {
-    return this.faults.unnoticed.size === 0 ? this.paths.reaches(from, to) : this.findWorkingRoute(from, to) !== null;
+  /** Whether any requests arrive, which spread over all of them. */
+  deliversSome(from: number, to: number): boolean {
+    const { paths, faults } = this;
+    if (faults.unnoticed.size === 0 || !paths.hasEqualRoutes) return this.delivers(from, to);
+    return paths.foldRoutes(from, to, true, (next) => next.some(([{ arc }, works]) => works && !faults.unnoticed.has(arc))) ?? false;
   }
 
   /** The share of an arc's bandwidth that `traffic` leaves. */
@@ -51,7 +55,7 @@ export class RouteState {
     return utilization > 1 && random.chance(1 - 1 / utilization);
   }
 
-  private measureUtilization(arc: number): number {
+  measureUtilization(arc: number): number {
     const { network, nodes, demands } = this.system;
     const { bandwidth } = network.classes[this.paths.arcs.linkClass[arc]!]!;
     if (!demands || !bandwidth) return 0;

@@ -13,7 +13,7 @@ import type { Kernel } from '../kernel.ts';
 import type { RouteFaults } from '../network/route-state.ts';
 import { RouteState } from '../network/route-state.ts';
 import { Flag, type NodeStatus } from '../node-status.ts';
-import { callEachOther, listStrandedOn } from './reached-needs.ts';
+import { callEachOther, removeStranded } from './reached-needs.ts';
 import { addUsed } from './simulated-deployments.ts';
 
 /** What the faults have done to the nodes and the network, from `time` until the next state. */
@@ -72,14 +72,15 @@ export function nodeStatesOf(kernel: Kernel, graph: ServiceGraph): NodeStates {
   };
   const sides = links.complete && !cut.active ? [working] : ifDecided(sidesOf);
   const domains = [...(kernel.services?.outages.values() ?? [])];
-  const stranded = hasHosts && sides ? listStrandedOn(graph, sides, domains, { isMutual, forwarders }) : [];
+  const left = hasHosts && sides ? removeStranded(graph, sides, domains, { isMutual, forwarders }) : sides;
+  const placed = left === sides ? null : new Set(left?.flat());
   return {
     time: kernel.now,
     domains,
     failed: nodes.filter(hasFailed),
     paused: nodes.filter((node) => status.has(node, Flag.paused)),
-    sides: sides?.map((side) => side.filter((node) => !stranded.includes(node))) ?? null,
-    stranded,
+    sides: left,
+    stranded: placed ? working.filter((node) => !placed.has(node)) : [],
     hasCuts: cut.active,
     ...(routeFaults && { routeFaults: listRequestFaults(kernel) }),
   };
@@ -135,5 +136,5 @@ function createReachTest({ system, routes }: Kernel, faults: RouteFaults): (from
     ),
   }));
   return (from, to) =>
-    routers.delivers(from, to) || peers.some(({ members, state }) => members.has(from) && members.has(to) && state().delivers(from, to));
+    routers.deliversSome(from, to) || peers.some(({ members, state }) => members.has(from) && members.has(to) && state().delivers(from, to));
 }

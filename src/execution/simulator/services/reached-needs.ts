@@ -37,19 +37,22 @@ interface Connections {
   readonly forwarders: ReadonlySet<number>;
 }
 
-/** The nodes that can't reach their needs although their side has them. The timeline of a side deals with the needs that it lacks. */
-export function listStrandedOn(
+/**
+ * The sides without the nodes that can't reach their needs although that side has them. The timeline of a side deals with the needs that
+ * it lacks. Sides overlap, so a node can be stranded on one and work on another.
+ */
+export function removeStranded(
   graph: ServiceGraph,
   sides: readonly (readonly number[])[],
   domains: readonly number[],
   { isMutual, forwarders }: Connections,
-): number[] {
-  if (listDependentNodes(graph).length === 0) return [];
+): readonly (readonly number[])[] {
+  if (listDependentNodes(graph).length === 0) return sides;
   const nodes = [...graph.nodes.keys()];
   const reach = connectPairs(nodes.length, sides.flat(), isMutual, forwarders);
-  const stranded = sides.flatMap((side) => {
+  return sides.map((side) => {
     const inside = new Set(side);
-    return listStranded(graph, reach, new Outage(graph, { nodes: nodes.filter((node) => !inside.has(node)), domains }));
+    const stranded = listStranded(graph, reach, new Outage(graph, { nodes: nodes.filter((node) => !inside.has(node)), domains }));
+    return side.filter((node) => !stranded.includes(node));
   });
-  return [...new Set(stranded)];
 }

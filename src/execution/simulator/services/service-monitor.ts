@@ -16,6 +16,7 @@ import { limitOf } from '../summary/limit.ts';
 import type { Period } from '../summary/summary.ts';
 import { Recorder } from '../trace/recorder.ts';
 import type { CongestedPhase } from '../traffic/congestion-watch.ts';
+import { hasLinkFaults, RequestLinks } from '../traffic/request-links.ts';
 import { RequestLog } from '../traffic/request-log.ts';
 import { RequestMetrics } from '../traffic/request-metrics.ts';
 import { RequestRoutes } from '../traffic/request-routes.ts';
@@ -114,9 +115,9 @@ export class ServiceMonitor {
     const { kernel } = this.calls;
     const ofAll = this.allowForProbes(metric, this.measureOutages(metric.service));
     const sources = this.operators.scope.graph.traffic?.sources ?? [];
-    // Only requests show what a lost route or a slow need does to callers.
-    const isSlowed = this.applied.some(({ action }) => action.kind === 'slow');
-    if (sources.some(({ component, clients }) => component === metric.service && (isSlowed || clients.length > 0))) this.requests();
+    // Only requests show what a lost route, a bad link or a slow need does to callers.
+    const isHindered = hasLinkFaults(kernel) || this.applied.some(({ action }) => action.kind === 'slow');
+    if (sources.some(({ component, clients }) => component === metric.service && (isHindered || clients.length > 0))) this.requests();
     const record = this.sent?.requests.log.records.get(metric.service);
     return record ? addCallerOutage({ kernel, applied: this.applied, record }, metric, ofAll) : ofAll;
   }
@@ -157,10 +158,6 @@ export class ServiceMonitor {
     const { scenario, seed, recorder, now: end } = this.calls.kernel;
     const { graph } = operators.scope;
     if (!graph.traffic || scenario.workloads !== 'all') return 'no workload calls a service in this run';
-    const unknown = this.applied.find(({ action }) =>
-      action.kind === 'slow' ? action.to : ['loss', 'delay', 'hold'].includes(action.kind),
-    );
-    if (unknown) return `requests to services don't follow \`${unknown.action.kind}\` faults of links`;
     const isFew = requestRateOf(graph) * (end / 1e9) <= mostRequests;
     const log = new RequestLog(graph, recorder instanceof Recorder, { from: this.calls.kernel.measureFrom, to: end });
     const routes = this.calls.kernel.links.complete ? null : new RequestRoutes(this.calls.kernel, situations.all);
@@ -168,7 +165,8 @@ export class ServiceMonitor {
     const playback = new Playback(operators, new RequestEvidence(this.answers()));
     const poll = (now: number): void => this.calls.kernel.poll({ now, log });
     const slowdowns = new Slowdowns(this.applied);
-    const requests = isFew ? new Requests(playback, situations.all, slowdowns, seed, end, log, routes, rates, poll) : null;
+    const links = RequestLinks.of(this.calls.kernel);
+    const requests = isFew ? new Requests(playback, situations.all, slowdowns, seed, end, log, routes, links, rates, poll) : null;
     if (requests?.isComplete) this.sent = new RequestMetrics(graph, requests, end);
     return this.sent ?? `a run sends at most ${formatCount(mostRequests)} requests, with ten calls each, so shorten it`;
   });

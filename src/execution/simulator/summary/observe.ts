@@ -121,6 +121,8 @@ export interface ObservedRequests extends ServiceRequests {
   /** The longest time during which a node on their way was behind. */
   readonly jam: ExplainedPeriod | undefined;
   readonly wait: FactOf<'queue-wait'> | undefined;
+  /** Set if lost messages can account for at least half of the failures. */
+  readonly lost: Fact | undefined;
   /** The faults of the run that can have affected the service. */
   readonly faults: readonly InjectedFault[];
 }
@@ -174,6 +176,7 @@ export function observe(
       failures: sent?.findFailures(service, callers),
       jam: sent?.findJam(service),
       wait: sent?.findLongestWait(service),
+      lost: sent?.requests.lost.explain(system, service, (requests.calls - requests.succeeded) / 2),
       faults: faultsBehind(system, graph, service, faults, callers?.nodes && new Set(callers.nodes)),
     };
   };

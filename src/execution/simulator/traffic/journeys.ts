@@ -9,9 +9,12 @@ import { Random } from '../../../base/random.ts';
 import type { CallLimits } from '../../../base/traffic.ts';
 import { Sampler } from '../../../language/model/random/sampler.ts';
 import type { Distribution } from '../../../language/model/values.ts';
+import type { Hop as LinkHop } from '../../../theory/paths/paths.ts';
 import { HeldWorkers } from './held-workers.ts';
+import type { LostMessage } from './lost-messages.ts';
 import { drawRank, NodeChoice } from './node-choice.ts';
 import { NodeQueue } from './node-queue.ts';
+import type { RequestLinks } from './request-links.ts';
 import type { RequestRoutes } from './request-routes.ts';
 import type { Process, Scheduler, Suspension } from './scheduler.ts';
 import type { Slowdowns } from './slowdowns.ts';
@@ -25,6 +28,8 @@ export interface Attempt {
   now: number;
   /** A full queue drops it without an answer, whereas its caller learns of a rejection. */
   failure: 'lost' | 'rejected' | null;
+  /** Set if the network has lost one of its messages. */
+  lost: LostMessage | null;
   /** The time that it has spent in queues. */
   waited: number;
   longestWait: number;
@@ -41,6 +46,8 @@ export type Journey = Generator<Suspension, number, undefined>;
 
 /** A cache that has started again is warm once it has had no late answer for this many timeouts. */
 const timeoutsToRefill = 10;
+
+const noRoute: readonly LinkHop[] = [];
 
 /** Takes attempts from queue to queue. Nodes don't know when a caller has given up, so they do its work all the same. */
 export class Journeys {
@@ -72,6 +79,7 @@ export class Journeys {
     private readonly end: number,
     private readonly slowdowns: Slowdowns,
     private readonly routes: RequestRoutes | null,
+    private readonly links: RequestLinks | null,
     private readonly protocolRates: ReadonlyMap<number, number>,
     private readonly log: WorkerLog | null,
     private readonly onCall: (service: number, start: number, attempt: Attempt) => void,
@@ -124,7 +132,7 @@ export class Journeys {
     let reached = -1;
     for (let left = Math.floor(hop.times + this.choose(attempt)); left > 0 && !attempt.failure; left--)
       reached = yield* hop.cache ? this.behind(hop.cache, hop, attempt, caller) : this.callOnce(hop, attempt, caller);
-    if (hop.isOptional && attempt.failure === 'rejected') attempt.failure = null;
+    if (hop.isOptional && attempt.failure === 'rejected') Object.assign(attempt, { failure: null, lost: null });
     return reached;
   }
 
@@ -165,6 +173,7 @@ export class Journeys {
     const isAnswered = yield* clock.waitFor((answer) => clock.start(send(answer)), clock.now + (limits.timeout ?? Infinity));
     addCount(calls, caller, -1);
     attempt.now = clock.now;
+    attempt.lost = call.lost;
     if (isAnswered) Object.assign(attempt, call, { timeout: attempt.timeout });
     return reached;
   }
@@ -233,7 +242,8 @@ export class Journeys {
   private *visit(station: Station, at: number, attempt: Attempt, caller: number, taken: number[]): Journey {
     const [node, place] = [station.nodes[at] as number, station.places[at] as number];
     const queue = this.queueOf(node);
-    if (!this.travel(attempt, caller, place)) return place;
+    const route = this.travel(attempt, caller, place, noRoute);
+    if (route === null) return place;
     if (queue) {
       if (this.isLayered) addCount(this.choice.connections, node, 1);
       yield attempt.now;
@@ -257,7 +267,7 @@ export class Journeys {
     }
     const hops = station.behind[at];
     if (hops?.length) yield* this.along(hops, attempt, place);
-    this.travel(attempt, place, caller);
+    this.travel(attempt, place, caller, route);
     return place;
   }
 
@@ -286,17 +296,22 @@ export class Journeys {
     return choices[attempt.chosen++] as number;
   }
 
-  /** Returns whether the attempt arrives. A caller without a timeout learns at once that it doesn't. */
-  private travel(attempt: Attempt, from: number, to: number): boolean {
-    const { routes, graph } = this;
-    const trip = routes?.covers(from, to) ? routes.send(from, to, attempt.now) : findTrip(graph, from, to);
-    if (trip === null) {
-      attempt.failure = attempt.timeout === null ? 'rejected' : 'lost';
-      return false;
-    }
+  /**
+   * Returns the listed links that the attempt has taken, or null if it doesn't arrive.
+   * @param call for an answer, the links of its call.
+   */
+  private travel(attempt: Attempt, from: number, to: number, call: readonly LinkHop[]): readonly LinkHop[] | null {
+    const { routes, links, graph } = this;
+    const route = routes?.covers(from, to) ? routes.send(from, to, attempt.now, call) : null;
+    if (route && 'kind' in route) return lose(attempt, route);
+    const trip = routes && route ? routes.listLatencies(route) : findTrip(graph, from, to);
+    if (trip === null) return lose(attempt, { kind: 'unrouted', from, to });
+    const delay = links === null ? 0 : links.cross(from, to, route, attempt.now);
+    if (typeof delay !== 'number') return lose(attempt, delay);
     for (let at = 0; at < trip.length; at++)
       attempt.now += this.draw(trip[at]) * (at === 0 ? this.slowdowns.factorAt(from, attempt.now) : 1);
-    return true;
+    attempt.now += delay;
+    return route ?? noRoute;
   }
 
   private findSampler(delay: Distribution): Sampler {
@@ -306,6 +321,13 @@ export class Journeys {
   private draw(delay: Distribution | undefined): number {
     return delay ? this.findSampler(delay).draw(this.random) : 0;
   }
+}
+
+/** A caller without a timeout learns at once that its call has failed. */
+function lose(attempt: Attempt, lost: LostMessage): null {
+  attempt.failure = attempt.timeout === null ? 'rejected' : 'lost';
+  attempt.lost ??= lost;
+  return null;
 }
 
 function addWait(attempt: Attempt, wait: number): void {

@@ -8,6 +8,7 @@ import type { Hop } from '../../../theory/paths/paths.ts';
 import type { Kernel } from '../kernel.ts';
 import { RouteState } from '../network/route-state.ts';
 import type { Situation } from '../services/situations.ts';
+import type { LostMessage } from './lost-messages.ts';
 
 /** The routes that the requests of a run take over listed links. */
 export class RequestRoutes {
@@ -29,7 +30,7 @@ export class RequestRoutes {
   }
 
   connects(from: number, to: number, time: number): boolean {
-    return !this.covers(from, to) || this.stateAt(time).delivers(from, to);
+    return !this.covers(from, to) || this.stateAt(time).deliversSome(from, to);
   }
 
   /** The nodes of a station among which a caller chooses. Unless keys tie it to one, it leaves out those to which it has no route. */
@@ -51,16 +52,33 @@ export class RequestRoutes {
     );
   }
 
-  /** The declared latencies on the way of a message that is sent at this time. Null if it is lost. */
-  send(from: number, to: number, time: number): Trip {
+  /**
+   * The route of a message that is sent at this time. Each call takes any of the equal routes.
+   * @param call the route of the call that it answers. It goes back over the same links if they are among its own equal ones.
+   */
+  send(from: number, to: number, time: number, call: readonly Hop[]): Hop[] | LostMessage {
     const state = this.stateAt(time);
-    const route = state.findWorkingRoute(from, to);
-    if (!route || route.some(({ arc }) => state.overflows(arc, this.random))) return null;
-    const { omissions } = this.situations[this.current]!.routeFaults!;
-    const omits = ({ from: relay }: Hop): boolean => omissions.has(relay) && this.random.chance(omissions.get(relay)!);
-    if (omissions.size > 0 && route.slice(1).some(omits)) return null;
+    const route = state.paths.findRoute(from, to, (equal) => this.chooseArc(equal, call));
+    if (!route) return { kind: 'unrouted', from, to };
+    const { omissions, unnoticed } = this.situations[this.current]!.routeFaults!;
+    for (const hop of route) {
+      if (unnoticed.has(hop.arc)) return { kind: 'reroute', from, to, hop };
+      if (state.overflows(hop.arc, this.random)) return { kind: 'loss', from, to, hop, share: 1 - 1 / state.measureUtilization(hop.arc) };
+      if (hop.to !== to && omissions.has(hop.to) && this.random.chance(omissions.get(hop.to)!)) return { kind: 'omission', from, to, hop };
+    }
     for (let at = 1; at < route.length; at++) this.kernel.routes.noteRelay(route[at]!.from);
+    return route;
+  }
+
+  listLatencies(route: readonly Hop[]): Trip {
     return listLatencies(this.kernel.system.network, route);
+  }
+
+  private chooseArc(equal: readonly number[], call: readonly Hop[]): number {
+    const { arcs } = this.kernel.links;
+    const leadsBack = (arc: number): boolean =>
+      call.some((hop) => hop.to === arcs.from[arc] && hop.from === arcs.to[arc] && arcs.copyOf(hop.arc) === arcs.copyOf(arc));
+    return equal.find(leadsBack) ?? equal[this.random.nextInt(equal.length)]!;
   }
 
   /** Requests overlap, so times come only roughly in order. */

@@ -14,6 +14,8 @@ import type { Playback } from '../services/playback.ts';
 import type { Situation } from '../services/situations.ts';
 import { CongestionWatch } from './congestion-watch.ts';
 import { type Attempt, Journeys } from './journeys.ts';
+import { LostMessages } from './lost-messages.ts';
+import type { RequestLinks } from './request-links.ts';
 import type { RequestLog, SentRequest } from './request-log.ts';
 import type { RequestRoutes } from './request-routes.ts';
 import { type Process, Scheduler } from './scheduler.ts';
@@ -77,6 +79,7 @@ export class Requests {
   readonly journeys: Journeys;
   /** How often the callers of each service have tried again. */
   readonly retries = new Map<number, number>();
+  readonly lost: LostMessages = new LostMessages();
   readonly watch: CongestionWatch;
   readonly epochs: Epoch[] = [];
   /** By service, the nodes on whose side of a partition it doesn't serve. Over listed links, the routes tell. */
@@ -103,6 +106,7 @@ export class Requests {
     readonly log: RequestLog,
     /** Null unless links are listed. */
     private readonly routes: RequestRoutes | null,
+    links: RequestLinks | null,
     /** By node, the work of protocols, as requests per second. */
     protocolRates: ReadonlyMap<number, number> = new Map(),
     poll?: (now: number) => void,
@@ -112,9 +116,10 @@ export class Requests {
     this.graph = graph;
     this.random = new Random(seed, 'arrivals');
     const called = new Set(sources.map(({ component }) => component));
-    this.journeys = new Journeys(graph, this.clock, seed, end, slowdowns, routes, protocolRates, log.workers, (service, start, attempt) => {
+    const onCall = (service: number, start: number, attempt: Attempt): void => {
       if (!called.has(service)) log.addInner(service, start, attempt.now, nameOutcome(attempt));
-    });
+    };
+    this.journeys = new Journeys(graph, this.clock, seed, end, slowdowns, routes, links, protocolRates, log.workers, onCall);
     this.watch = new CongestionWatch(graph, this.journeys.queues);
     this.clock.start(this.follow(situations));
     for (const source of sources) this.clock.start(this.arrive(source));
@@ -249,6 +254,7 @@ export class Requests {
       service: component,
       now: this.clock.now,
       failure: null,
+      lost: null,
       waited: 0,
       longestWait: 0,
       timeout,
@@ -259,6 +265,7 @@ export class Requests {
     const sent = this.clock.now;
     if (this.cutOff.get(component)?.has(request.client)) attempt.failure = timeout === null ? 'rejected' : 'lost';
     else yield* this.journeys.along(hops, attempt, request.client);
+    if (attempt.lost) this.lost.add(component, attempt.lost);
     const isRejected = attempt.failure === 'rejected';
     if (timeout !== null || request.reject) this.watch.count(request.source, sent, attempt);
     if (attempt.failure === 'lost' || attempt.now - start > (timeout ?? Infinity)) return;

@@ -14,7 +14,7 @@ export class Slowdowns {
 
   constructor(applied: readonly FaultAction[]) {
     this.all = applied.flatMap(({ at, action }) =>
-      action.kind === 'slow'
+      action.kind === 'slow' && !action.to
         ? { nodes: action.external ? [action.external] : action.nodes, from: at, to: at + (action.for ?? Infinity), factor: action.factor }
         : [],
     );

@@ -87,6 +87,13 @@ const oneWay = {
   summary: 'Whether only messages from the first set to the second are affected.',
   example: 'true',
 } as const;
+const copy = {
+  takes: 'Int',
+  allowed: bounds.count,
+  summary: 'Which of the parallel links between two nodes is affected, counted from 0.',
+  otherwise: 'all of them',
+  example: '1',
+} as const;
 const until = {
   takes: 'Duration',
   allowed: bounds.positive,
@@ -165,7 +172,7 @@ export const faultActions = {
   },
   slow: {
     summary:
-      'Nodes take longer to handle and send messages, or an external service to answer. With two sets, the links between them are slow instead (a gray failure).',
+      'Nodes take longer to handle and send messages, or an external service to answer. With two sets or named links, links are slow instead (a gray failure).',
     example: 'slow(replica[0], factor: 20, for: 5s)',
     arguments: {
       nodes,
@@ -180,6 +187,7 @@ export const faultActions = {
       },
       one_way: oneWay,
       for: lasts,
+      copy,
     },
     budget: 'timing',
     band: 'slow',
@@ -230,14 +238,14 @@ export const faultActions = {
   loss: {
     summary: 'Links lose messages.',
     example: 'loss(client, replica, probability: 10%, for: 5s)',
-    arguments: { from, to, probability, message, for: lasts },
+    arguments: { from, to, probability, message, for: lasts, copy },
     budget: 'loss',
     band: 'omission',
   },
   duplicate: {
     summary: 'Links deliver messages twice.',
     example: 'duplicate(client, replica, probability: 10%, for: 5s)',
-    arguments: { from, to, probability, message, for: lasts },
+    arguments: { from, to, probability, message, for: lasts, copy },
     budget: 'duplicate',
     band: 'slow',
   },
@@ -251,6 +259,7 @@ export const faultActions = {
       probability: { ...probability, default: 0.5, summary: 'The share of messages that are overtaken by the next one.' },
       message,
       for: lasts,
+      copy,
     },
     band: 'slow',
   },
@@ -270,13 +279,14 @@ export const faultActions = {
       },
       message,
       for: lasts,
+      copy,
     },
     band: 'slow',
   },
   hold: {
     summary: 'Links hold messages back, and release them in the order sent when `for` ends.',
     example: 'hold(client, replica, for: 2s)',
-    arguments: { from, to, message, for: { ...lasts, required: true, example: '2s' } },
+    arguments: { from, to, message, for: { ...lasts, required: true, example: '2s' }, copy },
     band: 'omission',
   },
   cut: {
@@ -287,19 +297,13 @@ export const faultActions = {
       to: { takes: 'ends', required: true, summary: 'The other end of the links.' },
       one_way: oneWay,
       for: lasts,
-      copy: {
-        takes: 'Int',
-        allowed: bounds.count,
-        summary: 'Which of the parallel links between two nodes fails, counted from 0.',
-        otherwise: 'all of them',
-        example: '1',
-      },
+      copy,
     },
     budget: 'partition',
     band: 'partition',
   },
   churn: {
-    summary: 'Nodes repeatedly leave and rejoin. With two sets, the links between them fail and come back.',
+    summary: 'Nodes repeatedly leave and rejoin. With two sets or named links, links fail and come back.',
     example: 'churn(replica, up: exponential(20s), down: exponential(2s))',
     arguments: {
       nodes,
@@ -319,6 +323,7 @@ export const faultActions = {
         example: 'exponential(2s)',
       },
       until,
+      copy,
     },
     budget: 'crash',
     draws: true,
@@ -487,6 +492,11 @@ export const faultActionNames = Object.keys(faultActions) as readonly FaultActio
 
 export function isReferenceWord(word: ArgumentWord): word is ReferenceWord {
   return !('example' in word);
+}
+
+/** Whether named links, or `links(a, b)`, can stand for the two sets of an action. */
+export function takesLinks(name: FaultActionName): boolean {
+  return 'copy' in faultActionWords[name].arguments;
 }
 
 export function isFaultAction(name: string): name is FaultActionName {

@@ -27,9 +27,19 @@ export function expandActions(
   links: LinkFinder,
   deployments: readonly Deployment[],
 ): FaultAction[] {
-  const [first, ...others] = code.links ? listEnds(context, links.network, code.links) : [];
+  const [first, ...others] = code.links ? listEnds(context, links.network, code.links).flatMap((ends) => nameEnds(code, ends)) : [];
   const timed = code.links && !first ? null : expandAction(context, code, links, deployments, first);
   return timed ? [timed, ...others.map((ends) => ({ ...timed, action: { ...timed.action, ...ends } }))] : [];
+}
+
+type NamedEnds = LinkEnds | (Omit<LinkEnds, 'from'> & { readonly nodes: readonly number[] });
+
+/** The arguments for some links. An action that only affects one direction is needed twice. */
+function nameEnds({ action }: ActionCode, { from, to, copy }: LinkEnds): NamedEnds[] {
+  const words = faultActionWords[action].arguments;
+  if ('nodes' in words) return [{ nodes: from, to, copy }];
+  const isBothWays = 'one_way' in words || sameNodes(from, to);
+  return [{ from, to, copy }, ...(isBothWays ? [] : [{ from: to, to: from, copy }])];
 }
 
 /** A system without `link` lines lists no links, but its `links(a, b)` still have these ends. */
@@ -44,7 +54,7 @@ function expandAction(
   code: ActionCode,
   links: LinkFinder,
   deployments: readonly Deployment[],
-  ends: LinkEnds | undefined,
+  ends: NamedEnds | undefined,
 ): FaultAction | null {
   const at = code.at ? context.number(code.at) : 0;
   if (at === undefined || (code.at && !checked(context, 'at', at, bounds.nonNegative, code.at.span, { kind: 'Duration' }))) return null;
@@ -70,7 +80,7 @@ function choicesOf(sets: readonly ActionTarget[]): NodeChoice[] {
 }
 
 /** Evaluates the arguments of an action. Returns null if a required one has no value. */
-function plainAction(context: ExpandContext, code: ActionCode, sets: readonly ActionTarget[], ends?: LinkEnds): PlainAction | null {
+function plainAction(context: ExpandContext, code: ActionCode, sets: readonly ActionTarget[], ends?: NamedEnds): PlainAction | null {
   const plain: Record<string, unknown> = { kind: code.action, ...(code.external && { external: code.external }), ...ends };
   for (const [name, word] of Object.entries(faultActionWords[code.action].arguments)) {
     const named = sets.flatMap((set) => (set.name === name ? [set.nodes] : []));
@@ -132,11 +142,11 @@ function reportIdle(context: ExpandContext, code: ActionCode, action: PlainActio
     return;
   }
   const ends = targetedLinks(action);
-  const oneWay = code.options.find(({ name }) => name === 'one_way');
   if (!ends) {
-    if (oneWay) {
-      context.report('DS2014', 'warning', oneWay.span, '`one_way` has no effect: this action affects nodes, not links.', {
-        help: 'To affect links, name their other end too, as in `slow(a, b, one_way: true)`. Otherwise, remove `one_way`.',
+    for (const { name, span } of code.options.filter((option) => option.name === 'one_way' || option.name === 'copy')) {
+      const example = name === 'copy' ? `${action.kind}(a, b, …)` : 'slow(a, b, one_way: true)';
+      context.report('DS2014', 'warning', span, `\`${name}\` has no effect: this action affects nodes, not links.`, {
+        help: `To affect links, name their other end too, as in \`${example}\`. Otherwise, remove \`${name}\`.`,
         labels: [{ span: code.span, message: 'one set of nodes' }],
       });
     }
