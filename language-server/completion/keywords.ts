@@ -38,6 +38,7 @@ function rankOf(action: string): number {
 }
 
 const needs = word('needs', 'The service is down if any of these nodes, deployments or services is down.', 'needs ${0}');
+const verifies = word('verifies', 'Dependencies whose answers are checked, so that their lies deceive nobody.', 'verifies ${0}');
 const startsAfter = word('starts_after', 'Dependencies that are needed only at startup, such as an image registry.', 'starts_after ${0}');
 
 const state = [
@@ -236,6 +237,7 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
     word('needs serving', needWords.serving.summary, 'needs serving(${1:500/s}, ${0:replica})'),
     word('prefers', 'Without these, the service is degraded but up.', 'prefers ${0}'),
     startsAfter,
+    verifies,
     word(
       'survives',
       'The fault models that the service must survive, with its RTO and RPO. Under others, it may stop.',
@@ -248,7 +250,7 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
   dependencies: [
     needs,
     startsAfter,
-    word('verifies', 'Dependencies whose answers are checked, so that their lies deceive nobody.', 'verifies ${0}'),
+    verifies,
     word('leader', 'Dependencies that a node needs only while it leads.', 'leader needs ${0}'),
   ],
   change: [

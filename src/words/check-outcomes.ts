@@ -52,6 +52,7 @@ export const checkOutcomes: OutcomeTable<CheckOutcome> = {
   'cold-start': (subject, { caches }) => `${subject} can stay down after ${listNames(caches)} ${agree(caches, 'is', 'are')} emptied`,
   timeouts: (subject) => `${subject} answers too late`,
   'lost-requests': (subject, { share }) => `${subject} fails ${share >= 1 ? 'all' : `about ${formatShare(share)}`} of its requests`,
+  'unrouted-calls': (subject) => `${subject} makes calls that have no route`,
   'no-safe-order': (subject) => `${subject} has no safe order`,
   stranded: (subject, { afterFullRestart }) => `${subject} never comes back by itself${afterFullRestart ? ' after a full restart' : ''}`,
   unserved: (subject, { side, from }) =>
@@ -63,5 +64,5 @@ export function phraseAlways(outcome: Outcome): string {
   const always = ', even without faults';
   if (outcome.kind === 'harmed') return outcome.outcomes.join() === 'stops' ? always : ' as configured';
   if (outcome.kind === 'missed-goal') return outcome.goals.some((goal) => goal === 'availability' || goal === 'expectation') ? '' : always;
-  return ['outage', 'split', 'misses-members', 'overloaded', 'busy-links', 'unrouted', 'timeouts', 'lost-requests'].includes(outcome.kind) ? always : '';
+  return ['outage', 'split', 'misses-members', 'overloaded', 'busy-links', 'unrouted', 'timeouts', 'lost-requests', 'unrouted-calls'].includes(outcome.kind) ? always : '';
 }

@@ -240,6 +240,7 @@ const outcomes: { [Kind in CheckOutcome['kind']]: Omit<Extract<CheckOutcome, { k
   'retry-storm': [{}],
   'cold-start': [{ caches: ['cache'] }],
   timeouts: [{}],
+  'unrouted-calls': [{}],
   'lost-requests': [{ share: 0.51 }, { share: 1 }],
   stranded: [{}],
   unserved: [{ side: ['east'], from: ['west'] }],

@@ -50,7 +50,7 @@ export interface Assessment {
   readonly gaps: readonly Gap[];
   /** The verdict on each requirement of a deployment. */
   readonly requirements: readonly EvaluatedRequirement[];
-  /** The harms, apart from stops, that a deployment suffers because its members believe Byzantine dependencies. */
+  /** The harms, apart from stops, that it suffers because it or its members believe Byzantine dependencies. */
   readonly deceptions: readonly Harm[];
   /** Whether enough of its nodes and needs are left, even if it stops for another reason. */
   readonly keepsQuorum: boolean | 'undecided';
@@ -204,6 +204,8 @@ export type Cause =
       /** What makes dependencies give wrong answers without being Byzantine. */
       readonly forks: readonly Harm[];
     }
+  /** These services and node groups believe Byzantine nodes, the nearest first. `after` is as for a deception. */
+  | { readonly kind: 'lies'; readonly faults: FaultSet; readonly misled: readonly number[]; readonly after: number }
   /** This member can lead while its `leader needs` aren't met. */
   | {
       readonly kind: 'leader';
@@ -275,6 +277,8 @@ export type Gap =
   | { readonly kind: 'recovery'; readonly limit: 'kinds' | 'combinations' | 'plans' }
   /** There are too many sets of Byzantine nodes to try, several dependencies may not fork at once, or no requirement decides the rest. */
   | { readonly kind: 'deception'; readonly origin: number; readonly isTooLarge: boolean; readonly hasRivalForks?: true }
+  /** There are too many ways to lie to its services and nodes, or a misled service may be missed together with other faults. */
+  | { readonly kind: 'lies'; readonly isTooLarge: boolean }
   /** A leader may lose its `leader needs` in a way that the search doesn't cover, such as a partition. */
   | { readonly kind: 'leader'; readonly origin: number; readonly isRelayed?: true }
   /** A deployment may be overloaded. */
@@ -350,7 +354,7 @@ export type Survival =
 
 /** Whether more effort may close a gap. */
 export function isWorkLimit(gap: Gap): boolean {
-  if (gap.kind === 'deception') return gap.isTooLarge;
+  if (gap.kind === 'deception' || gap.kind === 'lies') return gap.isTooLarge;
   if (gap.kind === 'recovery') return gap.limit !== 'kinds';
   return gap.kind === 'work-limit' || (gap.kind === 'sequence' && gap.result instanceof OutOfWork);
 }

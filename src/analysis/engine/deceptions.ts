@@ -9,8 +9,9 @@ import { nodesBehind } from '../needs/needed-nodes.ts';
 import { componentOf, deploymentAt } from '../needs/service-graph.ts';
 import { failuresIn } from '../needs/what-if.ts';
 import { modelOf, nodeBudget } from '../rules/fault-models.ts';
-import { type Condition, componentAt, leavesOf, neededBy, type Threshold } from '../services/graph.ts';
-import { needOn, reliedOnBy, standbysOf, storeNeeds, storeOf } from '../services/stores.ts';
+import { componentAt, leavesOf, neededBy } from '../services/graph.ts';
+import { type IsUnsafe, spreadLies } from '../services/lies.ts';
+import { reliedOnBy, standbysOf } from '../services/stores.ts';
 import type { Harm, Verdicts, Violation } from './assessment.ts';
 import { type Forks, findForks } from './forks.ts';
 import type { Survivals } from './needs/survival.ts';
@@ -20,7 +21,7 @@ import type { DeploymentRules } from './rules.ts';
 
 export const harmless: Verdicts = { harms: [], gaps: [] };
 
-interface Attack {
+export interface Attack {
   readonly byzantine: number[];
   readonly forks: readonly Harm[];
   readonly rest: readonly Budget[];
@@ -120,7 +121,7 @@ export class Deceptions {
         report(violations, { ...failures, byzantine: ascending([...byzantine, ...failures.byzantine]) });
         if (moved.size > 0) continue;
         const isStopKnown = stopsAnyway || harms.some(({ outcomes }) => outcomes.includes('stops'));
-        const others = rest.length === 0 || isStopKnown ? noFaults : this.stoppingFaults(origin, wider, work);
+        const others = rest.length === 0 || isStopKnown ? noFaults : (this.findStoppingFaults(origin, wider, work) ?? noFaults);
         const attackers = ascending([...byzantine, ...others.byzantine.filter((node) => !deceived.includes(node))]);
         const faults = { ...others, byzantine: attackers };
         report(this.stopsWithStarved(deployment, wider, { ...faults, byzantine: [...attackers, ...deceived] }), faults);
@@ -131,9 +132,9 @@ export class Deceptions {
   }
 
   /** The other budgets can take away the dependencies of members that aren't deceived. */
-  private stoppingFaults(component: number, model: FaultModel, work: Work): FaultSet {
+  findStoppingFaults(component: number, model: FaultModel, work: Work): FaultSet | undefined {
     work.spend(workPerBreach);
-    return this.survivals.breachOf(component, model)?.faults ?? noFaults;
+    return this.survivals.breachOf(component, model)?.faults;
   }
 
   /** The liveness requirements that fail once the members that get too few honest answers count as crashed as well. */
@@ -147,13 +148,7 @@ export class Deceptions {
   }
 
   /** Each choice of Byzantine nodes, first with all stores in place, and then after each promotion that the other budgets can cause. */
-  private *listAttacks(
-    origin: number,
-    model: FaultModel,
-    sources: readonly number[],
-    forkSets: Forks['certain'],
-    work: Work,
-  ): Generator<Attack> {
+  *listAttacks(origin: number, model: FaultModel, sources: readonly number[], forkSets: Forks['certain'], work: Work): Generator<Attack> {
     for (const forks of forkSets) {
       work.spend(workPerChoice);
       yield { byzantine: [], forks, rest: model.budgets, moved: unmoved, failures: noFaults };
@@ -195,31 +190,11 @@ export class Deceptions {
   /** The honest members that act on wrong answers, which pass through any number of node groups, services and deployments. */
   deceivedBy(byzantine: readonly number[], deployment: Deployment, moved: Moved = unmoved, forks: readonly Harm[] = []): number[] {
     const { system, graph } = this.survivals;
-    const movable = new Set(moved.size === 0 ? [] : graph.components.flatMap(({ believes = [] }) => storeNeeds(graph, believes)));
-    const misled = new Set(forks.map(({ origin }) => origin));
-    const isWrongNode = (node: number): boolean => byzantine.includes(node) || misled.has(graph.nodes[node]?.component ?? -1);
-    const isWrong = (need: Condition): boolean => {
-      const route = movable.has(need) && moved.get(storeOf(graph, need));
-      if (route && !route.restore && isWrong(needOn(graph, route.host, need))) return true;
-      if (need.kind === 'node') return isWrongNode(need.node);
-      if (need.kind === 'component') return misled.has(need.component) || this.isUnsafe(need.component, isWrongNode);
-      if (!this.comparesAnswers(need)) return need.of.some(isWrong);
-      return need.of.reduce((sum, part, at) => (isWrong(part) ? sum + (need.weights?.[at] ?? 1) : sum), 0) >= need.count;
-    };
-    for (let before = -1; before < misled.size; ) {
-      before = misled.size;
-      for (const [at, { believes }] of graph.components.entries()) if (believes?.some(isWrong)) misled.add(at);
-    }
+    const forked = forks.map(({ origin }) => origin);
+    const isUnsafe: IsUnsafe = (component, isWrong) => this.isUnsafe(component, isWrong);
+    const { misled, isWrongNode } = spreadLies(graph, byzantine, moved, isUnsafe, forked);
     const areAll = misled.has(componentOf(system, deployment));
     return deployment.members.filter((node) => !byzantine.includes(node) && (areAll || isWrongNode(node)));
-  }
-
-  /** `serving` spreads calls over nodes, and `a and b` asks different things, so one wrong answer is enough there. */
-  private comparesAnswers({ count, of, rate, weights }: Threshold): boolean {
-    if (rate !== undefined) return false;
-    if (weights !== undefined || count < of.length) return true;
-    const { nodes } = this.survivals.graph;
-    return new Set(of.map((part) => (part.kind === 'node' ? nodes[part.node]?.group : part))).size === 1;
   }
 
   /** A deployment gives wrong answers unless its safety requirements are known to cover its wrong members. */
@@ -235,7 +210,7 @@ export class Deceptions {
     });
   }
 
-  private allOf(nodes: readonly number[]): Budget {
+  allOf(nodes: readonly number[]): Budget {
     return nodeBudget(this.survivals.system, 'byzantine', ascending(nodes), nodes.length);
   }
 }

@@ -34,12 +34,15 @@ function adviseOnWaiting({ scope, moments, jams }: Timeline, service: number): S
   return canAvoid ? { kind: 'least-busy', groups: [...new Set(nodes.map((node) => scope.graph.nodes[node]!.group))] } : 'Add capacity';
 }
 
+const againstLies =
+  'Wait for more matching answers than there can be Byzantine nodes (`atleast`), check each answer (`verifies` instead of `needs`)';
+
 const remedies: Partial<Record<Harm['cause']['kind'], string>> = {
   corruption: 'Add a `backup`, and a service that `survives` this with an `rpo`',
   overloaded: 'Add nodes',
   timeline: 'Give that dependency an alternative, or shorten its outage',
-  deception:
-    'Wait for more matching answers than there can be Byzantine nodes (`atleast`), check each answer (`verifies` instead of `needs`)',
+  deception: againstLies,
+  lies: againstLies,
   leader: 'Let this dependency survive the failure, stop a member while it lacks this dependency (`needs` instead of `leader needs`)',
 };
 

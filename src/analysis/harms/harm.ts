@@ -46,6 +46,8 @@ export function explainHarm(engine: Engine, component: number, model: PlannedFau
       const forked = cause.forks.map((each) => componentAt(graph, each.origin).name);
       return { ...plain, trigger, facts: [...needs, { kind: 'forked', names: forked }, ...own] };
     }
+    case 'lies':
+      return { ...plain, facts: [{ kind: 'deceived', names: cause.misled.map((each) => componentAt(graph, each).name) }] };
     case 'leader':
       return { ...plain, facts: [...needs, explainLeader(engine, name, cause)] };
     case 'corruption':

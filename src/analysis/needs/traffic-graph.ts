@@ -34,6 +34,7 @@ export function trafficOf(system: System): Traffic | null {
     }),
     caches: [...new Set(listPools(system).flatMap(({ routing, nodes }) => (routing === 'cache' ? nodes : [])))],
     ...linksOf(system),
+    ...(!system.network.complete && { hasRoutes: true }),
     ...(system.inWhole?.isLayered && { isWholeLayered: true }),
   };
 }

@@ -78,6 +78,7 @@ export function replayOfCause(system: System, component: number, model: FaultMod
       return replay(faults.of(witness, 'late', 'silence'), measureOverload(system, subject, cause));
     case 'requirement':
       return violationReplay(cause, outcomes, subject);
+    case 'lies':
     case 'deception': {
       // A run doesn't pass a fork on to the members that depend on it, so it shows the fork itself.
       const [fork] = cause.forks;
@@ -87,7 +88,8 @@ export function replayOfCause(system: System, component: number, model: FaultMod
       const timed = faults
         .of(witness, 'late', 'lie')
         .map((fault) => (fault.kind === 'byzantine' ? { ...fault, at: fault.at + delay } : fault));
-      return replay(timed, measureOf(outcomes, subject, subjectAt(system, origin)));
+      // A run counts a service as down while its answers are wrong.
+      return replay(timed, measureOf(cause.kind === 'lies' ? ['stops'] : outcomes, subject, subjectAt(system, origin)));
     }
     default: {
       const measure = measureOf(outcomes, subject, subjectAt(system, origin));

@@ -178,6 +178,8 @@ export interface Traffic {
   readonly kinds: readonly number[];
   /** Without faults. */
   readonly links: Trips;
+  /** Set if links are listed, so that a call may have no route. */
+  readonly hasRoutes?: true;
   /** Set on a unit or slice of a graph that `isLayered`, so that its load is computed in the same way. */
   readonly isWholeLayered?: true;
 }

@@ -29,6 +29,7 @@ export type CheckOutcome =
   | { readonly kind: 'retry-storm' }
   | { readonly kind: 'cold-start'; readonly caches: readonly string[] }
   | { readonly kind: 'timeouts' }
+  | { readonly kind: 'unrouted-calls' }
   | { readonly kind: 'lost-requests'; readonly share: number }
   | { readonly kind: 'no-safe-order' }
   | { readonly kind: 'stranded'; readonly afterFullRestart?: boolean }

@@ -23,9 +23,9 @@ test.each([
   ['left', bundle, 'edge, app'],
   ['right', bundle, 'edge, app'],
 ])('a quarter of the requests fail if %s is dead for half of the run (%#)', (link, links, needs) => {
-  const { measure, verdictOf } = campus(links, halfTheRun(`cut(${link}`), '', needs);
+  const { measure, explain } = campus(links, halfTheRun(`cut(${link}`), '', needs);
   expect(Math.abs(measure('Run') - 0.75)).toBeLessThan(0.03);
-  expect(verdictOf('Run').explanation?.facts.map(({ kind }) => kind)).toContain('dead-route');
+  expect(explain('Run').map(({ kind }) => kind)).toContain('dead-route');
 });
 
 test('retries find the other link', () => {

@@ -24,6 +24,7 @@ import { Stops } from '../staying-up/stops.ts';
 import { listRetryDecisions } from './decisions.ts';
 import { describeLoadChanges, listLoadCases, listLoadLimits, measureLoad } from './figures.ts';
 import { LoadFindings } from './findings.ts';
+import { findUnroutedCall } from './unrouted-calls.ts';
 
 interface LoadScore extends Score {
   readonly goal: LoadGoal;
@@ -50,6 +51,8 @@ export const loadGoal: GoalKind<Service, LoadScore> = {
   explain(sheet, service, scores) {
     explainRisks(sheet, service);
     explainLost(sheet, service);
+    const unrouted = findUnroutedCall(sheet.card.engine, service);
+    if (unrouted) sheet.remarks.findings.push(unrouted);
     for (const score of scores) {
       if (score.verdict.kind === 'breaks') explainMisses(sheet, service, score);
       else sheet.remarks.gaps.push(...describeGaps(sheet.card.engine, score).slice(0, 1));

@@ -27,6 +27,8 @@ export interface CallHop {
   readonly rejected?: number | undefined;
   /** Set if the request goes on after a failure. */
   readonly isOptional?: true;
+  /** Set on a preferred item if links are listed. The request goes on without it if faults have broken the route. */
+  readonly isPreferred?: true;
   /** Set if this need is out, so that calls get no answer unless it refuses them. */
   readonly outage?: { readonly need: Condition; readonly refuses: boolean };
 }
@@ -151,16 +153,23 @@ export class Hops {
   /** Requests skip a preferred item that is out, unless a worker or a limit says that they wait for it. */
   private callInTurn({ needs, prefers }: Component): readonly Hop[] | null {
     const { graph, view } = this;
-    if (!isLayered(graph)) return this.all([...needs, ...prefers.filter(view.holds)]);
     const needed = this.all(needs);
     if (needed === null) return null;
+    const mark = graph.traffic?.hasRoutes && ({ isPreferred: true } as const);
+    if (!isLayered(graph)) return prefers.length === 0 ? needed : this.addPreferred(needed, prefers.filter(view.holds), mark);
     const holder = needed.findIndex((hop) => holdsWorkers(graph, hop));
     const called = prefers.filter((need) => holder >= 0 || view.holds(need) || (need.kind === 'atleast' && need.calls?.limits));
     const awaitMisses = (hop: Hop, at: number): Hop =>
       holder >= 0 && at > holder && hop.kind === 'calls' && hop.cache && !hop.limits?.timeout
         ? { ...hop, cache: { ...hop.cache, isAwaited: true } }
         : hop;
-    return [...needed.map(awaitMisses), ...called.map((need): Hop => ({ ...emptyCall, hops: this.await(need), isOptional: true }))];
+    return [...needed.map(awaitMisses), ...called.map((need): Hop => ({ ...emptyCall, hops: this.await(need), isOptional: true, ...mark }))];
+  }
+
+  private addPreferred(needed: readonly Hop[], items: readonly Condition[], mark?: Pick<CallHop, 'isPreferred'>): readonly Hop[] | null {
+    const parts = items.map((item) => this.along(item));
+    if (!parts.every((hops) => hops !== null)) return null;
+    return [...needed, ...parts.flatMap((hops): readonly Hop[] => (mark ? [{ ...emptyCall, hops, ...mark }] : hops))];
   }
 
   private from(component: number): readonly Hop[] | null {

@@ -1,4 +1,6 @@
 import { Engine } from '../../../analysis/engine/index.ts';
+import { callingNodes } from '../../../analysis/needs/needed-nodes.ts';
+import { spreadLies } from '../../../analysis/services/lies.ts';
 import type { Route } from '../../../analysis/services/stores.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
@@ -8,7 +10,7 @@ import type { Kernel } from '../kernel.ts';
 import { Flag } from '../node-status.ts';
 import { probeInterval } from './probes.ts';
 
-/** As in the checks, a member acts like a Byzantine node for as long as lying nodes alone meet one of its needs. */
+/** As in the checks, a node acts like a Byzantine node for as long as lying nodes alone meet one of its needs. */
 export class DeceivedMembers {
   /** When each node stops lying. */
   private readonly byzantine = new Map<number, number>();
@@ -21,14 +23,14 @@ export class DeceivedMembers {
     const { nodes, behavior, for: length } = action;
     const { system, now } = this.kernel;
     if (system.dependencies.length === 0) return [];
-    for (const node of nodes) this.byzantine.set(node, isSilent(behavior) ? now : now + (length ?? Infinity));
+    for (const node of nodes) this.byzantine.set(node, staysSilent(behavior) ? now : now + (length ?? Infinity));
     return this.listVictims(action);
   }
 
   private listVictims(action: ActionOf<'byzantine'>, moved?: ReadonlyMap<number, Route>): ActionOf<'byzantine'>[] {
     const { behavior } = action;
     const { now } = this.kernel;
-    if (isSilent(behavior)) return [];
+    if (staysSilent(behavior)) return [];
     const lying = [...this.byzantine].filter(([, end]) => end > now);
     const until = new Map<number, number>();
     for (const end of [...new Set(lying.map(([, each]) => each))].sort((a, b) => a - b)) {
@@ -66,12 +68,16 @@ export class DeceivedMembers {
   }
 
   private deceivedBy(byzantine: readonly number[], moved?: ReadonlyMap<number, Route>): number[] {
-    return (
-      ifDecided(() => this.kernel.system.deployments.flatMap((deployment) => this.engine().deceivedBy(byzantine, deployment, moved))) ?? []
-    );
+    const listDeceived = (): number[] => {
+      const engine = this.engine();
+      const { isWrongNode } = spreadLies(engine.graph, byzantine, moved);
+      const members = this.kernel.system.deployments.flatMap((deployment) => engine.deceivedBy(byzantine, deployment, moved));
+      return [...members, ...[...callingNodes(engine.graph)].filter((node) => isWrongNode(node) && !byzantine.includes(node))];
+    };
+    return ifDecided(listDeceived) ?? [];
   }
 }
 
-function isSilent(behavior: Behavior): boolean {
+export function staysSilent(behavior: Behavior): boolean {
   return behavior.kind === 'built-in' && behavior.name === 'silent';
 }

@@ -103,6 +103,10 @@ export class OutageCauses {
     if (outage.isUp(service)) return alone({ kind: 'weak-takeover', name: nameOf(service) });
     const measured = outage.chainOf(service);
     const root = measured.at(-1)?.component ?? service;
+    if (situation.misled.includes(root)) {
+      const facts: Fact[] = [...explainNeeds(graph, measured), { kind: 'deceived', names: [nameOf(root)] }];
+      return { facts, chain: measured.map(({ component }) => component), isUp: outage.isUp };
+    }
     const lacking = this.byNodes(chosen, situation);
     const reason = measured.at(-1)?.reason;
     // Its nodes would be enough, if it didn't still count on those that have failed.

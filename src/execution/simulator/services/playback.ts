@@ -178,7 +178,7 @@ export class Playback {
 /** @param endOf the end of a fault that lasts for this many more ns. */
 function incidentOn(
   { graph }: Scope,
-  { faults, heals, destroyed, lostDomains, failed }: Situation,
+  { faults, heals, destroyed, lostDomains, failed, misled }: Situation,
   side: readonly number[],
   stopped: readonly number[],
   endOf: (lasts: number) => number,
@@ -190,7 +190,7 @@ function incidentOn(
   return {
     nodes: new Map(ends('crash')),
     domains: new Map(ends('outage')),
-    components: new Map(stopped.map((component) => [component, Infinity])),
+    components: new Map([...stopped, ...misled].map((component) => [component, Infinity])),
     // Pauses come first, because the other faults of a node outlast them.
     unreachable: new Map([
       ...beyond.map((node): [number, number] => [node, endOf(heals)]),

@@ -1,15 +1,20 @@
 import { InjectedDisaster, type InjectedFault, type Operators, type Split } from '../../../analysis/engine/index.ts';
+import { componentAt } from '../../../analysis/services/graph.ts';
+import { spreadLies } from '../../../analysis/services/lies.ts';
 import type { Route } from '../../../analysis/services/stores.ts';
 import { openEnded, type Plan } from '../../../analysis/services/timeline/incident.ts';
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { Kernel } from '../kernel.ts';
 import { measureCutOff } from './cut-off-copies.ts';
+import { staysSilent } from './deceived-members.ts';
 import { isSilent, type NodeStates, nodeStatesOf } from './node-states.ts';
 
 /** The faults of a run from `time` until the next situation, and what the checks say about them. */
 export interface Situation extends NodeStates {
   readonly faults: readonly InjectedFault[];
+  /** The services that believe lies. Wrong answers are no service, so they count as down. */
+  readonly misled: readonly number[];
   /** How much longer the network stays split, in ns. */
   readonly heals: number;
   /** The domains whose `corrupt` faults begin now. */
@@ -26,7 +31,7 @@ export interface Situation extends NodeStates {
   readonly home: readonly number[] | null;
 }
 
-type Seen = NodeStates & Pick<Situation, 'faults' | 'heals'> & { readonly begun: readonly PlainAction[] };
+type Seen = NodeStates & Pick<Situation, 'faults' | 'heals' | 'misled'> & { readonly begun: readonly PlainAction[] };
 
 type Judged = Pick<Situation, 'destroyed' | 'lostDomains' | 'stops' | 'plan' | 'home'>;
 
@@ -75,7 +80,14 @@ export class Situations {
         ['partition', 'isolate', 'cut'].includes(action.kind) || (action.kind === 'outage' && kernel.system.zones[action.zone]?.links),
     );
     const begun = [...earlier, ...added.map(({ action }) => action)];
-    this.seen.push({ ...state, faults: this.faultsIn(state), heals: this.timeLeft(cuts), begun });
+    this.seen.push({ ...state, faults: this.faultsIn(state), heals: this.timeLeft(cuts), misled: this.listMisled(), begun });
+  }
+
+  private listMisled(): number[] {
+    const { graph } = this.operators.scope;
+    const liars = this.lasting.flatMap(({ action }) => (action.kind === 'byzantine' && !staysSilent(action.behavior) ? action.nodes : []));
+    const heard = liars.filter((node) => !this.kernel.status.isDown(node));
+    return heard.length === 0 ? [] : [...spreadLies(graph, heard).misled].filter((each) => componentAt(graph, each).kind === 'service');
   }
 
   /** A fault without `for` is permanent, unless the scenario has an action that ends it. */

@@ -132,7 +132,8 @@ export class Journeys {
     let reached = -1;
     for (let left = Math.floor(hop.times + this.choose(attempt)); left > 0 && !attempt.failure; left--)
       reached = yield* hop.cache ? this.behind(hop.cache, hop, attempt, caller) : this.callOnce(hop, attempt, caller);
-    if (hop.isOptional && attempt.failure === 'rejected') Object.assign(attempt, { failure: null, lost: null });
+    const isSkipped = hop.isPreferred && attempt.lost && this.routes?.isBrokenByFaults(attempt.lost);
+    if (isSkipped || (hop.isOptional && attempt.failure === 'rejected')) Object.assign(attempt, { failure: null, lost: null });
     return reached;
   }
 

@@ -3,8 +3,9 @@ import type { Trip } from '../../../analysis/services/graph.ts';
 import type { Station } from '../../../analysis/services/traffic/hops.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { WeakMemo } from '../../../base/memo.ts';
+import { once } from '../../../base/once.ts';
 import { Random } from '../../../base/random.ts';
-import type { Hop } from '../../../theory/paths/paths.ts';
+import { type Hop, Paths } from '../../../theory/paths/paths.ts';
 import type { Kernel } from '../kernel.ts';
 import { RouteState } from '../network/route-state.ts';
 import type { Situation } from '../services/situations.ts';
@@ -69,6 +70,13 @@ export class RequestRoutes {
     for (let at = 1; at < route.length; at++) this.kernel.routes.noteRelay(route[at]!.from);
     return route;
   }
+
+  /** Whether a message had no working route, although it has one without faults. */
+  isBrokenByFaults({ kind, from, to }: LostMessage): boolean {
+    return kind !== 'loss' && kind !== 'hold' && this.covers(from, to) && this.usual().reaches(from, to);
+  }
+
+  private readonly usual = once((): Paths => new Paths(this.kernel.system.network, this.kernel.system.nodes.length));
 
   listLatencies(route: readonly Hop[]): Trip {
     return listLatencies(this.kernel.system.network, route);

@@ -62,9 +62,10 @@ export class NeedReader {
     this.protocolNames = new Set(system.deployments.map(({ local }) => local));
   }
 
-  lines(lines: readonly ast.ServiceLine[], owner: Owner): Needs<NeedCode> {
+  lines(lines: readonly ast.ServiceLine[], owner: Owner, required: readonly ast.Needs['kind'][] = ['needs']): Needs<NeedCode> {
     const itemsOf = (kind: ast.Needs['kind']): NeedCode[] => this.items(lines, kind, owner);
-    return { needs: itemsOf('needs'), prefers: itemsOf('prefers'), startsAfter: itemsOf('starts_after') };
+    const needs = lines.flatMap((line) => required.flatMap((kind) => this.items([line], kind, owner)));
+    return { needs, prefers: itemsOf('prefers'), startsAfter: itemsOf('starts_after') };
   }
 
   items(lines: readonly ast.ServiceLine[], kind: ast.Needs['kind'], owner: Owner): NeedCode[] {

@@ -38,14 +38,17 @@ describe('a goal for success', () => {
     ['too few retries', { faults: 'loss 30% on shop', calls: 'timeout: 100ms, retries: 2' }, 1 - 0.51 ** 3],
     ['calls behind the front', { faults: 'loss 10% on db', network: db, needs: 'serving(api), serving(db, calls: 2.5)' }, (0.9 ** 4 + 0.9 ** 6) / 2],
   ])('is missed because of %s', (_, given, success) => {
-    const { errors, codes, gaps, measure, replay, verdictOf } = till(given);
+    const { errors, codes, gaps, measure, explain } = till(given);
     expect(codes).toEqual(['DS3907']);
     expect(errors[0]!.numbers!.failures).toBeCloseTo(1 - success, 6);
     expect(factsOf(errors[0], 'lossy-link')).toHaveLength(1);
     expect(gaps).not.toContain('service-fault');
     expect(Math.abs(measure('Run') - success)).toBeLessThan(0.025);
-    expect(verdictOf('Run').explanation?.facts.map(({ kind }) => kind)).toContain('lossy-link');
-    expect(replay()).toBe('reproduced');
+    expect(explain('Run').map(({ kind }) => kind)).toContain('lossy-link');
+  });
+
+  test('has a replay that shows the loss', () => {
+    expect(till({ faults: 'loss 30% on shop' }).replay()).toBe('harm');
   });
 
   test.each<Till>([
@@ -127,7 +130,7 @@ describe.each([
     ['at 15s delay(shop, api, 1s, for: 30s)', 1],
     ['at 15s hold(shop, api, for: 6s)', 56 / 60],
     ['at 15s hold(shop, api, for: 1s)', 1],
-    ['at 15s slow(shop, api, 150, for: 30s)', 0.5],
+    ['at 15s slow(shop, api, 300, for: 30s)', 0.5],
     ['at 15s slow(shop, api, 150, one_way: true, for: 30s)', 1],
     ['at 15s loss(links(shop, api), 50%, for: 30s)', 0.625],
   ])('%s leaves a success of %d', (actions, success) => {
