@@ -247,12 +247,7 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
     word('requires downtime', metrics.downtime.summary, 'requires downtime <= ${0:1min}'),
     word('requires serves', partitionGoal.summary, 'requires serves [${0}] when cut off'),
   ],
-  dependencies: [
-    needs,
-    startsAfter,
-    verifies,
-    word('leader', 'Dependencies that a node needs only while it leads.', 'leader needs ${0}'),
-  ],
+  dependencies: [needs, startsAfter, verifies, word('leader', 'Dependencies that a node needs only while it leads.', 'leader needs ${0}')],
   change: [
     word('node', 'A machine that exists only for this change.', 'node ${1:fresh} in ${0:zone}'),
     word('goal', 'The members after the change. Without steps, dsys searches for the shortest safe order.', 'goal ${0}'),

@@ -64,5 +64,17 @@ export function phraseAlways(outcome: Outcome): string {
   const always = ', even without faults';
   if (outcome.kind === 'harmed') return outcome.outcomes.join() === 'stops' ? always : ' as configured';
   if (outcome.kind === 'missed-goal') return outcome.goals.some((goal) => goal === 'availability' || goal === 'expectation') ? '' : always;
-  return ['outage', 'split', 'misses-members', 'overloaded', 'busy-links', 'unrouted', 'timeouts', 'lost-requests', 'unrouted-calls'].includes(outcome.kind) ? always : '';
+  return [
+    'outage',
+    'split',
+    'misses-members',
+    'overloaded',
+    'busy-links',
+    'unrouted',
+    'timeouts',
+    'lost-requests',
+    'unrouted-calls',
+  ].includes(outcome.kind)
+    ? always
+    : '';
 }

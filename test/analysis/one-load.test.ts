@@ -101,12 +101,13 @@ test('a stated rate leaves no core idle while requests wait for workers', () => 
 });
 
 test.each([
-  [30, false],
-  [80, true],
-])('on a slow node, a stated rate of %d/s stands for the requests that reach it, in checks and runs', (stated, isDown) => {
+  [40, 35, false],
+  [80, 35, true],
+  [30, 55, true],
+])('on a slow node, a need gets the larger of a stated %d/s and a workload of %d/s, in checks and runs', (stated, sent, isDown) => {
   const text = fileOf(
     'node web (capacity: 300/s)  faults Slow { slow 1 of web with (factor: 3) }',
-    'workload visitors { call Site with (rate: 55/s, timeout: 1s) }',
+    `workload visitors { call Site with (rate: ${sent}/s, timeout: 1s) }`,
     `service Site { needs serving(web), Report }  service Report { needs serving(${stated}/s, web) }`,
     'scenario T (duration: 2min, seeds: 1) { at 1s slow(web, factor: 3)  expect downtime(Site) <= 1min }',
   );

@@ -126,6 +126,13 @@ export class NeedDrawing {
     return [link, ...dice.each(50, onOthers).filter((line) => line !== link)];
   }
 
+  /** Where nodes can lie, half of the services check all answers. */
+  private withChecks(lines: Line[]): Line[] {
+    const hasLiars = this.design.models.some(({ budgets }) => budgets.some(({ kind }) => kind === 'byzantine'));
+    if (!hasLiars || this.dice.fork().chance(50)) return lines;
+    return lines.map((line) => (line.edge === 'needs' ? { ...line, edge: 'verifies' } : line));
+  }
+
   readonly service = (name: string, at: number): Service => {
     const { dice, features, design } = this;
     const goalUnder = (model: string) => ({
@@ -136,7 +143,7 @@ export class NeedDrawing {
     const [side, from] = dice.several(namesOf(design.groups), 2);
     return {
       name,
-      lines: this.linesOf(name, at).map(this.withGrace),
+      lines: this.withChecks(this.linesOf(name, at).map(this.withGrace)),
       survives: dice.chance(at === 0 ? 92 : 70) ? dice.each(90, namesOf(design.models)).map(goalUnder) : [],
       availability: dice.maybe(features.has('yearly') ? 80 : 2, dice.pick(['99.99', '99.999', '99.9999'])),
       downtime: dice.maybe(10, dice.between(1, 25)),

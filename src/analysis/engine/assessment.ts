@@ -384,6 +384,8 @@ export type LoadGap =
   | { readonly kind: 'no-capacity' }
   /** No request gets through at any moment. */
   | { readonly kind: 'unserved' }
+  /** Those of one caller never do. */
+  | { readonly kind: 'lost-caller' }
   /** The fault model slows its nodes down or loses the messages of a deployment, and no figure includes that. */
   | { readonly kind: 'degraded' }
   /** The bounds on what lost messages do lie on both sides of the limit. */

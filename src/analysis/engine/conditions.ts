@@ -7,7 +7,7 @@ import type { Cause } from './assessment.ts';
 import { type ClickedFault, requirementRules } from './click-rules.ts';
 import type { Engine } from './engine.ts';
 import { overloadRules } from './load-rules.ts';
-import { deceptionRules, leaderRules } from './member-click-rules.ts';
+import { deceptionRules, leaderRules, lieRules } from './member-click-rules.ts';
 import { recoveryRules } from './recovery-rules.ts';
 
 /*
@@ -45,6 +45,7 @@ const sources: Readonly<Record<Cause['kind'], Source>> = {
   requirement: ofProtocol,
   risk: ofProtocol,
   deception: { rules: ofDeployment(deceptionRules), endsWithRepair: false },
+  lies: { rules: lieRules, endsWithRepair: false },
   leader: { rules: ofDeployment(leaderRules), endsWithRepair: true },
   overloaded: { rules: ofDeployment(overloadRules), endsWithRepair: true },
   timeline: ofGoals,

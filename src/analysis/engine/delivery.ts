@@ -22,7 +22,8 @@ type Choices = readonly (readonly [share: number, delivery: Delivery])[];
 /** Each attempt draws anew. */
 export function drawDelivery(choices: Choices): Delivery {
   // Averaging the losses keeps a certain delivery exact.
-  const average = (bound: keyof Delivery): number => Math.max(0, 1 - choices.reduce((sum, [share, each]) => sum + share * (1 - each[bound]), 0));
+  const average = (bound: keyof Delivery): number =>
+    Math.max(0, 1 - choices.reduce((sum, [share, each]) => sum + share * (1 - each[bound]), 0));
   return { best: average('best'), first: average('first'), retry: average('retry') };
 }
 

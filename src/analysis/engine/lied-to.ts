@@ -30,16 +30,20 @@ export class LiedTo {
     return getOrInsert(known, component, () => this.search(component, model));
   }
 
+  /** The nodes whose lies can reach a component, ascending. */
+  listSources(component: number): number[] {
+    const { graph } = this.survivals;
+    const believers = this.listBelievers(component);
+    const standbys = graph.copies ? [...reliedOnBy(graph, believers)].flatMap((each) => standbysOf(graph, each)) : [];
+    const asked = listAskedNodes(believers.flatMap((each) => componentAt(graph, each).believes ?? []));
+    return [...new Set([...asked, ...listNodesUnder(graph, standbys)])].sort((a, b) => a - b);
+  }
+
   private search(origin: number, model: FaultModel): Verdicts {
     const { graph } = this.survivals;
     const believers = this.listBelievers(origin);
     const suspects = new Set(model.budgets.flatMap((budget) => (budget.kind === 'byzantine' ? budget.nodes : [])));
-    const standbys = graph.copies ? [...reliedOnBy(graph, believers)].flatMap((each) => standbysOf(graph, each)) : [];
-    const asked = [
-      ...listAskedNodes(believers.flatMap((each) => componentAt(graph, each).believes ?? [])),
-      ...listNodesUnder(graph, standbys),
-    ];
-    const sources = [...new Set(asked)].filter((node) => suspects.has(node)).sort((a, b) => a - b);
+    const sources = this.listSources(origin).filter((node) => suspects.has(node));
     if (sources.length === 0) return harmless;
     let stop: Harm | undefined;
     let isOpen = false;

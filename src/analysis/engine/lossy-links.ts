@@ -32,7 +32,9 @@ export class LossyLinks {
   /** Null if no link loses messages. */
   static of(system: System, model: FaultModel | null): LossyLinks | null {
     const budgets = (model?.budgets ?? []).flatMap((budget) =>
-      budget.kind === 'loss' && budget.probability > 0 ? { probability: budget.probability, nodes: budget.nodes && new Set(budget.nodes) } : [],
+      budget.kind === 'loss' && budget.probability > 0
+        ? { probability: budget.probability, nodes: budget.nodes && new Set(budget.nodes) }
+        : [],
     );
     return budgets.length > 0 || system.network.classes.some(({ loss }) => loss > 0) ? new LossyLinks(system, model, budgets) : null;
   }
@@ -123,7 +125,11 @@ export class LossyLinks {
     const { loss = 0, burst } = this.system.network.classes[link.linkClass] ?? {};
     const [inBurst, between] = burst ? [1 - 1 / burst, loss / ((1 - loss) * burst)] : [loss, loss];
     const deliver = (lost: number): number => spared * (1 - (loss > 0 ? lost : 0));
-    return { best: deliver(Math.min(inBurst, between)), first: deliver(Math.max(loss, between)), retry: deliver(Math.max(inBurst, between)) };
+    return {
+      best: deliver(Math.min(inBurst, between)),
+      first: deliver(Math.max(loss, between)),
+      retry: deliver(Math.max(inBurst, between)),
+    };
   }
 
   private measureSpared({ from, to }: Link): number {

@@ -95,7 +95,8 @@ export class LossyLoad {
     const { graph, service, sources } = this;
     const { measure, limit } = goal;
     const samples = this.listSamples();
-    if (measure === 'utilization') return samples.some(({ hops }) => this.factor() > 1 && figureOf(graph, service, hops, measure, this.factor()).value > limit);
+    if (measure === 'utilization')
+      return samples.some(({ hops }) => this.factor() > 1 && figureOf(graph, service, hops, measure, this.factor()).value > limit);
     // The calls of other services come from nodes that these hops don't name.
     if (sources.length === 0) return true;
     return samples.some(({ hops }) =>
@@ -123,10 +124,14 @@ export class LossyLoad {
   /** The mean of a figure over all requests of these sources, at the moment that has the highest. Null if it is always 0. */
   private findWorst(figure: (losses: SourceLosses) => number, sources: readonly Source[] = this.sources): LoadMiss | null {
     const total = sources.reduce((sum, { rate }) => sum + rate, 0);
-    const isOnUsualRoutes = ({ faults, sides, cut }: LoadSample): boolean => !this.links.mayReroute() || !(hasFaults(faults) || sides?.length || cut?.length);
+    const isOnUsualRoutes = ({ faults, sides, cut }: LoadSample): boolean =>
+      !this.links.mayReroute() || !(hasFaults(faults) || sides?.length || cut?.length);
     const figures = this.listSamples()
       .filter(isOnUsualRoutes)
-      .map((sample) => ({ sample, value: sources.reduce((sum, each) => sum + (each.rate / total) * figure(this.measure(each, sample.hops)), 0) }));
+      .map((sample) => ({
+        sample,
+        value: sources.reduce((sum, each) => sum + (each.rate / total) * figure(this.measure(each, sample.hops)), 0),
+      }));
     const worst = highest(figures, ({ value }) => [value]);
     const lossyLink = worst && worst.value > 0 ? this.findLink(worst.sample.hops, sources) : undefined;
     return worst && lossyLink ? { ...worst, lossyLink, isEstimate: true, error: 1, untimed: [] } : null;
@@ -168,7 +173,9 @@ export class LossyLoad {
     const listHops = ({ component }: Source): (readonly Hop[])[] =>
       component === this.service ? this.listSamples().map(({ hops }) => hops) : [this.calm.warm.hops.of(component) ?? []];
     const retrying = this.graph.traffic?.sources.filter(({ retries }) => retries > 0) ?? [];
-    return retrying.flatMap((source) => listHops(source).map((hops) => this.measure(source, hops).attempts)).reduce((a, b) => Math.max(a, b), 1);
+    return retrying
+      .flatMap((source) => listHops(source).map((hops) => this.measure(source, hops).attempts))
+      .reduce((a, b) => Math.max(a, b), 1);
   });
 
   private measure(source: Source, hops: readonly Hop[]): SourceLosses {

@@ -37,6 +37,23 @@ export function deceptionRules(engine: Engine, deployment: Deployment, fault: Cl
   });
 }
 
+/** The map counts a Byzantine node as down, so what its lies do to a service takes a rule. */
+export function lieRules({ system, liedTo }: Engine, component: number, fault: ClickedFault): Rule[] {
+  const scope = fault === 'byzantine' && component < system.services.length ? liedTo.listSources(component) : [];
+  if (scope.length === 0) return [];
+  const domains = system.zones.map(({ nodes }) => nodes);
+  const known = new Map<string, Verdicts>();
+  return (['unsafe', 'stops'] as const).flatMap((outcome): Rule[] => {
+    const holds = (count: number, among: readonly number[]): boolean | null => {
+      const assess = (): Verdicts => liedTo.of(component, modelOf(system, [nodeBudget(system, 'byzantine', among, count)]));
+      const { harms, gaps } = getOrInsert(known, `${count} ${among}`, assess);
+      return !outcomesOf(harms).includes(outcome) && (gaps.length === 0 || null);
+    };
+    const rule = sampledRule({ scope, domains, holds, matters: () => true });
+    return rule === null ? [] : [{ outcomes: [outcome], ...rule }];
+  });
+}
+
 /** A rule can't ask whether a leader is down, so the stop is certain only if every member has these needs when it leads. */
 export function leaderRules({ system, graph }: Engine, deployment: Deployment): Rule[] {
   return (componentAt(graph, componentOf(system, deployment)).leaders ?? []).map(({ candidates, needs }) => {

@@ -63,7 +63,8 @@ export class LoadQueries implements ServiceLoad {
     lossyLinks: LossyLinks | null,
   ) {
     this.graph = calm.graph;
-    this.losses = lossyLinks && new LossyLoad(calm, service, lossyLinks, () => this.moments().filter(({ mayGoUnnoticed }) => !mayGoUnnoticed));
+    this.losses =
+      lossyLinks && new LossyLoad(calm, service, lossyLinks, () => this.moments().filter(({ mayGoUnnoticed }) => !mayGoUnnoticed));
   }
 
   /** Moments with equal loads can still differ in the links that their requests cross. */
@@ -271,7 +272,8 @@ export class LoadQueries implements ServiceLoad {
     const deployments = new Set(stations.flatMap(({ deployment }) => deployment ?? []));
     const members = new Set([...deployments].flatMap((deployment) => componentAt(this.graph, deployment).members));
     return (this.model?.budgets ?? []).some((budget) => {
-      if (budget.kind === 'loss') return budget.probability > 0 && members.size > 1 && (budget.nodes?.some((node) => members.has(node)) ?? true);
+      if (budget.kind === 'loss')
+        return budget.probability > 0 && members.size > 1 && (budget.nodes?.some((node) => members.has(node)) ?? true);
       if (budget.kind !== 'timing' || budget.count === 0 || budget.factor === 1) return false;
       return hits(budget.nodes.filter((node) => !isSlowdown(budget) || this.graph.nodes[node]?.capacity === undefined));
     });

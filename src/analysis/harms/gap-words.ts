@@ -65,7 +65,9 @@ export function gapReason(graph: ServiceGraph, gap: Gap): string {
     case 'member-dependencies':
       return `members of ${name} can lose the needs of their node group`;
     case 'lies':
-      return gap.isTooLarge ? 'there are too many ways to lie to its needs' : 'other faults may take away the alternatives to a deceived service';
+      return gap.isTooLarge
+        ? 'there are too many ways to lie to its needs'
+        : 'other faults may take away the alternatives to a deceived service';
     case 'deception':
       if (gap.hasRivalForks) return `it is unknown how many dependencies of ${name} these faults make unsafe at once`;
       return gap.isTooLarge ? `there are too many ways to lie to ${name}` : `no requirement of ${name} decides what deceived members do`;

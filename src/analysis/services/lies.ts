@@ -23,6 +23,7 @@ export function spreadLies(
   byzantine: readonly number[],
   moved?: ReadonlyMap<number, Route>,
   isUnsafe?: IsUnsafe,
+  forked: readonly number[] = [],
 ): Lies {
   const movable = new Set(moved?.size ? graph.components.flatMap(({ believes = [] }) => storeNeeds(graph, believes)) : []);
   const liars = new Set(byzantine);

@@ -1,10 +1,15 @@
-import { faultActionWords, type PlainAction } from './builtins/fault-actions.ts';
+import { type FaultActionName, faultActionWords, type PlainAction } from './builtins/fault-actions.ts';
 import type { BudgetKind, System } from './system.ts';
 
 /** The two ends of the links that an action affects; null if it affects nodes, zones or the whole network. */
 export function targetedLinks(action: PlainAction): { readonly from: readonly number[]; readonly to: readonly number[] } | null {
   if ('from' in action) return action;
   return 'to' in action && action.to ? { from: action.nodes, to: action.to } : null;
+}
+
+/** Whether named links, or `links(a, b)`, can stand for the two sets of an action. */
+export function takesLinks(name: FaultActionName): boolean {
+  return 'copy' in faultActionWords[name].arguments;
 }
 
 /** Which of the parallel links an action affects; null for all. */

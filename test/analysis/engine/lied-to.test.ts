@@ -10,7 +10,9 @@ const feed = (lines: string, faults = 'byzantine 1 of indexer', behavior = 'coll
     scenario Run under Stale (duration: 20s, seeds: 1) { at 5s byzantine(indexer[0], ${behavior}, for: 10s)  expect downtime(Rates) <= 1s }`);
 
 const outcomesOf = ({ errors }: ReturnType<typeof feed>) =>
-  errors.flatMap((error) => [error, ...(error.further ?? [])]).flatMap(({ explanation }) => (explanation?.outcome.kind === 'harmed' ? explanation.outcome.outcomes : []));
+  errors
+    .flatMap((error) => [error, ...(error.further ?? [])])
+    .flatMap(({ explanation }) => (explanation?.outcome.kind === 'harmed' ? explanation.outcome.outcomes : []));
 
 const calls = 'workload users { call Rates with (rate: 20/s, timeout: 1s) }';
 const viaReporters = (line: string, own = 'needs') => `dependencies of reporter { ${line} }  service Rates { ${own} majority(reporter) }`;
@@ -54,7 +56,9 @@ test('a service that verifies deceived nodes stops, but is never wrong', () => {
 });
 
 test('so does one that verifies a misled service', () => {
-  const judged = feed('service Index { needs atleast(1, indexer) }  service Rates { verifies Index }  accept unsafe of Index because "It is a hint."  accept stops of Index because "It is rare."');
+  const judged = feed(
+    'service Index { needs atleast(1, indexer) }  service Rates { verifies Index }  accept unsafe of Index because "It is a hint."  accept stops of Index because "It is rare."',
+  );
   expect(judged.errors.map(({ service }) => service)).toEqual(['Rates']);
   expect(judged.measure('Run')).toBeCloseTo(10e9, -9);
 });

@@ -1,6 +1,7 @@
 /* What the reference doesn't know. It can only make things worse, so the reference's lower bounds still hold. */
 import { allEdges, allLines, type Design, leavesOf, type Model, type Need, needsOf, reachable, targetsOf } from '../design.ts';
 import { isProduct } from '../protocols.ts';
+import { mayBeMisled } from './lies.ts';
 
 export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): string[] {
   const { deployments, dependencies, groups, standbys, scenery } = design;
@@ -21,7 +22,7 @@ export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): s
       (hitsPlaces && groups.some(({ zones }) => zones.length === 0)) ||
       scenery.some(({ text }) => /\bnode /.test(text) && has('partition')),
     'cut links': has('cut'),
-    lies: has('byzantine') && (runsProtocols || dependencies.length > 0),
+    lies: has('byzantine') && (runsProtocols || dependencies.length > 0 || standbys.length > 0 || mayBeMisled(design, budgets)),
     'elections without a crash': runsProtocols && has('timing', 'partition', 'omission', 'loss', 'duplicate'),
     'members that lose their disks': runsProtocols && budgets.some(({ loses }) => loses !== null),
     'sequences of failures': dependencies.some(({ lines }) => lines.some(({ edge }) => edge === 'starts_after')),

@@ -20,6 +20,7 @@ import type { GapItem, Sheet } from '../../scorecard/sheet.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
 import { figureText, goalName, stationText } from '../../wording/load-words.ts';
 import { untimedText } from '../../wording/service-words.ts';
+import { callerGoal } from '../callers/index.ts';
 import { Stops } from '../staying-up/stops.ts';
 import { listRetryDecisions } from './decisions.ts';
 import { describeLoadChanges, listLoadCases, listLoadLimits, measureLoad } from './figures.ts';
@@ -41,8 +42,12 @@ export const loadGoal: GoalKind<Service, LoadScore> = {
 
   score(card, service) {
     return listLoadGoals(service).map((goal) => {
-      const judge = (assessment: Assessment): Verdict<LoadMiss, LoadGap> =>
-        isAlwaysCutOff(card.engine, service) ? leaveOpen({ kind: 'unserved' }) : loadVerdict(assessment, goal);
+      const judge = (assessment: Assessment): Verdict<LoadMiss, LoadGap> => {
+        if (isAlwaysCutOff(card.engine, service)) return leaveOpen({ kind: 'unserved' });
+        const verdict = loadVerdict(assessment, goal);
+        const isPartial = verdict.kind === 'holds' && goal.measure !== 'utilization' && losesCaller(card, assessment);
+        return isPartial ? leaveOpen({ kind: 'lost-caller' }) : verdict;
+      };
       const cases = mapNonEmpty(listLoadCases(card, service, goal), (each) => ({ faults: each.faults, verdict: judge(each) }));
       return { faults: null, part: goal.measure, goal, cases, verdict: allOf(mapNonEmpty(cases, ({ verdict }) => verdict)) };
     });
@@ -92,6 +97,12 @@ function listMisses(card: Scorecard, service: Service, model: FaultModel): { goa
 function isAlwaysCutOff(engine: Engine, { index }: Service): boolean {
   const cause = engine.assess(index, null).stop?.cause;
   return cause?.kind === 'needs' && cause.breach.sides.length > 0;
+}
+
+/** The figures are those of the requests that get through, and say nothing about a caller that is cut off for good. */
+function losesCaller(card: Scorecard, { component, faults }: Assessment): boolean {
+  const own = card.get(callerGoal, card.system).filter((score) => score.caller.callee === component && score.faults === faults);
+  return own.some(({ verdict }) => harmsOf(verdict).some(({ time }) => time === Infinity));
 }
 
 function loadVerdict({ load }: Assessment, goal: LoadGoal): Verdict<LoadMiss, LoadGap> {
@@ -217,6 +228,7 @@ function loadGapText({ graph }: Engine, { measure, limit }: LoadGoal, model: Fau
   if (gap.kind === 'untimed') return untimedText(graph, gap.part);
   if (gap.kind === 'no-capacity') return 'no requests reach a node of it that has a `capacity` or a `cpu`';
   if (gap.kind === 'unserved') return `no request gets through${model ? ` under \`${model.name}\`` : ''}`;
+  if (gap.kind === 'lost-caller') return `some of its callers can't reach it${model ? ` under \`${model.name}\`` : ''}`;
   if (gap.kind === 'failures') {
     const failing = `about ${formatShare(gap.share)} of its requests fail${model ? ` under \`${model.name}\`` : ''}`;
     return `${failing} and count as infinitely late; if some may fail, add \`requires success >= …\``;

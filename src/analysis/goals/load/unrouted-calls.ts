@@ -25,17 +25,31 @@ export function findUnroutedCall(engine: Engine, service: Service): Finding | nu
   const { system, graph } = engine;
   if (system.network.complete || !graph.traffic?.sources.some(({ component }) => component === service.index)) return null;
   if (engine.assess(service.index, null).stop) return null;
-  const call = new CallSearch(new Paths(system.network, system.nodes.length)).find(calmOf(graph).warm.hops.of(service.index) ?? [], [], false);
+  const call = new CallSearch(new Paths(system.network, system.nodes.length)).find(
+    calmOf(graph).warm.hops.of(service.index) ?? [],
+    [],
+    false,
+  );
   if (call === null) return null;
   const { from, to } = call;
-  const missing: Fact = { kind: 'no-path', from: foldNodeNames(graph, from), to: foldNodeNames(graph, to), nodes: nodeNames(system, [...from, ...to]) };
+  const missing: Fact = {
+    kind: 'no-path',
+    from: foldNodeNames(graph, from),
+    to: foldNodeNames(graph, to),
+    nodes: nodeNames(system, [...from, ...to]),
+  };
   const subject = { kind: 'service', name: service.name } as const;
   return {
     code: 'DS3912',
     severity: 'error',
     span: service.nameSpan,
     service: service.name,
-    ...tell({ subject, outcome: { kind: 'unrouted-calls' }, trigger: noTrigger, facts: [missing, ...explainCarriers(system, noDamage, [from, to])] }),
+    ...tell({
+      subject,
+      outcome: { kind: 'unrouted-calls' },
+      trigger: noTrigger,
+      facts: [missing, ...explainCarriers(system, noDamage, [from, to])],
+    }),
     help: 'Link these nodes, or move the item into a service whose first need is the nodes that call it.',
     replay: { faults: [], faultModel: null, measure: { kind: 'load', subject, metric: 'success', predicted: null, goal: 1 } },
   };
@@ -81,7 +95,11 @@ class CallSearch {
       return { from: stuck.filter((from) => `${listUnreached(from)}` === `${to}`), to };
     }
     for (const hops of new Set(behind)) {
-      const found = this.find(hops, nodes.filter((_, at) => behind[at] === hops), false);
+      const found = this.find(
+        hops,
+        nodes.filter((_, at) => behind[at] === hops),
+        false,
+      );
       if (found) return found;
     }
     return null;

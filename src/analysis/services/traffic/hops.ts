@@ -163,7 +163,10 @@ export class Hops {
       holder >= 0 && at > holder && hop.kind === 'calls' && hop.cache && !hop.limits?.timeout
         ? { ...hop, cache: { ...hop.cache, isAwaited: true } }
         : hop;
-    return [...needed.map(awaitMisses), ...called.map((need): Hop => ({ ...emptyCall, hops: this.await(need), isOptional: true, ...mark }))];
+    return [
+      ...needed.map(awaitMisses),
+      ...called.map((need): Hop => ({ ...emptyCall, hops: this.await(need), isOptional: true, ...mark })),
+    ];
   }
 
   private addPreferred(needed: readonly Hop[], items: readonly Condition[], mark?: Pick<CallHop, 'isPreferred'>): readonly Hop[] | null {

@@ -136,5 +136,6 @@ function createReachTest({ system, routes }: Kernel, faults: RouteFaults): (from
     ),
   }));
   return (from, to) =>
-    routers.deliversSome(from, to) || peers.some(({ members, state }) => members.has(from) && members.has(to) && state().delivers(from, to));
+    routers.deliversSome(from, to) ||
+    peers.some(({ members, state }) => members.has(from) && members.has(to) && state().delivers(from, to));
 }

@@ -249,7 +249,7 @@ export class Journeys {
       if (this.isLayered) addCount(this.choice.connections, node, 1);
       yield attempt.now;
       const { work } = station.pool;
-      if (attempt.isFresh) this.stated.countCall(station.pool);
+      this.stated.countCall(station.pool, attempt);
       const figures = this.graph.nodes[node];
       const limit = findQueueLimit(figures, attempt.timeout);
       const expected = queue.waitAt(attempt.now, attempt.timeout);

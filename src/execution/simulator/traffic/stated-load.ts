@@ -11,8 +11,10 @@ const leastMemory = 100;
 export class StatedLoad {
   private readonly credits = new Map<Pool, number>();
 
-  countCall(pool: Pool): void {
-    if (pool.rate !== undefined) this.credits.set(pool, Math.min(Math.max(leastMemory, pool.rate), (this.credits.get(pool) ?? 0) + 1));
+  /** Retries and backlogs come on top. */
+  countCall(pool: Pool, { isFresh }: { readonly isFresh: boolean }): void {
+    if (pool.rate !== undefined && isFresh)
+      this.credits.set(pool, Math.min(Math.max(leastMemory, pool.rate), (this.credits.get(pool) ?? 0) + 1));
   }
 
   /** Whether a call has taken the place of the next stated request. */

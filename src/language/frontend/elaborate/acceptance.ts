@@ -56,8 +56,8 @@ function deploymentOf(node: Accept, system: SystemContext): string | null {
   const service = system.services.get(node.deployment);
   if (service !== undefined) {
     system.context.use(span, service);
-    if (node.outcome.name === 'stops') return service.name;
-    system.context.error('DS1267', span, `\`${service.name}\` is a service, and only \`stops\` can be accepted for a service`, {
+    if (node.outcome.name === 'stops' || node.outcome.name === 'unsafe') return service.name;
+    system.context.error('DS1267', span, `\`${service.name}\` is a service, so only \`stops\` and \`unsafe\` can be accepted`, {
       help: `Accept \`${node.outcome.name}\` for the deployment that causes it.`,
     });
     return null;

@@ -42,7 +42,7 @@ function lineOf(node: ast.Expression): ast.Needs {
 
 function isNeededByService(node: ast.Expression): boolean {
   const { kind, $container } = lineOf(node);
-  return $container.$type === 'Service' && kind === 'needs';
+  return $container.$type === 'Service' && (kind === 'needs' || kind === 'verifies');
 }
 
 function isAnyCall(node: ast.Expression): node is ast.NameUse & { readonly name: 'any' } {

@@ -494,11 +494,6 @@ export function isReferenceWord(word: ArgumentWord): word is ReferenceWord {
   return !('example' in word);
 }
 
-/** Whether named links, or `links(a, b)`, can stand for the two sets of an action. */
-export function takesLinks(name: FaultActionName): boolean {
-  return 'copy' in faultActionWords[name].arguments;
-}
-
 export function isFaultAction(name: string): name is FaultActionName {
   return Object.hasOwn(faultActions, name);
 }

@@ -143,13 +143,7 @@ function reportIdle(context: ExpandContext, code: ActionCode, action: PlainActio
   }
   const ends = targetedLinks(action);
   if (!ends) {
-    for (const { name, span } of code.options.filter((option) => option.name === 'one_way' || option.name === 'copy')) {
-      const example = name === 'copy' ? `${action.kind}(a, b, …)` : 'slow(a, b, one_way: true)';
-      context.report('DS2014', 'warning', span, `\`${name}\` has no effect: this action affects nodes, not links.`, {
-        help: `To affect links, name their other end too, as in \`${example}\`. Otherwise, remove \`${name}\`.`,
-        labels: [{ span: code.span, message: 'one set of nodes' }],
-      });
-    }
+    reportLinkOptions(context, code);
     return;
   }
   const { from, to } = ends;
@@ -187,6 +181,17 @@ function reportIdle(context: ExpandContext, code: ActionCode, action: PlainActio
     context.report('DS2015', 'warning', code.span, 'This action reorders nothing: all these links are `fifo`.', {
       why: 'A link with `fifo: true` always delivers messages in the order sent.',
       help: 'Remove the action, or remove `fifo` from the links.',
+    });
+  }
+}
+
+/** For an action on nodes. */
+function reportLinkOptions(context: ExpandContext, code: ActionCode): void {
+  for (const { name, span } of code.options.filter((option) => option.name === 'one_way' || option.name === 'copy')) {
+    const example = name === 'copy' ? `${code.action}(a, b, …)` : 'slow(a, b, one_way: true)';
+    context.report('DS2014', 'warning', span, `\`${name}\` has no effect: this action affects nodes, not links.`, {
+      help: `To affect links, name their other end too, as in \`${example}\`. Otherwise, remove \`${name}\`.`,
+      labels: [{ span: code.span, message: 'one set of nodes' }],
     });
   }
 }

@@ -53,10 +53,9 @@ test('a plan must not restart what a leader needs', () => {
   expect([text, adding(text, 'dependencies of a { leader needs b }')].map(plan)).toEqual([true, false]);
 });
 
-test('only the nodes of a protocol lead or verify', () => {
-  for (const line of ['leader needs', 'verifies']) {
-    expect(() => check(`system S { node a service Api { needs a ${line} a } }`)).toThrow('describes the nodes that run a protocol');
-  }
+test('only the nodes of a protocol lead, but a service can verify too', () => {
+  expect(() => check('system S { node a service Api { needs a leader needs a } }')).toThrow('describes the nodes that run a protocol');
+  expect(check('system S { node a service Api { verifies a } }').errors).toEqual([]);
 });
 
 test.each(['Ethereum', 'CometBFT'])('%s names the threshold, and the stake that must move', (product) => {

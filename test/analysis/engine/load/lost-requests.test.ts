@@ -36,7 +36,11 @@ describe('a goal for success', () => {
     ['a link on the route', { network: relayed }, 0.7 ** 2],
     ['a budget on a relay', { faults: 'loss 10% on hub', network: relayed.replace('30%', '0%') }, 0.9 ** 4],
     ['too few retries', { faults: 'loss 30% on shop', calls: 'timeout: 100ms, retries: 2' }, 1 - 0.51 ** 3],
-    ['calls behind the front', { faults: 'loss 10% on db', network: db, needs: 'serving(api), serving(db, calls: 2.5)' }, (0.9 ** 4 + 0.9 ** 6) / 2],
+    [
+      'calls behind the front',
+      { faults: 'loss 10% on db', network: db, needs: 'serving(api), serving(db, calls: 2.5)' },
+      (0.9 ** 4 + 0.9 ** 6) / 2,
+    ],
   ])('is missed because of %s', (_, given, success) => {
     const { errors, codes, gaps, measure, explain } = till(given);
     expect(codes).toEqual(['DS3907']);
@@ -55,7 +59,7 @@ describe('a goal for success', () => {
     { faults: 'loss 1% on shop' },
     { faults: 'loss 1%  crash 1 of api' },
     { network: 'channel shop -- api with (loss: 1%)' },
-    { faults: 'loss 1%', network: 'node hub[2] (forwards: true)  link hub -- shop + api' },
+    { faults: 'loss 1%', network: 'node hub[2] (forwards: true)  link hub -- shop + api  link mesh(api)' },
   ])('is met with little loss and enough retries: %j', (given) => {
     const { codes, warnings, gaps, measure } = till({ ...given, calls: 'timeout: 200ms, retries: 2' });
     expect([...codes, ...warnings]).toEqual([]);
@@ -64,7 +68,10 @@ describe('a goal for success', () => {
   });
 
   test('is open if a burst can outlast the retries', () => {
-    const { codes, gaps } = till({ network: 'channel shop -- api with (loss: bursty(5%, length: 50))', calls: 'timeout: 10ms, retries: 2' });
+    const { codes, gaps } = till({
+      network: 'channel shop -- api with (loss: bursty(5%, length: 50))',
+      calls: 'timeout: 10ms, retries: 2',
+    });
     expect(codes).toEqual([]);
     expect(gaps).toContain('load-goal');
   });
@@ -99,7 +106,10 @@ test.each([
     calls: 'timeout: 1s, retries: 3',
     measures: `${statistic}(latency(Pay)) <= ${limit}`,
   });
-  expect({ breaks: codes.includes('DS3907'), open: gaps.includes('load-goal') }).toEqual({ breaks: expected === 'breaks', open: expected === 'open' });
+  expect({ breaks: codes.includes('DS3907'), open: gaps.includes('load-goal') }).toEqual({
+    breaks: expected === 'breaks',
+    open: expected === 'open',
+  });
   expect(measure('Run') <= Number.parseInt(limit, 10) * 1e6).toBe(expected === 'holds');
 });
 

@@ -11,13 +11,16 @@ const rpc = (line: string, forwards: boolean, more = '', actions = '') =>
     workload wallets { call Rpc with (rate: 20/s, timeout: 2s) }
     scenario Run (duration: 8s, seeds: 1) { ${actions}  expect success(Rpc) >= 99% }`);
 
-test.each(['prefers serving(index)', 'prefers serving(index, concurrency: 50)', 'needs serving(index)'])('both name the missing route of `%s`', (line) => {
-  const { errors, measure, explain } = rpc(line, false);
-  expect(factsOf(errors[0], 'no-path')).toMatchObject([{ from: ['balancer'], to: ['index'] }]);
-  expect(factsOf(errors[0], 'no-carrier')).toMatchObject([{ names: ['rpc'] }]);
-  expect(measure('Run')).toBe(0);
-  expect(explain('Run').map(({ kind }) => kind)).toContain('no-path');
-});
+test.each(['prefers serving(index)', 'prefers serving(index, concurrency: 50)', 'needs serving(index)'])(
+  'both name the missing route of `%s`',
+  (line) => {
+    const { errors, measure, explain } = rpc(line, false);
+    expect(factsOf(errors[0], 'no-path')).toMatchObject([{ from: ['balancer'], to: ['index'] }]);
+    expect(factsOf(errors[0], 'no-carrier')).toMatchObject([{ names: ['rpc'] }]);
+    expect(measure('Run')).toBe(0);
+    expect(explain('Run').map(({ kind }) => kind)).toContain('no-path');
+  },
+);
 
 test.each([
   ['the host forwards', true, ''],
@@ -50,9 +53,8 @@ test('a node that is stranded on one side still works on another that has it too
     dependencies of lockbox { needs chain }
     run Bridge(k: 2) as bridge on source: lockbox, guardian: guardian, target: target
     service Withdrawals { needs bridge }
-    service Explorer { needs pg, indexer }
-    service Mirror { needs store, indexer }
-    dependencies of indexer { needs pg }
+    run Steady as db on pg
+    service Explorer { needs indexer, db }
     scenario Run (duration: 5s, seeds: 1) { expect downtime(Withdrawals) <= 1s }`,
     `import Bridge from "dsys/transaction/bridge"\n${protocols.Steady.source}`,
   );

@@ -68,6 +68,7 @@ describe.each(faultActionNames)('%s', (action) => {
   const companions: Readonly<Record<string, string>> = {
     within: 'after_sends: 1000',
     one_way: action === 'slow' ? 'to: replica[1]' : '',
+    copy: action === 'slow' || action === 'churn' ? 'to: replica[1]' : '',
     deceives: 'behavior: twins',
     eavesdrops: 'behavior: twins',
     secret: 'behavior: withhold',
