@@ -11,8 +11,6 @@ export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
  */
 export function decodeText(bytes: Uint8Array): string {
   const encoding = encodingOf(bytes);
-  if (encoding === 'utf-8' && hasWideLetters(bytes))
-    throw new EncodingError('it is UTF-16 without a byte order mark; save it as UTF-8, in your editor or with `iconv`');
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
@@ -36,12 +34,6 @@ export function decodeOrExplain(bytes: Uint8Array): Decoded {
 export function encodingOf([first, second]: Uint8Array): Encoding {
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
-}
-
-/** UTF-16 has a zero beside each Latin letter. That is valid UTF-8, so the decoder wouldn't object. */
-function hasWideLetters(bytes: Uint8Array): boolean {
-  const zeros = Array.from(bytes.subarray(0, 16), (byte) => Number(byte === 0)).join('');
-  return /^((01){4,}|(10){4,})$/.test(zeros);
 }
 
 /** From 1. The decoder doesn't say where it failed, so this looks for the longest start that it accepts. */

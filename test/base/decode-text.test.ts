@@ -32,8 +32,3 @@ it('a binary file is refused', () => {
   expect(decodeText(Uint8Array.from([]))).toBe('');
   expect(decodeText(Buffer.from('a\0'.padEnd(40, 'b')))).toBe('a\0'.padEnd(40, 'b'));
 });
-
-it.each(['from,to\na,b\n', 'source,target\nZürich,Bern\n'])('UTF-16 without its mark is refused as such: %j', (some) => {
-  for (const bytes of [Buffer.from(some, 'utf16le'), Buffer.from(some, 'utf16le').swap16()])
-    expect(() => decodeText(bytes)).toThrow('UTF-16 without a byte order mark');
-});
