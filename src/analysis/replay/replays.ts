@@ -81,7 +81,7 @@ export function replayOfCause(system: System, component: number, model: FaultMod
     case 'lies':
     case 'deception': {
       // A run doesn't pass a fork on to the members that depend on it, so it shows the fork itself.
-      const [fork] = cause.forks;
+      const [fork] = cause.kind === 'deception' ? cause.forks : [];
       if (fork) return replayOfCause(system, fork.origin, model, fork);
       // A run doesn't promote a node that already lies, so the lies begin a second after the promotion.
       const delay = cause.after > 0 ? cause.after + 1e9 : 0;
