@@ -96,8 +96,6 @@ const table: Record<string, [Parameters<typeof raft>[0], RegExp] | { reason: str
   'omission.side': [{ faults: 'omission 1 of q with (side: receive)' }, /not-checked: whether a member that sends but can't receive/],
   'omission.recovers': harmless('The node counts as down throughout.'),
   'slow.factor': [{ node: 'cpu: 1ms', faults: 'slow 1 of q with (factor: 1000)' }, /DS3002/],
-  'slow.skew': [{ faults: 'skew 1 of q with (offset: 1h)' }, /not-checked: how `Raft` copes with clock skew/],
-  'slow.pause': [{ faults: 'pause 2 of q with (for: 1h)' }, /DS3013/],
   'slow.recovers': harmless('The node counts as slow throughout.'),
   ...Object.fromEntries(
     ['crash', 'omission', 'byzantine', 'cut'].flatMap((kind) =>
@@ -191,24 +189,26 @@ system S { timing partially_synchronous(delay: 20ms)  node db[3]  run PrimaryBac
 });
 
 describe('a slow Patroni primary', () => {
-  const patroni = (settings: string, timing: string, servers = '2', slow = 1) =>
+  const patroni = (settings: string, budget: string, servers = '2') =>
     check(`import EtcdRaft from "dsys/consensus/raft_etcd"
 import Patroni from "dsys/replication/patroni"
 system S {
   timing partially_synchronous(delay: 20ms)  node pg[${servers}]  node e[3]
-  faults F { slow ${slow} of pg with (${timing}) }
+  faults F { ${budget} }
   run EtcdRaft on e  run Patroni(${settings}) on postgres: pg, etcd: e
 }`);
 
   it('risks lost writes if replication is asynchronous', () => {
-    expect(patroni('', 'factor: 100000').said).toMatch(/risk: `Patroni` can lose writes/);
-    expect(patroni('synchronous_mode: true', 'factor: 100000').said).not.toMatch(/risk:/);
+    expect(patroni('', 'slow 1 of pg with (factor: 100000)').said).toMatch(/risk: `Patroni` can lose writes/);
+    expect(patroni('synchronous_mode: true', 'slow 1 of pg with (factor: 100000)').said).not.toMatch(/risk:/);
   });
 
   it('gets help that names only the settings that can help, with their direction', () => {
-    expect(patroni('', 'pause: 60s').report.findings.map(({ help }) => help)).toEqual([expect.stringMatching(/^Set `ttl` to 150s/)]);
+    expect(patroni('', 'pause 1 of pg with (for: 60s)').report.findings.map(({ help }) => help)).toEqual([
+      expect.stringMatching(/^Set `ttl` to 150s/),
+    ]);
     // With a size that is no literal, no fix can add servers, and no longer `retry_timeout` fits into `ttl`.
-    expect(patroni('synchronous_mode: true', 'factor: 5000', '1 + 1', 2).report.findings.map(({ help }) => help)).toEqual([
+    expect(patroni('synchronous_mode: true', 'slow 2 of pg with (factor: 5000)', '1 + 1').report.findings.map(({ help }) => help)).toEqual([
       'To meet this requirement, raise `retry_timeout`. However, dsys found no value that solves this problem without causing another one.',
     ]);
   });

@@ -41,7 +41,11 @@ describe('a wider attribute never gets a better answer', () => {
     ['omission 1 of x with (side: send)', 'omission 1 of x'],
     ['', ', loses: unsynced', ', loses: all'].map((loses) => `crash 1 of x with (recovers: true${loses})`),
     ['partition with (for: 1s)', 'partition with (for: 6h)', 'partition'],
-    ['factor: 1, pause: 1s', 'factor: 1, pause: 1h', 'factor: 1000, pause: 1h, skew: 1h'].map((each) => `slow 1 of x with (${each})`),
+    [
+      'pause 1 of x with (for: 1s)',
+      'pause 1 of x with (for: 1h)',
+      'pause 1 of x with (for: 1h)  slow 1 of x with (factor: 1000)  skew 1 of x with (offset: 1h)',
+    ],
     ['loss 1%', 'loss 30%'],
   ];
 
