@@ -43,7 +43,7 @@ describe('it changes the cause', () => {
     ],
     [
       'an unrelated deployment is no reason to keep a Byzantine group small',
-      'node db  node other  run Idle on other  faults F { byzantine 1 of db }  service Shop { needs atleast(1, db) }',
+      'node db  node other  run Idle on other  faults F { byzantine 1 of db }  service Shop { verifies atleast(1, db) }',
       'Raise `db` from 1 to 2 nodes',
     ],
     [
