@@ -1,7 +1,8 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { RunTraces } from '../../../src/apps/cli/run-traces.ts';
 import type { Terminal } from '../../../src/apps/cli/terminal.ts';
 import type { RunAgain, TracedResult } from '../../../src/apps/cli/trace-target.ts';
@@ -16,8 +17,13 @@ let said = '';
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'dsys-traces-'));
   said = '';
+  // The command's bundle is CommonJS.
+  vi.stubGlobal('require', createRequire(import.meta.url));
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => {
+  vi.unstubAllGlobals();
+  rmSync(folder, { recursive: true, force: true });
+});
 
 const terminal = {
   complain: (text: string) => {

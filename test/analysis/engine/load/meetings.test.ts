@@ -140,7 +140,7 @@ test.each([
 test.each([
   ['slow 1 of api with (factor: 10)', false],
   ['slow 1 of api with (factor: 1.2)', true],
-  ['skew 1 of api with (offset: 1s)', 'undecided'],
+  ['skew 1 of api with (offset: 1s)', true],
   ['loss 30%', false],
   ['slow 1 of other with (factor: 10)', true],
 ])('under `%s`, a goal for latency is %s', (budget, answer) => {
