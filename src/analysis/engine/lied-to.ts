@@ -97,8 +97,8 @@ export class LiedTo {
   ): Harm {
     const { byzantine, moved, failures } = attack;
     const besides = moved.size > 0 ? failures : others;
-    const liars = [...new Set([...byzantine, ...besides.byzantine])].sort((a, b) => a - b);
-    const faults = withDomains(this.survivals.system, model, { ...besides, byzantine: liars });
+    const attackers = [...new Set([...byzantine, ...besides.byzantine])].sort((a, b) => a - b);
+    const faults = withDomains(this.survivals.system, model, { ...besides, byzantine: attackers });
     const after = [...moved.values()].reduce((sum, { time }) => sum + time, 0);
     return { outcomes: [outcome], origin, cause: { kind: 'lies', faults, misled: victims, after } };
   }

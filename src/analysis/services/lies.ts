@@ -26,9 +26,9 @@ export function spreadLies(
   forked: readonly number[] = [],
 ): Lies {
   const movable = new Set(moved?.size ? graph.components.flatMap(({ believes = [] }) => storeNeeds(graph, believes)) : []);
-  const liars = new Set(byzantine);
+  const sources = new Set(byzantine);
   const misled = new Set(forked);
-  const isWrongNode = (node: number): boolean => liars.has(node) || misled.has(graph.nodes[node]?.component ?? -1);
+  const isWrongNode = (node: number): boolean => sources.has(node) || misled.has(graph.nodes[node]?.component ?? -1);
   const isWrongComponent = (component: number): boolean => {
     if (componentAt(graph, component).kind !== 'deployment') return misled.has(component);
     return isUnsafe !== undefined && (misled.has(component) || isUnsafe(component, isWrongNode));

@@ -25,7 +25,7 @@ test.each([
   `service Rates { needs serving(reporter, behind: indexer, hits: 50%) }  ${calls}`,
   'service Rates { verifies majority(reporter)  needs atleast(1, indexer) }',
   'service Rates { needs atleast(1, indexer)  survives Stale with (rto: 1h) }',
-])('one liar makes a service wrong: %s', (lines) => {
+])('one Byzantine node makes a service wrong: %s', (lines) => {
   const judged = feed(lines);
   expect(outcomesOf(judged)).toContain('unsafe');
   expect(factsOf(judged.errors[0], 'deceived')[0]!.names).toContain('Rates');

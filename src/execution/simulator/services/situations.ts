@@ -85,8 +85,10 @@ export class Situations {
 
   private listMisled(): number[] {
     const { graph } = this.operators.scope;
-    const liars = this.lasting.flatMap(({ action }) => (action.kind === 'byzantine' && !staysSilent(action.behavior) ? action.nodes : []));
-    const heard = liars.filter((node) => !this.kernel.status.isDown(node));
+    const sources = this.lasting.flatMap(({ action }) =>
+      action.kind === 'byzantine' && !staysSilent(action.behavior) ? action.nodes : [],
+    );
+    const heard = sources.filter((node) => !this.kernel.status.isDown(node));
     return heard.length === 0 ? [] : [...spreadLies(graph, heard).misled].filter((each) => componentAt(graph, each).kind === 'service');
   }
 
