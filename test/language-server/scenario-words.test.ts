@@ -398,10 +398,10 @@ describe('the words of faults', () => {
   });
 
   test.each([
-    [block('tim|ing 1 of server'), 'slow 1 of'],
+    [block('sl|ow 1 of server'), 'slow 1 of'],
     [block('slow 1 of server with (slow|down: 2)'), 'factor: Real'],
     [block('partition with (he|als: 2s)'), 'for: Duration'],
-    [scenario('at 1s discon|nect(server, user)'), 'cut(from'],
+    [scenario('at 1s c|ut(server, user)'), 'cut(from'],
     [scenario('at 1s crash(lea|der)'), 'show leader:'],
   ])('a hover has the current word: %#', async (text, shown) => {
     expect(await hover(text)).toContain(shown);

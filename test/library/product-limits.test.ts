@@ -299,8 +299,8 @@ describe("runs can't pass on what only the product knows", () => {
     const { system } = checked(
       'node d[3]  run ZooKeeper(force_sync: false) on d  faults F { crash 3 of d with (recovers: true, loses: unsynced) }',
     );
-    expect([limitsUnder(system!, 0), limitsUnder(system!, null)]).toEqual([
-      ['the writes that ZooKeeper loses in a power cut', expect.stringContaining('break a rule of ZooKeeper')],
+    expect([limitsUnder(system!, 0), limitsUnder(system!, null)]).toMatchObject([
+      [{ text: 'the writes that ZooKeeper loses in a power cut' }, { text: expect.stringContaining('break a rule of ZooKeeper') }],
       [],
     ]);
   });

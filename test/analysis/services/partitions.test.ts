@@ -127,7 +127,9 @@ system S {
     expect(checked(three('')).all).toContain('the cut links of `F`');
     expect(checkedFile('s.dsys', three('')).systems[0]?.cards.map(({ survives }) => survives)).toEqual(['undecided']);
     const { system } = prepared(three('explore E under F { }'));
-    expect(system.explorations.flatMap((each) => untriedFaults(system, each)).join()).toContain("doesn't cut single links");
+    expect(system.explorations.flatMap((each) => untriedFaults(system, each))).toContainEqual(
+      expect.objectContaining({ text: expect.stringContaining("doesn't cut single links") }),
+    );
   });
 
   test.each([

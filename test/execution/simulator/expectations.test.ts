@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { describe as describeJudgement, judge, spansRuns } from '../../../src/execution/simulator/verdicts/expectations.ts';
-import { type RunSample, sampleKey } from '../../../src/execution/simulator/verdicts/metrics.ts';
+import { estimateKey, type RunSample, sampleKey } from '../../../src/execution/simulator/verdicts/metrics.ts';
+import { statistic } from '../../../src/execution/simulator/verdicts/statistic.ts';
 import { emptyLibrary } from '../../../src/language/frontend/library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import type { Expression } from '../../../src/language/model/code.ts';
@@ -76,7 +77,12 @@ function sampleOf(run: Run): RunSample {
     latencies: Float64Array.from(answered(run)),
     rounds: Float64Array.from(rounds(run)),
   };
+  const latencies = (['mean', 'p50', 'p90', 'max'] as const).map((name) => {
+    const key = estimateKey({ kind: 'latency', deployment: 0, operation: 'Ask', statistic: name });
+    return [key, { value: statistic(operation.latencies, name), doubt: null }] as const;
+  });
   return {
+    estimates: new Map(latencies),
     duration: 10 * ms,
     messages,
     bytes: messages * 24,

@@ -3,6 +3,8 @@ import type { CallHandle } from '../../../src/compiler/program.ts';
 import { runWithSample } from '../../../src/execution/simulator/run-once.ts';
 import { EventKind } from '../../../src/execution/simulator/trace/trace.ts';
 import { judge } from '../../../src/execution/simulator/verdicts/expectations.ts';
+import { sampleKey } from '../../../src/execution/simulator/verdicts/metrics.ts';
+import { statistic } from '../../../src/execution/simulator/verdicts/statistic.ts';
 import type { Statistic } from '../../../src/language/model/builtins/metrics.ts';
 import type { Metric } from '../../../src/language/model/metric.ts';
 import type { WorkloadCall } from '../../../src/language/model/workload.ts';
@@ -224,7 +226,8 @@ describe('metrics', () => {
   });
 
   it('tell latencies and the time to an event', () => {
-    const latency = (statistic: Statistic) => measured({ kind: 'latency', operation, deployment, statistic });
+    const { latencies, weights } = sample.operations.get(sampleKey(deployment, operation))!;
+    const latency = (name: Statistic) => statistic(latencies, name, weights);
     expect([latency('mean'), latency('p50'), latency('p999')]).toEqual([4 * ms, 4 * ms, 4 * ms]);
     expect(measured({ kind: 'time_to', event, deployment, statistic: 'max' })).toBe(12 * ms);
   });

@@ -196,7 +196,7 @@ test('a requirement about freezes is replayed with a freeze, and with no fault t
     system S { node pg[2]  node etcd[3]  faults Freeze { pause 1 of pg with (for: 20s) }
       run Postgres(synchronous_mode: true) on postgres: pg, etcd: etcd }`);
   const { replay } = checked.findings.find(({ code }) => code === 'DS3001')!;
-  expect(replay?.faults).toMatchObject([{ kind: 'pause', nodes: ['pg[0]'], lasts: 20e9 }, { kind: 'slow' }]);
+  expect(replay?.faults).toMatchObject([{ kind: 'pause', nodes: ['pg[0]'], lasts: 20e9 }]);
 });
 
 test.each(['omission(db)  at 5s pause(db, for: 1s)', 'pause(db, for: 1s)  at 5s omission(db)'])(

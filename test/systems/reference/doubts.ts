@@ -22,7 +22,7 @@ export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): s
       (hitsPlaces && groups.some(({ zones }) => zones.length === 0)) ||
       scenery.some(({ text }) => /\bnode /.test(text) && has('partition')),
     'cut links': has('cut'),
-    lies: has('byzantine') && (runsProtocols || dependencies.length > 0 || standbys.length > 0 || mayBeMisled(design, budgets)),
+    lies: has('byzantine') && (runsProtocols || dependencies.length > 0 || mayBeMisled(design, budgets)),
     'elections without a crash': runsProtocols && has('timing', 'partition', 'omission', 'loss', 'duplicate'),
     'members that lose their disks': runsProtocols && budgets.some(({ loses }) => loses !== null),
     'sequences of failures': dependencies.some(({ lines }) => lines.some(({ edge }) => edge === 'starts_after')),

@@ -45,10 +45,12 @@ function countAgreeing(leaf: Leaf, total: number): number {
   return 'count' in leaf ? leaf.count : 1;
 }
 
-/** Whether a service is misled if every node lies that may. */
+/** Whether a service is misled if every node lies that may. A store that can be replaced by a lying standby counts as lying itself. */
 export function mayBeMisled(design: Design, budgets: readonly Budget[]): boolean {
   const listSuspects = ({ targets }: Budget) =>
     targets.length === 0 ? allNodes(design) : targets.flatMap((target) => nodesIn(design, target));
   const suspects = budgets.filter(({ kind }) => kind === 'byzantine').flatMap(listSuspects);
-  return suspects.length > 0 && listMisled(design, suspects).length > 0;
+  const stores = design.standbys.map(({ name, original }) => [...nodesIn(design, name), ...nodesIn(design, original)]);
+  const hasLyingStore = stores.some((nodes) => nodes.some((node) => suspects.includes(node)));
+  return suspects.length > 0 && listMisled(design, hasLyingStore ? [...suspects, ...stores.flat()] : suspects).length > 0;
 }

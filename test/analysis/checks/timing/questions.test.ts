@@ -60,7 +60,7 @@ describe('questions about time', () => {
     expect(findingsOf('drift == 0', 'node a[2]\nrun P on a')).toEqual([]);
   });
   it('a quantile out of range is refused where it stands', () => {
-    for (const bad of ['100%', '0', '1.5'])
+    for (const bad of ['100%', '0', '150%'])
       expect(findingsOf(`round_trip(${bad}) < 1s`, pair)[0]).toContain('a quantile must be between 0% and 100%');
   });
   it('a thousand nodes in a sparse network are answered or left undecided soon', () => {
