@@ -6,6 +6,8 @@ import { mayBeMisled } from './lies.ts';
 export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): string[] {
   const { deployments, dependencies, groups, standbys, scenery } = design;
   const has = (...kinds: string[]) => budgets.some(({ kind }) => kinds.includes(kind));
+  // A skewed clock delays nothing.
+  const delaysNodes = budgets.some(({ kind, extras }) => kind === 'timing' && !extras.some((each) => each.startsWith('offset')));
   const runsProtocols = deployments.length > 0;
   const fallsBack = design.services.some((service) => {
     const needed = reachable([service.name], (name) => targetsOf(design, name, allEdges));
@@ -23,7 +25,7 @@ export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): s
       scenery.some(({ text }) => /\bnode /.test(text) && has('partition')),
     'cut links': has('cut'),
     lies: has('byzantine') && (runsProtocols || dependencies.length > 0 || mayBeMisled(design, budgets)),
-    'elections without a crash': runsProtocols && has('timing', 'partition', 'omission', 'loss', 'duplicate'),
+    'elections without a crash': runsProtocols && (delaysNodes || has('partition', 'omission', 'loss', 'duplicate')),
     'members that lose their disks': runsProtocols && budgets.some(({ loses }) => loses !== null),
     'sequences of failures': dependencies.some(({ lines }) => lines.some(({ edge }) => edge === 'starts_after')),
     'writes to a standby': fallsBack,
