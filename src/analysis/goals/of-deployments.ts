@@ -16,6 +16,7 @@ export function ofDeployments(kind: GoalKind<GoalOwner>): GoalKind<Deployment> {
   return {
     noun: kind.noun,
     ...(kind.isImplied && { isImplied: true }),
+    ...(kind.isFigure && { isFigure: true }),
     score: (card, deployment) => (deployment.goals ? card.get(kind, ownerOf(card, deployment)) : []),
     listLimits: (card, deployment) => kind.listLimits?.(card, ownerOf(card, deployment)) ?? [],
     measure: (card, deployment) => kind.measure?.(card, ownerOf(card, deployment)) ?? [],

@@ -93,6 +93,6 @@ function pairUp<Item>({ old, now }: Versions<readonly Item[]>): Versions<Item>[]
 
 /** The rules for all fixes of the system of a scorecard. */
 export function harmCheckFor(old: Scorecard, shouldStop: (() => boolean) | undefined = old.engine.options.shouldStop): HarmCheck {
-  const hasRegressions = (tried: Engine): boolean => !findRegressions({ old, now: new Scorecard(tried, old.acceptances) }).next().done;
+  const hasRegressions = (tried: Engine): boolean => !findRegressions({ old, now: Scorecard.of(tried, old.acceptances) }).next().done;
   return new HarmCheck(old.engine, hasRegressions, shouldStop);
 }

@@ -17,6 +17,8 @@ export interface GoalKind<Subject, Scored extends Score = Score> extends Scorer<
   readonly noun: string;
   /** Set if every subject has this goal without stating it. */
   readonly isImplied?: true;
+  /** Set if it limits a figure that takes timelines or failure rates, which variants of a system don't compute. */
+  readonly isFigure?: true;
   /** Set if a miss is one of the engine's `problems`, for which `plan` checks each phase. It checks other goals at the end. */
   readonly isCheckedInPhases?: true;
   /** Writes the findings with their replays and remedies, the gaps, and what holds. */

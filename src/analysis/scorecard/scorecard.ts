@@ -1,4 +1,5 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
+import { WeakMemo } from '../../base/memo.ts';
 import { allOf, isNonEmpty, type Verdict } from '../../base/verdict.ts';
 import { Cancelled } from '../../base/work.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
@@ -42,6 +43,8 @@ export interface Scorer<Subject, Scored extends Score = Score> {
   score(card: Scorecard, subject: Subject): readonly Scored[];
 }
 
+const cards = new WeakMemo<Engine, Scorecard>();
+
 /** The scores of one version of a system. Each is computed when it is first read. */
 export class Scorecard {
   readonly system: System;
@@ -53,6 +56,15 @@ export class Scorecard {
     readonly acceptances: readonly Acceptance[],
   ) {
     this.system = engine.system;
+  }
+
+  /** The one table of an engine's system, which findings, summaries, views and fixes all read. */
+  static of(engine: Engine, acceptances: readonly Acceptance[]): Scorecard {
+    return cards.get(
+      engine,
+      () => new Scorecard(engine, acceptances),
+      (card) => card.acceptances === acceptances,
+    );
   }
 
   /** Throws OutOfWork if the service graph is too large, and Cancelled. */

@@ -1,8 +1,9 @@
+import { Engine } from '../../analysis/engine/index.ts';
 import type { Steps } from '../../analysis/fixes/search-step.ts';
 import { isLoss } from '../../base/outcomes.ts';
 import type { Decision, Option } from './decision.ts';
 import { isAsGood, type Search } from './search.ts';
-import { getEngine, suspectsOf } from './suspects.ts';
+import { suspectsOf } from './suspects.ts';
 import type { Trial } from './trials.ts';
 
 /* The smallest repair that passes is rarely the one to merge. These steps go a little further. */
@@ -46,7 +47,7 @@ export function* removeRisks(search: Search, start: Trial, decisions: readonly D
   const errors = start.errors.filter(({ deployment, outcomes = [] }) => deployment !== undefined && outcomes.some(isLoss));
   const countRisks = ({ system }: Trial): number => {
     const harmed = system.deployments.filter(({ called }) => errors.some(({ deployment }) => deployment === called));
-    const risks = harmed.flatMap((each) => system.faultModels.flatMap((model) => getEngine(system).rulesOf(each, model).risks));
+    const risks = harmed.flatMap((each) => system.faultModels.flatMap((model) => Engine.of(system).rulesOf(each, model).risks));
     return risks.filter(({ outcomes }) => outcomes.some(isLoss)).length;
   };
   if (countRisks(repair) === 0) return repair;

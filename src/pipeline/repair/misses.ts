@@ -1,9 +1,10 @@
+import { Engine } from '../../analysis/engine/index.ts';
 import { measureRecoveryUnder } from '../../analysis/goals/recovery/figures.ts';
 import type { Finding } from '../../base/finding.ts';
 import { ifDecided } from '../../base/work.ts';
 import { findDowntimeLimit } from '../../language/model/service-goal.ts';
 import type { System } from '../../language/model/system.ts';
-import { getEngine, modelOf } from './suspects.ts';
+import { modelOf } from './suspects.ts';
 import type { Version } from './trials.ts';
 
 /* How far a version is from its goals. An error has only the worst figure, which stays the same until its last cause is gone. */
@@ -41,7 +42,7 @@ function listMisses(system: System, error: Finding): Map<string, Miss> {
   const service = system.services.find(({ name }) => name === error.service);
   const model = modelOf(system, error);
   if (!service || !model || (error.code !== 'DS3906' && error.code !== 'DS3904')) return new Map();
-  const figures = ifDecided(() => measureRecoveryUnder(getEngine(system), service, [model])) ?? [];
+  const figures = ifDecided(() => measureRecoveryUnder(Engine.of(system), service, [model])) ?? [];
   return new Map(
     figures.flatMap(({ kind, part, value, limit: stated }): [string, Miss][] => {
       const limit = stated ?? (kind === 'loss' ? null : findDowntimeLimit(service, model.name)) ?? Infinity;

@@ -1,3 +1,4 @@
+import { Engine } from '../../analysis/engine/index.ts';
 import { Regions } from '../../analysis/fixes/regions.ts';
 import { findAvailabilityObstacles } from '../../analysis/goals/availability/obstacles.ts';
 import { findRecoveryObstacles, type Obstacle, type TrappedNodes } from '../../analysis/goals/recovery/obstacles.ts';
@@ -13,7 +14,7 @@ import { goneNodes } from '../../theory/quorums/fault-sets.ts';
 import { CopyWriter, writeDuration } from './copy-writer.ts';
 import type { Addition } from './proposals.ts';
 import { appendLines } from './proposals.ts';
-import { getEngine, modelOf } from './suspects.ts';
+import { modelOf } from './suspects.ts';
 import type { Version } from './trials.ts';
 
 /* What stands in the way of any repair, and the proposals that remove it: standbys, backups and other figures. */
@@ -23,7 +24,7 @@ import type { Version } from './trials.ts';
  * @param isStuck whether a search has failed to keep the nodes of the witnesses up. Otherwise only those of a lost region count.
  */
 export function findObstacles({ system, checked, errors }: Version, isStuck: boolean = false): Obstacle[] {
-  const engine = getEngine(system);
+  const engine = Engine.of(system);
   const regions = new Regions(checked.code, system);
   const listTrapped: TrappedNodes = ({ faults }) => (isStuck ? goneNodes(system, faults) : regions.listTrappedNodes(faults.outages));
   const all = errors.flatMap((error): Obstacle[] => {

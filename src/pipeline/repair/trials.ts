@@ -1,4 +1,5 @@
 import { isUndecided } from '../../analysis/checks/undecided.ts';
+import { Engine } from '../../analysis/engine/index.ts';
 import type { HarmCheck } from '../../analysis/fixes/harm.ts';
 import { harmCheckFor } from '../../analysis/goals/regressions.ts';
 import { componentOf } from '../../analysis/needs/service-graph.ts';
@@ -17,7 +18,6 @@ import { type CheckedSystem, thorough } from '../api.ts';
 import { checkSystem, expansionOf, reportOf, soundSystems } from '../check.ts';
 import { countConcessions } from './concessions.ts';
 import type { Choice } from './decision.ts';
-import { getEngine } from './suspects.ts';
 import { listEdits } from './write-edits.ts';
 
 /* Judges versions of a file by the ordinary check, so a repair can't mean anything but "`check` passes". */
@@ -219,7 +219,7 @@ export class Trials {
 }
 
 function createHarmCheck({ system, checked }: Version): HarmCheck {
-  return harmCheckFor(new Scorecard(getEngine(system), checked.code.acceptances));
+  return harmCheckFor(Scorecard.of(Engine.of(system), checked.code.acceptances));
 }
 
 /** A neighbor of the file, so that relative imports mean the same. */

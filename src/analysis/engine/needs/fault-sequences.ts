@@ -1,9 +1,8 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { once } from '../../../base/once.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
-import { OutOfWork, orOutOfWork, Work } from '../../../base/work.ts';
+import { OutOfWork, orOutOfWork, type Work } from '../../../base/work.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
-import { defaultLimit, type FactsOptions } from '../../facts/facts.ts';
 import { type Condition, componentAt, componentsIn, directNeedsOf, isUseOf, neededBy, type ServiceGraph } from '../../services/graph.ts';
 import { groupStartsOf } from '../../services/restarts.ts';
 import {
@@ -30,12 +29,8 @@ type Answer = Sequence | OutOfWork | null;
 export class FaultSequences {
   private readonly models = new Map<FaultModel, ModelSequences>();
   private readonly canWait: boolean;
-  private spent = 0;
 
-  constructor(
-    private readonly survivals: Survivals,
-    private readonly options: FactsOptions,
-  ) {
+  constructor(private readonly survivals: Survivals) {
     const { graph } = survivals;
     const coldStart = coldStartOf(graph);
     this.canWait = graph.components.some(({ startsAfter }, index) => startsAfter.length > 0 || !coldStart.comesBack(index));
@@ -117,18 +112,9 @@ export class FaultSequences {
         for (const node of members) starts.set(node, [...startsOf(node), ...startsAfter]);
       }
       const allowed = allowedFaults(system, model, premise === 'stated' ? [] : silent);
-      return new Searches({ graph, allowed, startsOf }, affected, canStop, (search) => this.limited(search));
+      return new Searches({ graph, allowed, startsOf }, affected, canStop, (search) => orOutOfWork(() => search(survivals.work())));
     };
     return { blockable, affected, searches: premises.map((premise) => ({ premise, searches: once(() => searchesFor(premise)) })) };
-  }
-
-  /** Each search gets half of the steps that are left, so that many services can't multiply the time. */
-  private limited(search: (work: Work) => Sequence | null): Answer {
-    const { limit = defaultLimit, effort = 1, shouldStop } = this.options;
-    const work = new Work(Math.max((limit * effort - this.spent) / 2, (limit * effort) / 500), shouldStop);
-    const answer = orOutOfWork(() => search(work));
-    this.spent += work.spent;
-    return answer;
   }
 }
 

@@ -31,6 +31,7 @@ const noun = 'availability goal';
 /** `requires availability >= …` */
 export const availabilityGoal: GoalKind<GoalOwner, AvailabilityScore> = {
   noun,
+  isFigure: true,
   listLimits,
 
   score(card, service) {

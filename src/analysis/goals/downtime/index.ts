@@ -55,6 +55,7 @@ const noun = 'downtime goal';
 /** `requires downtime <= …`. If the service has `survives` lines, it limits their `rto`. */
 export const downtimeGoal: GoalKind<GoalOwner, DowntimeScore> = {
   noun,
+  isFigure: true,
   listLimits,
 
   score(card, service) {

@@ -35,6 +35,7 @@ interface LoadScore extends Score {
 /** `requires p99(latency) <= …` and `requires utilization <= …`, and what retries, timeouts and caches risk. */
 export const loadGoal: GoalKind<Service, LoadScore> = {
   noun: 'goals for load',
+  isFigure: true,
   listLimits: listLoadLimits,
   measure: measureLoad,
   describeChanges: describeLoadChanges,
