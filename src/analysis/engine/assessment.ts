@@ -125,7 +125,7 @@ export interface LoadSample extends FaultWitness {
   readonly isLasting: boolean;
   /** Set if it passes even while the faults last: when it begins and ends, in ns since the disaster. */
   readonly phase?: Period;
-  /** Set if its faults only change the routes of requests. */
+  /** Set if its faults change the routes of requests. */
   readonly isDetour?: true;
 }
 
@@ -247,8 +247,6 @@ export type Gap =
   | { readonly kind: 'unplaced' }
   /** Its own nodes may or may not call each other over a cut link. */
   | { readonly kind: 'cut-calls' }
-  /** Its requests may take too long on the routes that faults leave. */
-  | { readonly kind: 'detour' }
   /** There are too many sequences of failures, or one is harmful under a premise that the file doesn't state. */
   | { readonly kind: 'sequence'; readonly result: FoundSequence | OutOfWork }
   /** Sequences don't include this kind of fault, or the stop of this component, and it can happen while restarts wait. */
@@ -273,7 +271,7 @@ export type Gap =
   | { readonly kind: 'election'; readonly time: number }
   /** A service uses a standby in place of its original without waiting for the promotion, which only works for reads. */
   | { readonly kind: 'unpromoted'; readonly origin: number }
-  /** Timelines don't cover cut links, lost relays and faults in sequence, and only so many disasters and plans. */
+  /** Timelines don't cover reroutes, needs that reach only some of each other, and faults in sequence, and only so many disasters and plans. */
   | { readonly kind: 'recovery'; readonly limit: 'kinds' | 'combinations' | 'plans' }
   /** There are too many sets of Byzantine nodes to try, several dependencies may not fork at once, or no requirement decides the rest. */
   | { readonly kind: 'deception'; readonly origin: number; readonly isTooLarge: boolean; readonly hasRivalForks?: true }
@@ -417,7 +415,7 @@ export interface LostRequests {
 
 /** The queries about load on the timelines of one service under one fault model. */
 export interface ServiceLoad {
-  /** False if a quick bound shows that the faults leave all of its nodes some headroom. */
+  /** False if a quick bound shows that the faults leave all of its nodes some headroom, and its requests enough time. */
   readonly mayBeBusy: boolean;
   /** Without moments that have the same loads as an earlier one. */
   samples(): readonly LoadSample[];
@@ -434,6 +432,4 @@ export interface ServiceLoad {
   coldRisk(): LoadRisk | null;
   /** Empty if a goal for `success` says how many requests may fail. */
   listLost(): LostRequests[];
-  /** Whether requests that are in time on the usual routes may fail on others. */
-  mayFailOnDetours(): boolean;
 }

@@ -1,4 +1,5 @@
 import { uniqueBy } from '../../base/group-by.ts';
+import { numbered } from '../../base/numbered.ts';
 import { once } from '../../base/once.ts';
 import { isClose } from '../../base/traffic.ts';
 import { breaksWith, leaveOpen, type Verdict, verdictOn } from '../../base/verdict.ts';
@@ -8,7 +9,7 @@ import { covers, isLatency, type LoadMetric } from '../../language/model/service
 import type { FaultModel } from '../../language/model/system.ts';
 import { noFaults } from '../../theory/quorums/fault-sets.ts';
 import { figureOf, findLateFailures, isFragile, isWithinError, unluckyFactorOf } from '../needs/load-figures.ts';
-import type { ServiceGraph, Source } from '../services/graph.ts';
+import type { Detours, ServiceGraph, Source } from '../services/graph.ts';
 import { componentAt, switchesOf } from '../services/graph.ts';
 import { fixedPauses, type Incident, lastingIncident, waiting } from '../services/timeline/incident.ts';
 import { wholeScopeOf } from '../services/timeline/scope.ts';
@@ -16,7 +17,7 @@ import { returnOf, timelineOf } from '../services/timeline/timeline.ts';
 import { type Calm, cachesOn, type Routes } from '../services/traffic/calm.ts';
 import { isRefillAwaited } from '../services/traffic/flows.ts';
 import type { Station } from '../services/traffic/hops.ts';
-import { latencyOf } from '../services/traffic/latency.ts';
+import { findDetours, latencyOf } from '../services/traffic/latency.ts';
 import { timeoutsInQueue } from '../services/traffic/node-waits.ts';
 import { isAtCapacity, isLayered } from '../services/traffic/pools.ts';
 import type { Moment } from '../services/traffic/queues.ts';
@@ -26,7 +27,6 @@ import { findSuccess, isRefined } from '../services/traffic/timeouts.ts';
 import { bottleneckOf, countCalls, keyOfStation, type Visit, visitsOf } from '../services/traffic/visits.ts';
 import { findWorkerDoubts } from '../services/traffic/worker-doubts.ts';
 import type { LoadGap, LoadMiss, LoadRisk, LoadSample, LostRequests, Recovery, ServiceLoad } from './assessment.ts';
-import type { DetourLoad } from './detour-load.ts';
 import type { FullLinks } from './full-links.ts';
 import type { LossyLinks } from './lossy-links.ts';
 import { LossyLoad } from './lossy-load.ts';
@@ -57,7 +57,6 @@ export class LoadQueries implements ServiceLoad {
     private readonly model: FaultModel | null,
     private readonly recovery: () => Recovery | null,
     readonly mayBeBusy: boolean,
-    private readonly detours: DetourLoad | null,
     private readonly fullLinks: () => FullLinks,
     private readonly successGoals: readonly Goal[],
     lossyLinks: LossyLinks | null,
@@ -73,11 +72,13 @@ export class LoadQueries implements ServiceLoad {
   );
 
   readonly samples = once((): readonly LoadSample[] => {
+    const routes = new Map<Detours | undefined, number>();
     const keyOf = ({ hops, serves, isLasting, mayGoUnnoticed }: LoadSample): string => {
       const reply = isRefined(this.graph, hops) ? latencyOf(this.graph, hops, []).reply : null;
       const visits = [...visitsOf(this.graph, hops).values()];
-      const kinds = (nodes: readonly number[]): string => `${nodes.map((node) => this.graph.traffic?.kinds[node]).sort()}`;
-      return `${serves} ${isLasting} ${mayGoUnnoticed} ${reply?.success} ${reply?.delay.key} ${visits.map(({ station: { pool, places }, utilization }) => `${pool.nodes[0]} ${kinds(places)} ${utilization}`)}`;
+      const detours = findDetours(this.graph, hops);
+      const kinds = (nodes: readonly number[]): string => `${nodes.map((node) => (detours ?? this.graph.traffic)?.kinds[node]).sort()}`;
+      return `${numbered(routes, detours)} ${serves} ${isLasting} ${mayGoUnnoticed} ${reply?.success} ${reply?.delay.key} ${visits.map(({ station: { pool, places }, utilization }) => `${pool.nodes[0]} ${kinds(places)} ${utilization}`)}`;
     };
     return uniqueBy(this.moments(), keyOf);
   });
@@ -96,37 +97,7 @@ export class LoadQueries implements ServiceLoad {
   }
 
   worst(measure: LoadMetric): LoadMiss | null {
-    return this.findWorst([...this.judged(), ...this.listDetours(measure)], measure);
-  }
-
-  private readonly rerouted = once((): readonly LoadSample[] => this.detours?.listSamples(this.service) ?? []);
-
-  private listDetours(measure: LoadMetric): readonly LoadSample[] {
-    return measure === 'utilization' ? [] : this.rerouted();
-  }
-
-  mayFailOnDetours(): boolean {
-    const { graph, detours, service } = this;
-    if (!detours?.mayMatter(service)) return false;
-    const sources = graph.traffic?.sources.filter(({ component }) => component === service) ?? [];
-    return this.samples().some(({ hops }) => {
-      const slow = detours.slowDown(hops) ?? hops;
-      const losesMore = (source: Source): boolean => findSuccess(graph, hops, source) - findSuccess(graph, slow, source) >= notableTimeouts;
-      return detours.mayHoldWorkers(hops) || sources.some(losesMore);
-    });
-  }
-
-  /** Whether a goal is missed if the slowest routes come together with the other faults. */
-  private mayMissOnDetours(measure: LoadMetric, limit: number): boolean {
-    const { detours } = this;
-    if (!detours) return false;
-    if (this.judged().some(({ hops }) => detours.mayHoldWorkers(hops))) return true;
-    if (measure === 'utilization') return false;
-    const slowed = this.judged().flatMap((sample) => {
-      const hops = detours.slowDown(sample.hops);
-      return hops ? { ...sample, hops } : [];
-    });
-    return (this.findWorst(slowed, measure)?.value ?? 0) > limit;
+    return this.findWorst(this.judged(), measure);
   }
 
   private readonly judged = once((): readonly LoadSample[] => this.samples().filter(({ mayGoUnnoticed }) => !mayGoUnnoticed));
@@ -161,7 +132,7 @@ export class LoadQueries implements ServiceLoad {
       return doubt ? { doubt, nodes: pool.nodes } : [];
     });
     const margin = this.findMargin(worst, measure, limit);
-    const least = worst.value > limit && !margin ? this.findWorst([...this.arriving(), ...this.listDetours(measure)], measure) : null;
+    const least = worst.value > limit && !margin ? this.findWorst(this.arriving(), measure) : null;
     if (least && least.value > limit && !this.findMargin(least, measure, limit))
       return breaksWith({ ...(least.value < worst.value * (1 - roundingError) ? least : worst), isBound });
     const dropped = measure === 'failures' ? this.findDropped() : null;
@@ -182,7 +153,6 @@ export class LoadQueries implements ServiceLoad {
         ...(measure !== 'utilization' && this.fullLinks().mayCross ? [{ kind: 'full-link' } as const] : []),
         ...doubted.map(({ doubt, nodes }) => ({ kind: 'other', gap: { kind: 'traffic', doubt, nodes } }) as const),
         ...(this.samples().some(({ mayGoUnnoticed }) => mayGoUnnoticed) ? [{ kind: 'other', gap: { kind: 'onset' } } as const] : []),
-        ...(this.mayMissOnDetours(measure, limit) ? [{ kind: 'other', gap: { kind: 'detour' } } as const] : []),
         ...(limited ? [{ kind: 'other', gap: limited } as const] : []),
       ],
     );
@@ -199,7 +169,7 @@ export class LoadQueries implements ServiceLoad {
   private findUnpaidFailures(goal: LoadGoal): number {
     const { measure, limit } = goal;
     if (!isLatency(measure) || this.isPaid(goal)) return 0;
-    const serving = [...this.judged(), ...this.rerouted()].filter(({ serves }) => serves);
+    const serving = this.judged().filter(({ serves }) => serves);
     return serving.reduce((most, { hops }) => Math.max(most, findLateFailures(this.graph, this.service, hops, measure, limit)), 0);
   }
 
@@ -241,8 +211,8 @@ export class LoadQueries implements ServiceLoad {
   }
 
   private findDetourRisk(source: Source): LoadRisk | null {
-    const serving = this.detours?.mayMatter(this.service) ? this.rerouted().filter(({ serves }) => serves) : [];
-    const slowest = highest(serving, ({ hops }) => [latencyOf(this.graph, hops, source.clients).delay.mean]);
+    const rerouted = this.samples().filter(({ hops, isLasting }) => isLasting && findDetours(this.graph, hops));
+    const slowest = highest(rerouted, ({ hops }) => [latencyOf(this.graph, hops, source.clients).delay.mean]);
     return slowest ? this.riskOf(source, slowest) : null;
   }
 

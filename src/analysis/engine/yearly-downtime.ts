@@ -6,10 +6,9 @@ import { ifDecided, type Work } from '../../base/work.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { withPauses } from '../../theory/probability/downtime.ts';
 import { yearNs } from '../../theory/probability/durability.ts';
-import { boundReroute } from '../facts/links.ts';
 import { ownPausesOf, type YearlyPauses, yearlyPauses } from '../facts/pause-times.ts';
 import { pauseBound } from '../facts/worst-pause.ts';
-import { memberGroupsOf, needsRelays, needsUnplaced, nodesBehind } from '../needs/needed-nodes.ts';
+import { memberGroupsOf, needsUnplaced, nodesBehind } from '../needs/needed-nodes.ts';
 import { componentOf, serviceGraphOf, withYearlyNeeds } from '../needs/service-graph.ts';
 import {
   type Component,
@@ -24,12 +23,15 @@ import {
   type ServiceGraph,
   withConditions,
 } from '../services/graph.ts';
+import { copiesOf } from '../services/stores.ts';
 import { type DowntimeCause, type Interval, Unavailability } from '../services/unavailability.ts';
 import { coldStartOf, Outage } from '../services/what-if.ts';
 import { always, type Rule } from '../services/what-if-map.ts';
 import { stopConditionsOf } from './conditions.ts';
 import type { Engine } from './engine.ts';
 import { type YearlyChange, YearlyRecoveries } from './recovery/yearly.ts';
+import { joinFailures } from './situations/likely-situations.ts';
+import { RoutesInYear, type YearlyRoutes } from './yearly-routes.ts';
 
 /** A part of a service's yearly downtime, which `failures` cause. `time` is in ns a year. */
 export type YearlyPart = { readonly failures: Failures; readonly time: number } & (
@@ -49,7 +51,7 @@ export type Omission =
   | { readonly kind: 'unmodelled' | 'overloaded' | 'leader'; readonly component: number }
   /** Nothing says how often these failures cause a switch. */
   | { readonly kind: 'switches'; readonly failures: readonly Failures[] }
-  | { readonly kind: 'relays' | 'unplaced' | 'restart-cycle' };
+  | { readonly kind: 'detours' | 'unplaced' | 'restart-cycle' };
 
 /** Figures that differ by a smaller factor are the same, apart from rounding. */
 const sameFigure = 1 + 1e-9;
@@ -60,6 +62,7 @@ export class YearlyDowntime {
   readonly graph: ServiceGraph;
   private readonly unavailability: Unavailability;
   private readonly recoveries: YearlyRecoveries;
+  private readonly routes: RoutesInYear;
   /** Whether the system says everything that any figure needs. */
   private isComplete: boolean | undefined;
   private readonly outages = new Map<number, Outage>();
@@ -87,6 +90,7 @@ export class YearlyDowntime {
     const overloaded = [...components.keys()].filter((at) => stopConditionsOf(engine, at).some(({ cause }) => cause === 'overloaded'));
     this.recoveries = new YearlyRecoveries(this.system, graph, this.graph, new Set(overloaded));
     this.unavailability = new Unavailability(this.graph);
+    this.routes = new RoutesInYear(engine, this.graph, work);
   }
 
   /** As if `starts_after` items were needed all the time, and every stop that is not checked happened. */
@@ -100,19 +104,31 @@ export class YearlyDowntime {
   of(service: number, isEnough: (down: Interval) => boolean = () => false): Interval {
     const saved = this.recoveries.of(service).reduce((sum, change) => sum + change.saved, 0) / yearNs;
     const overruns = this.overruns(service);
+    const routes = this.routesOf(service);
     const total = (outages: number, pauses: number): number => {
-      const down = Math.max(0, outages - saved);
+      const down = Math.min(1, Math.max(0, outages));
       return withPauses({ up: 1 - down, down }, pauses).down;
     };
-    const plus = ({ low, high }: Interval, least: number, most: number): Interval => ({
-      low: total(low, least),
-      high: total(high + overruns, most),
-    });
+    const plus = (usual: Interval, least: number, most: number): Interval => {
+      if (!routes) return { low: total(usual.low - saved, least), high: total(usual.high + overruns - saved, most) };
+      // A copy may be out of reach, or may end an outage that only routes cause.
+      const low = this.mayEndEarly(service) ? usual.low - saved : Math.max(usual.low, routes.down);
+      return { low: total(low, least), high: total(usual.high + overruns + boundLostRoutes(routes), most + routes.pauses) };
+    };
     const most = this.mostPauses(service);
     const down = this.unavailability.of(service, this.work(), (bounds) => isEnough(plus(bounds, 0, most)));
     if (isEnough(plus(down, 0, most))) return plus(down, 0, most);
     const time = ifDecided(() => this.failoverTime(service));
     return plus(down, time ?? 0, time ?? most);
+  }
+
+  private routesOf(service: number): YearlyRoutes | null {
+    return this.routes.of(service, () => this.unavailability.of(service, this.work()).low + this.mostPauses(service) / yearNs);
+  }
+
+  private mayEndEarly(service: number): boolean {
+    const { graph } = this;
+    return neededBy(graph, service).some((each) => copiesOf(graph, each).length > 0 || hasGrace(componentAt(graph, each)));
   }
 
   /** What the upper bound adds for outages that outlast a `grace`, although their `mttr` doesn't. */
@@ -122,7 +138,9 @@ export class YearlyDowntime {
 
   /** Whether the share would be at most `allowed` if these nodes and zones only ever caused failovers. Throws OutOfWork. */
   isWithin(service: number, allowed: number, spared: Failures): boolean {
-    const fits = (down: number, pauses: number): boolean => withPauses({ up: 1 - down, down }, pauses).down <= allowed;
+    const lost = this.routesOf(service)?.outages.filter(({ failures }) => !isAmong(spared, failures)) ?? [];
+    const left = allowed - lost.reduce((sum, { share }) => sum + share, 0);
+    const fits = (down: number, pauses: number): boolean => withPauses({ up: 1 - down, down }, pauses).down <= left;
     const most = this.mostPauses(service);
     const { high } = this.unavailability.without(service, spared, this.work(), (bounds) => fits(bounds.high, most));
     return fits(high, most) || fits(high, this.failoverTime(service));
@@ -146,12 +164,31 @@ export class YearlyDowntime {
           time: Math.max(0, cause.share * yearNs - savedIn(cause)),
         }),
       ),
+      ...this.listLostRoutes(service),
       ...failovers.map((cause) => ({ ...cause, time: cause.time * scale })),
     ].sort((a, b) => b.time - a.time);
   }
 
+  /** One part for each zone, and for the nodes of the same groups. */
+  private listLostRoutes(service: number): YearlyPart[] {
+    const { graph } = this;
+    const certain = this.routesOf(service)?.outages.filter(({ isCertain }) => isCertain) ?? [];
+    const nameCause = ({ nodes, domains }: Required<Failures>): string =>
+      `${domains[0] ?? [...new Set(nodes.map((node) => graph.nodes[node]!.group))].sort()}`;
+    return [...groupBy(certain, ({ failures }) => nameCause(failures)).values()].map((same) => {
+      const { nodes, domains } = joinFailures(same);
+      return {
+        kind: 'outage',
+        isSingle: same.some(({ failures }) => Object.values(failures).flat().length === 1),
+        failures: domains.length > 0 ? { domains: domains.slice(0, 1) } : { nodes: nodes.sort((a, b) => a - b) },
+        time: yearNs * same.reduce((sum, { share }) => sum + share, 0),
+      };
+    });
+  }
+
   omissions(service: number): Omission[] {
     const failures = this.recoveries.of(service).flatMap((change) => (change.added === null ? [change.failures] : []));
+    failures.push(...(this.routesOf(service)?.uncounted.map((single) => single.failures) ?? []));
     const switches: Omission[] = failures.length > 0 ? [{ kind: 'switches', failures }] : [];
     return [
       ...this.missingFigures(service),
@@ -184,10 +221,11 @@ export class YearlyDowntime {
     const { graph } = this;
     if (graph.domains.every(({ chance }) => chance !== null)) return [];
     const unrated = [...graph.domains.keys()].filter((domain) => graph.domains[domain]?.chance === null);
-    const needed = new Set(nodesBehind(graph, service));
+    const needed = new Set(this.listNodes(service));
+    const isDuct = (domain: number): boolean => this.routesOf(service) !== null && this.system.zones[domain]?.links !== undefined;
     const sites = neededBy(graph, service).flatMap((component) => componentAt(graph, component).sites?.flat() ?? []);
     const isSite = (domain: number): boolean => sites.includes(domain) && !graph.domains[domain]?.fault;
-    return unrated.filter((domain) => isSite(domain) || graph.domains[domain]?.nodes.some((node) => needed.has(node)));
+    return unrated.filter((domain) => isSite(domain) || isDuct(domain) || graph.domains[domain]?.nodes.some((node) => needed.has(node)));
   }
 
   /** The perfect domains that the figure can't do without: a fault model expects them to fail, or one alone stops the service. */
@@ -196,7 +234,15 @@ export class YearlyDowntime {
       this.system.faultModels.some(({ budgets }) => budgets.some((budget) => budget.kind === 'outage' && budget.zones.includes(domain)));
     const stops = (domain: number): boolean =>
       !getOrInsert(this.outages, domain, () => new Outage(this.graph, { domains: [domain] })).isUp(service);
-    return this.perfectDomains(service).filter((domain) => isPlanned(domain) || stops(domain));
+    return this.perfectDomains(service).filter(
+      (domain) => isPlanned(domain) || stops(domain) || this.routesOf(service)?.stopsAlone(domain),
+    );
+  }
+
+  /** With the relays between them. */
+  private listNodes(service: number): number[] {
+    const relays = [...(this.routesOf(service)?.used ?? [])].filter((node) => node < this.graph.nodes.length);
+    return [...new Set([...nodesBehind(this.graph, service), ...relays])];
   }
 
   /** The stops whose two conditions differ by enough to change the figure. */
@@ -232,13 +278,10 @@ export class YearlyDowntime {
     const { graph } = this;
     const domains = this.missingDomains(service);
     this.isComplete ??= this.omissionsIn(graph.components, [...graph.nodes.keys()], []).length === 0;
-    return this.isComplete && domains.length === 0
-      ? []
-      : this.omissionsIn(
-          neededBy(graph, service).map((component) => componentAt(graph, component)),
-          nodesBehind(graph, service),
-          domains,
-        );
+    const detours: Omission[] = this.routesOf(service)?.mayTimeOut ? [{ kind: 'detours' }] : [];
+    if (this.isComplete && domains.length === 0) return detours;
+    const components = neededBy(graph, service).map((component) => componentAt(graph, component));
+    return [...this.omissionsIn(components, this.listNodes(service), domains), ...detours];
   }
 
   private omissionsIn(components: readonly Component[], nodes: readonly number[], domains: readonly number[]): Omission[] {
@@ -256,8 +299,6 @@ export class YearlyDowntime {
     const dependent = components
       .filter(({ kind, index }) => kind === 'deployment' && this.failsOverWithNeeds(index))
       .map(({ name }) => name);
-    const mayReroute =
-      nodes.length > 1 && boundReroute(system) > 0 && (system.network.isMultipath || system.zones.some(({ links }) => links));
     const lacking = (kind: Extract<Omission, { readonly names: unknown }>['kind'], names: Iterable<string>): Omission[] => {
       const distinct = [...new Set(names)];
       return distinct.length === 0 ? [] : [{ kind, names: distinct }];
@@ -270,7 +311,6 @@ export class YearlyDowntime {
       ...lacking('failover-times', unknown),
       ...lacking('member-needs', dependent),
       ...components.flatMap((each): Omission | [] => (each.unmodelled ? { kind: 'unmodelled', component: componentOf(system, each) } : [])),
-      ...(needsRelays(system, nodes) || mayReroute ? [{ kind: 'relays' } as const] : []),
     ];
   }
 
@@ -372,6 +412,10 @@ export class YearlyDowntime {
     const first = slowestFirst.findIndex((_, at) => !isUp({ components: slowestFirst.slice(0, at + 1), domains: meanwhile }));
     return first < 0 ? [] : slowestFirst.slice(first);
   }
+}
+
+function boundLostRoutes({ outages, unjudged }: YearlyRoutes): number {
+  return outages.reduce((sum, { share }) => sum + share, unjudged);
 }
 
 type PauseCause = YearlyPauses['causes'][number];

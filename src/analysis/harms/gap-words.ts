@@ -45,8 +45,6 @@ export function gapReason(graph: ServiceGraph, gap: Gap): string {
       return "some of its nodes aren't placed in a specific zone";
     case 'cut-calls':
       return 'it depends on which of its nodes call each other over a cut link';
-    case 'detour':
-      return 'its requests may be too slow on a detour; a run can decide';
     case 'cut-links':
       return `enough nodes stay connected, but only a run shows whether ${name} copes with cut links`;
     case 'sequence':

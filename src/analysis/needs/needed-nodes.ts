@@ -1,9 +1,13 @@
+import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { ifDecided } from '../../base/work.ts';
+import type { CutBudget } from '../../language/model/budget.ts';
 import { listDuctedLinks } from '../../language/model/cut-links.ts';
 import { addCarriers } from '../../language/model/network/carriers.ts';
 import { nodesOfQuorum } from '../../language/model/quorum-values.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
+import { graphOf } from '../../theory/graphs/graph.ts';
+import { arcsOf } from '../../theory/paths/arcs.ts';
 import { Facts } from '../facts/facts.ts';
 import { areLinked } from '../facts/links.ts';
 import { NodeSubset } from '../facts/node-subset.ts';
@@ -60,13 +64,36 @@ export function needsRelays(system: System, nodes: readonly number[]): boolean {
   return !system.network.complete && !areLinked(system, NodeSubset.of(nodes.toSorted((a, b) => a - b)));
 }
 
-/** Whether failed relays or ducts may leave two of these nodes working and apart. */
-export function mayLoseRelays(system: System, nodes: readonly number[], model: FaultModel | null): boolean {
-  if (!needsRelays(system, nodes)) return false;
+/** Whether failed relays or ducts, or these cuts, may leave two of these nodes working and apart. */
+export function mayLoseRelays(
+  system: System,
+  nodes: readonly number[],
+  model: FaultModel | null,
+  cuts: readonly CutBudget[] = [],
+): boolean {
+  if (nodes.length < 2 || (cuts.length === 0 && !needsRelays(system, nodes))) return false;
   const { deployment } = factsOfNetwork(system, null);
-  const faults = model && { ...model, cuts: [], budgets: model.budgets.filter(({ kind }) => kind !== 'partition') };
+  const faults = model && { ...model, cuts, budgets: model.budgets.filter(({ kind }) => kind !== 'partition') };
   const facts = new Facts(system, { ...deployment, members: nodes.toSorted((a, b) => a - b) }, faults);
   return ifDecided(() => facts.figures.get('stays_connected').bound) !== 0;
+}
+
+const passable = new WeakMemo<System, Map<number, boolean>>();
+
+/** Whether a route may cross a node if it forwards. None does if its neighbors have cheaper links to each other that can't fail. */
+export function canRelay(system: System, node: number): boolean {
+  const known = passable.get(system, () => new Map());
+  return getOrInsert(known, node, () => isPassable(system, node));
+}
+
+function isPassable({ network, nodes, zones, faultModels }: System, node: number): boolean {
+  const graph = graphOf(network, nodes.length);
+  const arcs = arcsOf(network, nodes.length);
+  const canLoseLinks = faultModels.some(({ cuts }) => cuts) || zones.some(({ links }) => links);
+  const findCost = (from: number, to: number): number => arcs.cost[arcs.find(from, to)] ?? Infinity;
+  const mayPass = (from: number, to: number): boolean =>
+    from !== to && (canLoseLinks || findCost(from, node) + findCost(node, to) <= findCost(from, to));
+  return graph.in[node]!.some((from) => graph.out[node]!.some((to) => mayPass(from, to)));
 }
 
 /** False if these nodes only ever use their direct links. It needs no search. */

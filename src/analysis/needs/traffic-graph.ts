@@ -5,6 +5,7 @@ import { capacityOf, workersOf } from '../../language/model/capacity.ts';
 import { hasLoadGoals } from '../../language/model/service-goal.ts';
 import { listPools } from '../../language/model/service-rates.ts';
 import type { LinkAttributes, Network, NodeAttributes, System } from '../../language/model/system.ts';
+import { arcsOf } from '../../theory/paths/arcs.ts';
 import { type Hop, Paths } from '../../theory/paths/paths.ts';
 import type { GraphNode, Traffic, Trip } from '../services/graph.ts';
 import { measureTrip } from '../services/traffic/timeouts.ts';
@@ -40,7 +41,7 @@ export function trafficOf(system: System): Traffic | null {
 }
 
 /** The nodes that may send or serve requests, rather than only relay them. */
-export function listEndpoints(system: System): Set<number> {
+function listEndpoints(system: System): Set<number> {
   const { traffic = [], deployments, standbys, nodes, groups } = system;
   const stores = new Set(
     standbys?.flatMap(({ original, copy }) => [original, copy]).flatMap((store) => (store.kind === 'group' ? store.group : [])),
@@ -85,7 +86,8 @@ function linksOf(system: System): Pick<Traffic, 'kinds' | 'links'> {
   const places = rebuilt ? [...rebuilt.indices.map(([old]) => old), ...rebuilt.indices.map(([, fresh]) => fresh)] : [...nodes.keys()];
   const endpoints = listEndpoints(system);
   const isIdle = (at: number): boolean => !whole.complete && !endpoints.has(at % nodes.length);
-  const kindOf = (place: number): number => (whole.complete ? (whole.kind[place] as number) : place);
+  const twins = whole.complete || rebuilt ? null : findTwins(system);
+  const kindOf = (place: number): number => (whole.complete ? whole.kind[place]! : (twins?.[place] ?? place));
   const numbers = new Map<number, number>();
   const kinds = places.map((place, at) => numbered(numbers, isIdle(at) ? -1 : kindOf(place)));
   const examples = [...numbers.values()].map((kind) => kinds.indexOf(kind));
@@ -96,5 +98,21 @@ function linksOf(system: System): Pick<Traffic, 'kinds' | 'links'> {
     // More nodes change a shape such as a ring, so the declared nodes keep the declared links.
     return Math.max(from, to) < nodes.length ? followRoute(declared, from, to) : followRoute(withRebuilt(), places[from]!, places[to]!);
   };
-  return { kinds, links: examples.map((from) => examples.map((to) => connect(from, to))) };
+  const findOther = (from: number, to: number): number => (from === to && twins ? kinds.lastIndexOf(kinds[to]!) : to);
+  return { kinds, links: examples.map((from) => examples.map((to) => connect(from, findOther(from, to)))) };
+}
+
+/** For each node, a number that it shares with the hosts that have the same links and are in the same pools. */
+function findTwins(system: System): number[] {
+  const { network, nodes } = system;
+  const arcs = arcsOf(network, nodes.length);
+  const keys = nodes.map(({ index, group }) => (network.hosts?.[index] ? `${group}` : `#${index}`));
+  for (const [arc, linkClass] of arcs.linkClass.entries()) {
+    keys[arcs.from[arc]!] += ` >${arcs.to[arc]}:${linkClass}`;
+    keys[arcs.to[arc]!] += ` <${arcs.from[arc]}:${linkClass}`;
+  }
+  const sets = [...listPools(system).map((pool) => pool.nodes), ...(system.traffic ?? []).map(({ clients }) => clients)];
+  for (const [at, set] of sets.entries()) for (const node of set) keys[node] += ` ${at}`;
+  const numbers = new Map<string, number>();
+  return keys.map((key) => numbered(numbers, key));
 }

@@ -190,9 +190,19 @@ export type Trip = readonly Distribution[] | null;
 /** By two of `Traffic.kinds`. */
 export type Trips = readonly (readonly Trip[])[];
 
-export function findTrip({ traffic }: ServiceGraph, from: number, to: number, detours?: Trips): Trip {
-  if (!traffic?.kinds.length || from < 0 || to < 0) return [];
-  const trip = (detours ?? traffic.links)[traffic.kinds[from] ?? -1]?.[traffic.kinds[to] ?? -1];
+/** The routes that faults have changed. */
+export interface Detours {
+  /** As in `Traffic`, but a node that has lost a link is alone in its kind. */
+  readonly kinds: readonly number[];
+  /** By two of these kinds. The other pairs keep their usual trips. */
+  readonly trips: ReadonlyMap<number, ReadonlyMap<number, Trip>>;
+}
+
+export function findTrip({ traffic }: ServiceGraph, from: number, to: number, detours?: Detours): Trip {
+  if (!traffic?.kinds.length || from < 0 || to < 0 || (from === to && traffic.hasRoutes)) return [];
+  const trip =
+    detours?.trips.get(detours.kinds[from]!)?.get(detours.kinds[to]!) ??
+    traffic.links[traffic.kinds[from] ?? -1]?.[traffic.kinds[to] ?? -1];
   return trip === undefined ? [] : trip;
 }
 

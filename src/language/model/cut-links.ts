@@ -76,7 +76,7 @@ export function isWithinCuts(system: System, { cuts }: FaultModel, actions: read
 }
 
 /** Budgets can overlap, so the links are assigned to them by bipartite matching. */
-function canCover(cuts: readonly CutBudget[], links: readonly LinkId[]): boolean {
+export function canCover(cuts: readonly CutBudget[], links: readonly LinkId[]): boolean {
   const taken = cuts.map((): LinkId[] => []);
   const tests = cuts.map(canCut);
   const assign = (link: LinkId, visited: Set<number>): boolean =>

@@ -6,7 +6,7 @@ import { type Arcs, arcsOf } from '../../../theory/paths/arcs.ts';
 import { type Hop, Paths } from '../../../theory/paths/paths.ts';
 import type { CallingNode, DeadRoute } from '../../needs/callers.ts';
 import type { Enough } from '../../services/support.ts';
-import { type Damage, listEntering } from './route-failures.ts';
+import { type Damage, listEntering } from '../situations/failures.ts';
 
 /** What the routes to one target and back do at some moment. */
 type Contact =

@@ -34,6 +34,7 @@ export class CutSearch {
     private readonly system: System,
     private readonly graph: ServiceGraph,
     private readonly model: FaultModel,
+    private readonly needs: ReachedNeeds,
     private readonly work: () => Work,
   ) {
     this.tree = new FaultTree(graph, isBudgeted);
@@ -55,6 +56,12 @@ export class CutSearch {
     if (!canCutBetween(system, this.model, nodes)) return { kind: 'holds' };
     const deployments = neededBy(graph, component).filter((each) => componentAt(graph, each).kind === 'deployment');
     const affected = deployments.filter((each) => canCutBetween(system, this.model, this.nodesOf(each)));
+    const unproved: Survival | undefined =
+      affected[0] === undefined ? undefined : { kind: 'undecided', gap: { kind: 'cut-links', origin: affected[0] } };
+    if (!system.network.complete && !this.needs.onSides.isSplit) {
+      const breach = this.needs.searchRoutes(component, this.model);
+      return breach ? { kind: 'breach', breach } : (unproved ?? { kind: 'holds' });
+    }
     // The nodes of a service don't relay messages for its deployments, so those are searched on their own.
     for (const each of componentAt(graph, component).kind === 'deployment' ? [] : affected) {
       const verdict = this.of(each);
@@ -88,7 +95,7 @@ export class CutSearch {
       }
       return { kind: 'breach', breach: { ...(breachOf(cut) as Breach), cut } };
     }
-    if (affected[0] !== undefined) return { kind: 'undecided', gap: { kind: 'cut-links', origin: affected[0] } };
+    if (unproved) return unproved;
     // Listed links route messages around a cut.
     if (!system.network.complete) return { kind: 'holds' };
     const callers = callingNodes(graph);

@@ -7,7 +7,8 @@ import { boundReroute } from '../../facts/links.ts';
 import { mayChangeRoutes } from '../../needs/needed-nodes.ts';
 import type { RequirementOutcome } from '../../rules/evaluate.ts';
 import { findAllowedReroute } from '../../rules/whole-network.ts';
-import { listRoutings, type RouteFailure } from './routings.ts';
+import { type Failure, isSilent, listEntering } from '../situations/failures.ts';
+import { listRoutings } from '../situations/routings.ts';
 
 /** The figures of a network count on detours. So a goal that they meet is open if routes take a detour late, or never. */
 export function doubtDetours(outcome: RequirementOutcome, facts: Facts): RequirementOutcome {
@@ -22,7 +23,7 @@ export function doubtDetours(outcome: RequirementOutcome, facts: Facts): Require
     return { holds: 'undecided', reason: "routes don't avoid a relay that omits messages", unrouted: 'omission' };
   const bound = boundReroute(system);
   const allowed = findAllowedReroute(deployment.goal);
-  const isLate = (failure: RouteFailure): boolean => isAvoidedLate(system, failure, allowed);
+  const isLate = (failure: Failure): boolean => isAvoidedLate(system, failure, allowed);
   if (bound <= allowed || !mayBreakRoute(system, model, ends, facts.work(), isLate)) return outcome;
   return { holds: 'undecided', reason: `routes take up to ${formatDuration(bound)} to avoid a failure`, unrouted: 'reroute' };
 }
@@ -41,7 +42,7 @@ function mayBreakRoute(
   model: FaultModel,
   ends: readonly number[],
   work: Work,
-  isHarmful: (failure: RouteFailure) => boolean,
+  isHarmful: (failure: Failure) => boolean,
 ): boolean {
   const search = (): boolean => {
     for (const { next } of listRoutings(system, ends, model, work)) if (next.some(isHarmful)) return true;
@@ -51,10 +52,10 @@ function mayBreakRoute(
 }
 
 /** Every link to a failed node counts, because the first detour can lead to the same node over another one. */
-function isAvoidedLate({ network, nodes }: System, { down, cut, kind }: RouteFailure, allowed: number): boolean {
-  if (kind === 'omission' || kind === 'byzantine') return false;
+function isAvoidedLate({ network, nodes }: System, failure: Failure, allowed: number): boolean {
+  if (isSilent(failure)) return false;
   const arcs = arcsOf(network, nodes.length);
-  const entering = down.flatMap((node) => [...arcs.entering.subarray(arcs.enteringStarts[node], arcs.enteringStarts[node + 1])]);
-  const broken = [...entering, ...cut.flatMap((link) => arcs.listDirections(link))];
+  const entering = failure.nodes.flatMap((node) => listEntering(arcs, node));
+  const broken = [...entering, ...failure.links.flatMap((link) => arcs.listDirections(link))];
   return broken.some((arc) => (network.classes[arcs.linkClass[arc]!]!.reroute ?? 0) > allowed);
 }

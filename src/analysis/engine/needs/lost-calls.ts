@@ -1,14 +1,12 @@
 import { once } from '../../../base/once.ts';
 import type { Work } from '../../../base/work.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
-import { withDomains } from '../../../theory/quorums/domain-faults.ts';
-import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { boundReroute } from '../../facts/links.ts';
 import type { Caller, CallerOutage, CallingNode } from '../../needs/callers.ts';
 import type { Enough } from '../../services/support.ts';
-import type { FaultWitness } from '../assessment.ts';
+import { FailureIndex, isSilent, toWitness } from '../situations/failures.ts';
+import { FaultSets } from '../situations/fault-sets.ts';
 import { CallerRoutes } from './caller-routes.ts';
-import { type Failure, FailureIndex, isSilent } from './route-failures.ts';
 import type { UnservedCallers } from './unserved-callers.ts';
 
 /*
@@ -22,7 +20,10 @@ const stepsPerFailure = 10;
 /** Searches one fault model for routes that lose a caller's messages for longer than some time. Times are in ns. */
 export class LostCalls {
   private readonly served = new Set<string>();
-  private readonly failures = once((): FailureIndex => new FailureIndex(this.system, this.model));
+  private readonly failures = once(
+    (): FailureIndex =>
+      new FailureIndex(this.system, { ...this.model, budgets: this.model.budgets.filter(({ kind }) => kind !== 'timing') }),
+  );
 
   constructor(
     private readonly system: System,
@@ -47,8 +48,8 @@ export class LostCalls {
   }
 
   private search({ callee }: Caller, call: CallingNode, routes: CallerRoutes): CallerOutage | null {
-    const sets = new Map<string, readonly Failure[]>([['', []]]);
-    for (const chosen of sets.values()) {
+    const sets = new FaultSets();
+    for (const chosen of sets) {
       const damage = this.failures().toDamage(chosen);
       const damaged = once(() => routes.removeLinks(damage));
       // Where the only target doesn't serve, no target is left.
@@ -56,14 +57,13 @@ export class LostCalls {
         callee === null || call.targets.length === 1 ? [] : this.unserved.findNeeds(callee, target, damaged, routes.work);
       const arcs = routes.findWorking(call, damage, this.beyond, findNeeds);
       const end = arcs === null && routes.findEnd(call, damage, this.beyond, findNeeds);
-      if (end) return { ...call, ...this.toWitness(chosen), time: end.reroute, route: end };
-      for (const failure of this.failures().listHitting(arcs ?? [])) {
-        routes.work.spend(stepsPerFailure);
-        const used = chosen.filter(({ allowance }) => allowance === failure.allowance).length;
-        if (used >= failure.allowance.count || failure.nodes.includes(call.from) || chosen.includes(failure)) continue;
-        const larger = [...chosen, failure].sort((a, b) => a.id - b.id);
-        sets.set(`${larger.map(({ id }) => id)}`, larger);
-      }
+      if (end) return { ...call, ...toWitness(this.system, this.model, chosen), time: end.reroute, route: end };
+      const hitting = this.failures().listHitting(arcs ?? []);
+      routes.work.spend(stepsPerFailure * hitting.length);
+      sets.extend(
+        chosen,
+        hitting.filter(({ nodes }) => !nodes.includes(call.from)),
+      );
     }
     return null;
   }
@@ -72,20 +72,5 @@ export class LostCalls {
   private describeLinks(node: number): string {
     const { isMultipath, copy } = this.system.network;
     return isMultipath || copy ? `${node}` : this.failures().describeAround(node);
-  }
-
-  private toWitness(chosen: readonly Failure[]): FaultWitness {
-    const listNodes = (kind: Failure['kind']): number[] =>
-      chosen.flatMap((each) => (each.kind === kind ? each.nodes : [])).sort((a, b) => a - b);
-    const outages = chosen.flatMap(({ kind, zone }) => (kind === 'outage' ? zone : []));
-    const faults = {
-      ...noFaults,
-      crashed: listNodes('crash'),
-      omitting: listNodes('omission'),
-      byzantine: listNodes('byzantine'),
-      outages,
-    };
-    const cut = chosen.flatMap(({ kind, links }) => (kind === 'cut' ? links : []));
-    return { faults: withDomains(this.system, this.model, faults), ...(cut.length > 0 && { cut }) };
   }
 }

@@ -2,7 +2,8 @@ import { ifDecided, type Work } from '../../../base/work.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { Facts } from '../../facts/facts.ts';
 import { mayChangeRoutes } from '../../needs/needed-nodes.ts';
-import { avoidFailures, listRoutings } from './routings.ts';
+import { listRoutings } from '../situations/routings.ts';
+import { situationOf } from '../situations/situation.ts';
 
 /** Whether the requirements count on a detour around an omitting relay. Routes never take it, because the relay is still up. */
 export function mayLoseRelayedMessages(facts: Facts): boolean {
@@ -16,13 +17,12 @@ export function mayLoseRelayedMessages(facts: Facts): boolean {
 
 function hasUnusedDetour(system: System, members: readonly number[], model: FaultModel, work: Work): boolean {
   for (const { failures, paths, pairs } of listRoutings(system, members, model, work)) {
-    const omitting = failures.flatMap(({ kind, down }) => (kind === 'omission' ? down : []));
+    const omitting = failures.flatMap(({ kind, nodes }) => (kind === 'omission' ? nodes : []));
     if (omitting.length === 0) continue;
-    const taken = avoidFailures(
+    const taken = situationOf(
       system,
       failures.filter(({ kind }) => kind !== 'omission'),
-      work,
-    );
+    ).pathsOn();
     if (pairs.some((pair) => paths.reaches(...pair) && taken.findRoute(...pair)?.some(({ to }) => omitting.includes(to)))) return true;
   }
   return false;

@@ -121,8 +121,8 @@ export class Planner implements Setting {
     return figures.isCautious ? times : { ...times, ...leastLoad, ...(this.waitsForRepairs && { skipsElections: true }) };
   }
 
-  private keyOf({ spending, split, external, losesRelays, slowness }: Disaster): string {
-    return `${spending.map(({ budget, targets }) => `${numbered(this.budgets, budget)}:${targets}`).join(' ')} ${split && (split.sides?.[0] ?? 'any')} ${external} ${losesRelays} ${JSON.stringify(slowness)}`;
+  private keyOf({ spending, split, external, routing, slowness }: Disaster): string {
+    return `${spending.map(({ budget, targets }) => `${numbered(this.budgets, budget)}:${targets}`).join(' ')} ${split && (split.sides?.[0] ?? 'any')} ${external} ${routing?.cut.join(' ')} ${JSON.stringify(slowness)}`;
   }
 
   private search(cluster: Cluster, disaster: Disaster, figures: Figures): Choice {
@@ -259,7 +259,7 @@ function countRoutes(plan: Plan): number {
 
 /** The part of a disaster that can reach a cluster. */
 function within({ scope, zones }: Cluster, { spending, ...rest }: Disaster): Disaster {
-  if (rest.losesRelays) return { spending, ...rest };
+  if (rest.routing) return { spending, ...rest };
   const own = spending.map(({ budget, targets, repair }) => ({
     budget,
     repair,

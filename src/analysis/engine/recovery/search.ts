@@ -2,14 +2,16 @@ import { groupBy } from '../../../base/group-by.ts';
 import { ifDecided, type Work } from '../../../base/work.ts';
 import { domainChoices } from '../../../language/model/domains.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
+import { buildDuctedGraph, markLive } from '../../../theory/paths/ducted-graph.ts';
+import { listSides } from '../../../theory/paths/sides.ts';
 import { longestPartition } from '../../facts/longest-partition.ts';
+import { addCallers } from '../../needs/needed-nodes.ts';
 import type { Scope } from '../../services/timeline/scope.ts';
 import type { Cluster } from './clusters.ts';
-import { type Disaster, type Spending, type Split, spendingsOf, splitsOf, takesAway } from './disasters.ts';
-import { LostRelays } from './lost-relays.ts';
+import { type Disaster, listSpendings, type Spending, type Split, splitsOf, takesAway } from './disasters.ts';
 import type { Figures } from './pause-times.ts';
 import type { Choice, Planner } from './planner.ts';
-import { findSides } from './relays.ts';
+import { RoutedDisasters } from './routed-disasters.ts';
 import { addSlowness } from './slowness.ts';
 
 /** One disaster in one cluster. A goal that `least` misses is missed. One that `most` meets is met, if no pause is unknown. */
@@ -27,6 +29,9 @@ export interface Trials {
   readonly isComplete: boolean;
 }
 
+/** What the timelines take from routes: nothing, who reaches whom, or also how long requests travel. */
+export type RouteUse = 'none' | 'reach' | 'trips';
+
 export const cautious: Figures = { unknown: 0, isCautious: true };
 export const hopeful: Figures = { unknown: 0, isCautious: false };
 
@@ -39,15 +44,8 @@ const freeTimelines = 24;
 /**
  * Plays each disaster that the fault model allows, up to interchangeable nodes.
  * @param classOf equal for interchangeable nodes.
- * @param followsRelays whether to add the disasters that cut routes.
  */
-export function tryDisasters(
-  planner: Planner,
-  cluster: Cluster,
-  classOf: (node: number) => number,
-  limit: Work,
-  followsRelays: boolean,
-): Trials {
+export function tryDisasters(planner: Planner, cluster: Cluster, classOf: (node: number) => number, limit: Work, routes: RouteUse): Trials {
   const { components, nodes, guardSize } = cluster.scope;
   const price = work.perTimeline + work.perComponent * components.length + work.perNode * nodes.size + work.perGuardPart * guardSize;
   const trials: Trial[] = [];
@@ -63,43 +61,49 @@ export function tryDisasters(
     }
     return true;
   };
-  const relays = followsRelays ? new LostRelays(planner, cluster.scope, classOf) : null;
-  const disasters = disastersIn(planner, cluster, classOf);
-  const isComplete = ifDecided(() => play(addSlowness(planner, cluster.scope, classOf, relays?.mark(disasters) ?? disasters)));
-  if (relays) ifDecided(() => play(relays.list(limit)));
+  const disasters = disastersIn(planner, cluster, classOf, routes, limit);
+  const isComplete = ifDecided(() => play(addSlowness(planner, cluster.scope, classOf, disasters)));
   return { cluster, trials, isComplete: isComplete === true };
 }
 
-function* disastersIn({ system, model }: Planner, { scope, zones }: Cluster, classOf: (node: number) => number): Generator<Disaster> {
+function* disastersIn(
+  planner: Planner,
+  cluster: Cluster,
+  classOf: (node: number) => number,
+  routes: RouteUse,
+  limit: Work,
+): Generator<Disaster> {
+  const { system, model } = planner;
+  const { scope, zones } = cluster;
   const nodes = [...scope.nodes.keys()].sort((a, b) => a - b);
   if ('unreachable' in model) return yield* listCutOff(model, scope);
   const heals = longestPartition({ model }) ?? Infinity;
   const countsNodes = heals > 0 || model.budgets.some((budget) => budget.kind !== 'outage' && takesAway(budget));
   const classes = countsNodes ? [...groupBy(nodes, classOf).values()] : [];
-  const spendings: Spending[] = [];
-  for (const choice of domainChoices(system.zones, model.budgets, nodes)) {
-    const budgets = choice.budgets.filter(takesAway);
-    for (let size = 0, before = -1; before < spendings.length; size++) {
-      before = spendings.length;
-      for (const spending of spendingsOf(budgets, classes, size, zones)) {
-        spendings.push(spending);
-        yield { spending, split: null };
-      }
-    }
+  function* listPlain(): Generator<Spending> {
+    for (const { budgets } of domainChoices(system.zones, model.budgets, nodes))
+      yield* listSpendings(budgets.filter(takesAway), classes, zones);
   }
-  for (const spending of heals === 0 ? [] : spendings) {
+  if (routes === 'none') for (const spending of listPlain()) yield { spending, split: null };
+  else {
+    for (const { budgets } of domainChoices(system.zones, model.budgets, [...system.nodes.keys()]))
+      yield* new RoutedDisasters(planner, cluster, budgets, classOf, routes === 'trips').list(limit);
+  }
+  for (const spending of heals === 0 ? [] : listPlain()) {
     const budgetOf = (node: number): number =>
       spending.findIndex(({ budget, targets }) => budget.kind !== 'outage' && targets.includes(node));
     const alike = [...groupBy(nodes, (node) => `${classOf(node)} ${budgetOf(node)}`).values()];
     for (const split of splitsOf(alike, heals, nodes.length < system.nodes.length || system.inWhole !== undefined))
-      yield fallsApart(system, split) ? { spending, split, ignoresRelays: true } : { spending, split };
+      yield fallsApart(system, scope, split) ? { spending, split, ignoresRelays: true } : { spending, split };
   }
 }
 
 /** Whether the nodes of one side only reach each other through the other. A timeline would let that side work. */
-function fallsApart(system: System, { sides }: Split): boolean {
+function fallsApart(system: System, { graph }: Scope, { sides }: Split): boolean {
   if (sides === null || system.network.complete) return false;
-  return sides.some((side, at) => findSides(system, side, sides[1 - at] ?? [], []).length > 1);
+  // Tiers work through each other, so they are only apart for certain if they are even when all of them relay.
+  const links = buildDuctedGraph(system.dependencies.some(({ of }) => of.kind === 'group') ? addCallers(system, graph) : system);
+  return sides.some((side, at) => listSides(links, markLive(links, sides[1 - at] ?? [], []), side).length > 1);
 }
 
 /** A side loses all nodes beyond it at once, so their subsets are no disasters. */

@@ -1,6 +1,7 @@
 import { uniqueBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
 import { withDomains } from '../../../theory/quorums/domain-faults.ts';
+import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
 import {
   allConditions,
   type Condition,
@@ -13,9 +14,10 @@ import {
 import { storeNeeds, storeOf, withoutGuards } from '../../services/stores.ts';
 import { listFaultEnds, openEnded } from '../../services/timeline/incident.ts';
 import { outageAtStart, waitOf } from '../../services/timeline/steps.ts';
+import { findDetours } from '../../services/traffic/latency.ts';
 import { reachesPool } from '../../services/traffic/pools.ts';
 import { findSurge } from '../../services/traffic/surges.ts';
-import type { Course, CourseDetails, Gap, LoadSample, LostData } from '../assessment.ts';
+import type { Course, CourseDetails, FaultWitness, Gap, LoadSample, LostData } from '../assessment.ts';
 import { findLeastDowntime, findOverrun } from './catch-up.ts';
 import type { Cluster } from './clusters.ts';
 import { type Disaster, faultsOfDisaster } from './disasters.ts';
@@ -48,10 +50,10 @@ export class ServiceTrials {
     private readonly goal: Limits | null,
     all: readonly Trials[],
   ) {
-    const sizeOf = ({ disaster: { spending, split, slowness = [] } }: Trial): number =>
+    const sizeOf = ({ disaster: { spending, split, slowness = [], routing } }: Trial): number =>
       spending.reduce(
         (sum, { targets }) => sum + targets.length,
-        (split ? 0.5 : 0) + slowness.flatMap(({ nodes, externals }) => [...nodes, ...externals]).length,
+        (split ? 0.5 : 0) + (routing?.cut.length ?? 0) + slowness.flatMap(({ nodes, externals }) => [...nodes, ...externals]).length,
       );
     const trials = all.flatMap(({ cluster, trials }) => trials.map((trial) => ({ ...trial, cluster, size: sizeOf(trial) })));
     trials.sort((a, b) => a.size - b.size);
@@ -85,8 +87,7 @@ export class ServiceTrials {
       ({ store, amount }) => `${store} ${typeof amount}`,
     );
     const course: Course = {
-      faults: withDomains(planner.system, planner.model, faultsOfDisaster(disaster)),
-      ...(disaster.split && { sides: disaster.split.sides ?? [] }),
+      ...this.witnessOf(disaster),
       time: slowest.time,
       stops: shares.some(({ stops }) => stops),
       steps: part ? waitOf(outcome.timelineFor(part), part).steps : [],
@@ -100,6 +101,13 @@ export class ServiceTrials {
     };
   }
 
+  private witnessOf(disaster: Disaster): FaultWitness {
+    const { system, model } = this.planner;
+    const { split, routing } = disaster;
+    const faults = withDomains(system, model, faultsOfDisaster(disaster));
+    return { faults, ...(split && { sides: split.sides ?? [] }), ...(routing?.cut.length && { cut: routing.cut }) };
+  }
+
   samples(): LoadSample[] {
     const { planner, service } = this;
     const possible = this.most.filter(({ disaster }) => !disaster.ignoresRelays);
@@ -108,15 +116,16 @@ export class ServiceTrials {
       const isFleeting = disaster.slowness !== undefined && stops && mayGoUnnoticed(this.courseOf(share));
       const { moments, intervals, incident } = choice.outcome.timelineFor(service);
       const ends = listFaultEnds(incident);
-      const faults = withDomains(planner.system, planner.model, faultsOfDisaster(disaster));
+      const witness = this.witnessOf(disaster);
+      const losesNodes = goneNodes(planner.system, witness.faults).some((node) => share.cluster.scope.nodes.has(node));
       return moments.flatMap(({ from, hops: all, retries }, at): LoadSample | [] => {
         const hops = all.get(service);
         const until = moments[at + 1]?.from ?? Infinity;
         const serves = !intervals.get(service)?.some((outage) => outage.from <= from && outage.to >= until);
-        const witness = { faults, ...(disaster.split && { sides: disaster.split.sides ?? [] }) };
+        const detour = !losesNodes && hops && findDetours(planner.clusters.graph, hops) && ({ isDetour: true } as const);
         const phase = until < openEnded && !ends.includes(until) && { phase: { start: from, end: until } };
         const state = { serves, mayGoUnnoticed: !serves && isFleeting, isLasting: until >= openEnded };
-        return hops ? { ...witness, hops: retries.steady(hops), retries, ...state, ...phase } : [];
+        return hops ? { ...witness, hops: retries.steady(hops), retries, ...state, ...phase, ...detour } : [];
       });
     });
   }

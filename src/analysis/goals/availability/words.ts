@@ -85,8 +85,8 @@ export function omissionText(graph: ServiceGraph, omission: Omission): string {
       return `the \`leader needs\` in \`${componentAt(graph, omission.component).name}\``;
     case 'switches':
       return `failovers after failures of ${enumerated(omission.failures.map((each) => failuresText(graph, each)))}, for lack of an \`mttr\``;
-    case 'relays':
-      return 'failures that only cut the routes between its nodes';
+    case 'detours':
+      return 'the requests that time out on a detour';
     case 'unplaced':
       return 'the zone outages of nodes whose zone is unknown';
     case 'restart-cycle':

@@ -138,9 +138,7 @@ function explainRisks(sheet: Sheet, service: Service): void {
   const asked =
     sources.some(({ retries }) => retries > 0) || hasLoadGoals(service) || service.survives
       ? all
-      : all.filter(
-          ({ faults, gaps, load }) => faults === null || load?.mayBeBusy || gaps.some(({ kind }) => kind === 'surges' || kind === 'detour'),
-        );
+      : all.filter(({ faults, gaps, load }) => faults === null || load?.mayBeBusy || gaps.some(({ kind }) => kind === 'surges'));
   const found = asked.flatMap(({ load, faults }) => {
     const cold = faults === null && load?.coldRisk();
     return [...(load?.risks() ?? []), ...(cold ? [cold] : [])].map((risk) => ({ risk, faults }));

@@ -1,5 +1,5 @@
 import type { Slowness } from '../../../base/traffic.ts';
-import type { Failures } from '../graph.ts';
+import type { Detours, Failures } from '../graph.ts';
 import type { Route } from '../stores.ts';
 
 /* The inputs of a timeline. Times are in ns since the disaster, and infinite for never. */
@@ -20,6 +20,8 @@ export interface Incident {
   /** The domains that lose the backups in them. */
   readonly lostDomains: readonly number[];
   readonly slowness?: readonly Slowness[] | undefined;
+  /** The routes of requests from one repair to the next, if the faults change any. */
+  readonly routes?: readonly { readonly until: number; readonly detours: Detours | undefined }[] | undefined;
 }
 
 /** How long deployments pause. The functions get the index of a component. */
@@ -62,7 +64,7 @@ export function fixedPauses(pauseOf: (deployment: number) => number): PauseTimes
   return { failover: orNone, election: orNone, isCautious: false };
 }
 
-export function listFaultEnds({ nodes, domains, components, unreachable, slowness = [] }: Incident): number[] {
+export function listFaultEnds({ nodes, domains, components, unreachable, slowness = [], routes = [] }: Incident): number[] {
   const repairs = new Set([nodes, domains, components, unreachable].flatMap((ends) => [...ends.values()]));
-  return [...repairs, ...slowness.flatMap(({ heals }) => heals ?? [])];
+  return [...repairs, ...slowness.flatMap(({ heals }) => heals ?? []), ...routes.map(({ until }) => until)];
 }

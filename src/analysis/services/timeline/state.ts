@@ -5,6 +5,7 @@ import {
   type Component,
   type Condition,
   componentAt,
+  type Detours,
   isUseOf,
   leavesOf,
   type Restore,
@@ -67,6 +68,10 @@ export class State {
 
   isReachable(node: number): boolean {
     return (this.incident.unreachable.get(node) ?? 0) <= this.now;
+  }
+
+  get detours(): Detours | undefined {
+    return this.incident.routes?.find(({ until }) => this.now < until)?.detours;
   }
 
   /** How many times as long a node takes now, or the external service with this name. */

@@ -1,7 +1,7 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { type CallLimits, hottestShare, type Pool } from '../../../base/traffic.ts';
 import type { ServiceTime } from '../../../theory/probability/queueing.ts';
-import type { Trips } from '../graph.ts';
+import type { Detours } from '../graph.ts';
 import { activeParts, type Component, type Condition, componentAt, type ServiceGraph, type Threshold } from '../graph.ts';
 import { servingNodesOf, storeOf } from '../stores.ts';
 import type { Scope } from '../timeline/scope.ts';
@@ -64,7 +64,7 @@ export interface Station extends Rates {
   /** For each node, if any is slow. */
   readonly slowdowns?: readonly number[];
   /** Set if faults have changed the routes. */
-  readonly detours?: Trips;
+  readonly detours?: Detours;
   /** For each node, if its capacity doesn't say what a request costs it. */
   readonly loads?: readonly NodeLoad[];
 }
@@ -290,6 +290,7 @@ export class Hops {
     const ofOthers = (loads: Scope['loads']): number =>
       state.addedLoadOn(host, loads) + (host === store ? 0 : (loads.get(host) ?? 0) - (loads.get(store) ?? 0));
     const resharded = pool.keys && host !== store ? hottestShare(pool.keys, all.length) / hottestShare(pool.keys, pool.nodes.length) : 1;
+    const { detours } = state;
     const hosted = [...state.moved].flatMap(([each, moved]) => (moved.host === host && each !== host ? each : []));
     return {
       kind: 'station',
@@ -301,6 +302,7 @@ export class Hops {
       behind: own.length === 0 ? behind : behind.map((hops) => (hops.length === 0 ? own : [...hops, ...own])),
       ...(isSlow && { slowdowns: nodes.map((node) => state.findSlowdown(node)) }),
       ...(hosted.length > 0 && { mergedNodes: [host, ...hosted].flatMap((each) => servingNodesOf(graph, each)) }),
+      ...(detours && { detours }),
       ...(isDeployment && { deployment: host }),
       ...(route && { replacement: route.restore ? 'new' : all }),
     };

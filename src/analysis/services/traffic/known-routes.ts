@@ -6,7 +6,7 @@ import { withStations } from './with-stations.ts';
 export type ChangeHops = (hops: readonly Hop[]) => readonly Hop[];
 
 /** The fields of a hop that are compared by identity. */
-const references: readonly string[] = ['pool', 'limits', 'need', 'hops'];
+const references: readonly string[] = ['pool', 'limits', 'need', 'hops', 'detours'];
 
 /** Many moments of many disasters have the same routes. This makes equal lists of hops identical, so that they are solved once. */
 export class KnownRoutes {

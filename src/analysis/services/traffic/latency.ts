@@ -19,10 +19,10 @@ import {
   timeOutReply,
   timeReply,
 } from '../../../theory/probability/replies.ts';
-import { componentAt, findTrip, type GraphNode, type ServiceGraph } from '../graph.ts';
+import { componentAt, type Detours, findTrip, type GraphNode, type ServiceGraph } from '../graph.ts';
 import type { Hop, Station } from './hops.ts';
 import { endlessWait, findVariation, findWork, waitAtNode } from './node-waits.ts';
-import { countCalls, hitShareOf, keyOfStation, sharesOf, splitRates } from './visits.ts';
+import { countCalls, hitShareOf, keyOfStation, sharesOf, splitRates, visitsOf } from './visits.ts';
 
 /** A part of a request's time that is unknown, and counts as 0. */
 export type Untimed =
@@ -39,8 +39,17 @@ const latencies = new WeakMemo<readonly Hop[], Memo<Latency>>();
 /** @param factor on all traffic. */
 export function latencyOf(graph: ServiceGraph, hops: readonly Hop[], clients: readonly number[], factor: number = 1): Latency {
   // Clients with the same links share an answer. Otherwise, each node with workers would visit all the nodes that it calls.
-  const kinds = clients.map((client) => graph.traffic?.kinds[client] ?? -1);
+  const kinds = clients.map((client) => listKinds(graph, hops)[client] ?? -1);
   return latencies.get(hops, () => new Memo()).get(`${factor} ${kinds}`, () => new Latency(graph, hops, clients, factor));
+}
+
+/** All stations of one moment have the same. */
+export function findDetours(graph: ServiceGraph, hops: readonly Hop[]): Detours | undefined {
+  return graph.traffic?.hasRoutes && visitsOf(graph, hops).values().next().value?.station.detours;
+}
+
+function listKinds(graph: ServiceGraph, hops: readonly Hop[]): readonly number[] {
+  return (findDetours(graph, hops) ?? graph.traffic)?.kinds ?? [];
 }
 
 /** The time of one request. Needs are called in order, by the nodes of the first one. */
@@ -58,6 +67,7 @@ class Latency {
   private readonly known = new Map<readonly Hop[], Map<string, Reply>>();
   private readonly draws = new Map<Distribution, Delay>();
   private readonly calls: ReadonlyMap<string, Count>;
+  private readonly kinds: readonly number[];
 
   constructor(
     private readonly graph: ServiceGraph,
@@ -66,6 +76,7 @@ class Latency {
     private readonly factor: number,
   ) {
     this.calls = countCalls(graph, hops);
+    this.kinds = listKinds(graph, hops);
     this.reply = this.of(
       hops,
       this.alike(
@@ -134,7 +145,7 @@ class Latency {
     const visits = classes.map((same): [number, Reply] => {
       const at = same[0] as number;
       const place = places[at] as number;
-      const trip = mixed(callers.map(([share, caller]) => [share, this.roundTrip(caller, place, station, station.slowdowns?.[at])]));
+      const trip = mixed(callers.flatMap((caller) => this.listTrips(caller, station, at)));
       const stay = this.atNode(station, at, rates[at] as number, { calls, share: shares[at] as number });
       const visit = chainReplies([succeedAfter(trip), stay, this.of(behind[at] ?? [], [[1, place]])]);
       return [same.length * (shares[at] as number), visit];
@@ -157,6 +168,16 @@ class Latency {
     return chainReplies([waitAtNode(node, load, rate, revisits), succeedAfter(own)]);
   }
 
+  /** Over listed links, a caller may be one of the nodes of its own kind, and call itself. */
+  private listTrips([share, caller]: Callers[number], station: Station, at: number): [number, Delay][] {
+    const { kinds } = this;
+    const measure = (to: number): Delay => this.roundTrip(caller, to, station, station.slowdowns?.[at]);
+    const place = station.places[at]!;
+    if (!this.graph.traffic?.hasRoutes || kinds[caller] !== kinds[place]) return [[share, measure(place)]];
+    const twins = station.places.filter((each) => kinds[each] === kinds[place]);
+    return twins.map((twin) => [share / twins.length, measure(twin)]);
+  }
+
   private roundTrip(from: number, to: number, { pool, detours }: Station, slowdown: number = 1): Delay {
     const trips = [findTrip(this.graph, from, to, detours), findTrip(this.graph, to, from, detours)];
     if (trips.includes(null)) this.untimed.push({ kind: 'link', nodes: pool.nodes });
@@ -177,11 +198,11 @@ class Latency {
   }
 
   private classOf({ nodes, places }: Station, at: number): string {
-    return `${this.graph.nodes[nodes[at] as number]?.group} ${this.graph.traffic?.kinds[places[at] as number]}`;
+    return `${this.graph.nodes[nodes[at] as number]?.group} ${this.kinds[places[at] as number]}`;
   }
 
   private alike(nodes: readonly number[], shares: readonly number[]): Callers {
-    const classes = [...groupBy(nodes.keys(), (at) => this.graph.traffic?.kinds[nodes[at] as number]).values()];
+    const classes = [...groupBy(nodes.keys(), (at) => this.kinds[nodes[at] as number]).values()];
     return classes.map((same) => [same.reduce((sum, at) => sum + (shares[at] as number), 0), nodes[same[0] as number] as number]);
   }
 }

@@ -6,8 +6,8 @@ import type { Trip } from '../graph.ts';
 import { type Condition, componentAt, componentsIn, type GraphNode, type ServiceGraph, type Source } from '../graph.ts';
 import { linesOf, servingNodesOf, standbysOf, storeOf } from '../stores.ts';
 import type { Hop } from './hops.ts';
-import { latencyOf } from './latency.ts';
-import { isAtCapacity, isLayered } from './pools.ts';
+import { findDetours, latencyOf } from './latency.ts';
+import { busyUtilization, isAtCapacity, isLayered } from './pools.ts';
 import { bottleneckOf, visitsOf } from './visits.ts';
 
 /*
@@ -27,7 +27,7 @@ export function isTimingOut(graph: ServiceGraph, source: Source, hops: readonly 
   if (timeout === null || hops.length === 0) return false;
   const utilization = bottleneckOf(graph, hops)?.utilization ?? 0;
   // An overload is a jam.
-  if (utilization >= 1 || !mayTimeOut(graph, source, utilization)) return false;
+  if (utilization >= 1 || !(findDetours(graph, hops) || mayTimeOut(graph, source, utilization))) return false;
   const { delay } = latencyOf(graph, hops, clients);
   return 2 * delay.mean > timeout && chanceBeyond(delay, timeout) > 0.5;
 }
@@ -50,7 +50,16 @@ export function findSuccess(
 
 /** On any of its routes, while no node is busier than this. */
 export function mayTimeOut(graph: ServiceGraph, { component, timeout }: Source, utilization: number): boolean {
-  return timeout !== null && 2 * (bounds.get(graph, boundTimes)[component] ?? Infinity) > timeout * (1 - utilization);
+  return (
+    timeout !== null &&
+    2 * (bounds.get(graph, () => boundTimes(graph, 2 * measureSlowestTrip(graph)))[component] ?? Infinity) > timeout * (1 - utilization)
+  );
+}
+
+/** Whether it may if each way of a call takes this many ns, while its nodes are busy. */
+export function mayTimeOutOnDetours(graph: ServiceGraph, { component, timeout }: Source, trip: number): boolean {
+  const work = boundTimes(graph, 0)[component] ?? Infinity;
+  return timeout !== null && boundTimes(graph, 2 * trip)[component]! + (2 * work) / (1 - busyUtilization) > timeout;
 }
 
 /** The mean, in ns. */
@@ -58,12 +67,14 @@ export function measureTrip(trip: Trip): number {
   return trip?.reduce((sum, latency) => sum + serviceOf(latency).mean, 0) ?? 0;
 }
 
+function measureSlowestTrip({ traffic }: ServiceGraph): number {
+  return (traffic?.links ?? []).flat().reduce((most, trip) => Math.max(most, measureTrip(trip)), 0);
+}
+
 const bounds = new WeakMemo<ServiceGraph, readonly number[]>();
 
-/** For each component, the time of a request that uses all alternatives and standbys, over the slowest route and without queues. */
-function boundTimes(graph: ServiceGraph): number[] {
-  const links = (graph.traffic?.links ?? []).flat().map(measureTrip);
-  const roundTrip = 2 * links.reduce((most, time) => Math.max(most, time), 0);
+/** For each component, the time of a request that uses all alternatives and standbys, without queues. */
+function boundTimes(graph: ServiceGraph, roundTrip: number): number[] {
   const times = graph.components.map(() => Infinity);
   const boundNode = (node: number): number => {
     const { cpu, capacity = Infinity, component } = graph.nodes[node] as GraphNode;

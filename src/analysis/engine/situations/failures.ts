@@ -3,14 +3,22 @@ import { linksAmong, listLinksIn } from '../../../language/model/cut-links.ts';
 import type { LinkId } from '../../../language/model/network/link-id.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { type Arcs, arcsOf } from '../../../theory/paths/arcs.ts';
+import type { Paths } from '../../../theory/paths/paths.ts';
+import { withDomains } from '../../../theory/quorums/domain-faults.ts';
+import { noFaults } from '../../../theory/quorums/fault-sets.ts';
+import type { FaultWitness } from '../assessment.ts';
 
 export interface Failure {
   readonly id: number;
-  /** The failures of one budget share this. */
+  /** Equal for the failures that hit the same, in any fault model. */
+  readonly key: string;
+  /** The failures of one budget share this. `id` is its place among the budgets, which the cuts follow. */
   readonly allowance: { readonly count: number; readonly id: number };
-  readonly kind: 'crash' | 'outage' | 'cut' | 'omission' | 'byzantine';
+  /** A partition can put any relay on the other side. */
+  readonly kind: 'crash' | 'outage' | 'cut' | 'omission' | 'byzantine' | 'timing' | 'partition';
   readonly nodes: readonly number[];
   readonly links: readonly LinkId[];
+  /** -1 unless a whole zone or domain fails. */
   readonly zone: number;
 }
 
@@ -26,18 +34,42 @@ export class FailureIndex {
   private readonly ofNode = new Map<number, Failure[]>();
   private readonly ofArc = new Map<number, Failure[]>();
   private readonly arcs: Arcs;
+  readonly all: readonly Failure[];
+  readonly isEmpty: boolean;
+  private readonly mostAtOnce: number;
 
   constructor(system: System, model: FaultModel) {
     this.arcs = arcsOf(system.network, system.nodes.length);
-    for (const failure of listFailures(system, model)) {
+    this.all = listFailures(system, model);
+    this.isEmpty = this.all.length === 0;
+    this.mostAtOnce = [...new Set(this.all.map(({ allowance }) => allowance))].reduce((sum, { count }) => sum + count, 0);
+    for (const failure of this.all) {
       for (const node of failure.nodes) getOrInsert(this.ofNode, node, () => []).push(failure);
       for (const arc of this.listArcs(failure.links)) getOrInsert(this.ofArc, arc, () => []).push(failure);
     }
   }
 
-  /** Those of the arcs and of their far ends. */
-  listHitting(arcs: readonly number[]): Set<Failure> {
-    return new Set(arcs.flatMap((arc) => [...(this.ofNode.get(this.arcs.to[arc]!) ?? []), ...(this.ofArc.get(arc) ?? [])]));
+  isSpent(chosen: readonly Failure[]): boolean {
+    return chosen.length >= this.mostAtOnce;
+  }
+
+  /** Those of the arcs and of some nodes, by default their far ends. */
+  listHitting(arcs: readonly number[], nodes: readonly number[] = arcs.map((arc) => this.arcs.to[arc]!)): Failure[] {
+    const hitting = [...nodes.flatMap((node) => this.ofNode.get(node) ?? []), ...arcs.flatMap((arc) => this.ofArc.get(arc) ?? [])];
+    return [...new Set(hitting)].sort((a, b) => a.id - b.id);
+  }
+
+  /** Those that can change the route of one of the pairs, although both of its ends work. */
+  listMoving(paths: Paths, pairs: Iterable<readonly [number, number]>): Failure[] {
+    const arcs = new Set<number>();
+    const relays = new Set<number>();
+    for (const [from, to] of pairs) {
+      for (const arc of paths.listDecidingArcs(from, to)) {
+        arcs.add(arc);
+        if (this.arcs.to[arc] !== to) relays.add(this.arcs.to[arc]!);
+      }
+    }
+    return this.listHitting([...arcs], [...relays]);
   }
 
   toDamage(chosen: readonly Failure[]): Damage {
@@ -71,16 +103,17 @@ export class FailureIndex {
 }
 
 function listFailures(system: System, { budgets, cuts = [] }: FaultModel): Failure[] {
-  type Hit = Omit<Failure, 'id' | 'allowance'>;
+  type Hit = Omit<Failure, 'id' | 'key' | 'allowance'>;
   const plain = { nodes: [], links: [], zone: -1 };
-  const ofBudgets = budgets.flatMap((budget): { count: number; hits: Hit[] } | [] => {
+  const ofBudgets = budgets.map((budget): { count: number; hits: Hit[] } => {
+    if (budget.kind === 'partition')
+      return { count: Infinity, hits: system.nodes.map(({ index }) => ({ ...plain, kind: budget.kind, nodes: [index] })) };
     if (budget.kind === 'outage') {
       const toHit = (zone: number): Hit => ({ kind: 'outage', nodes: system.zones[zone]!.nodes, links: listLinksIn(system, [zone]), zone });
       return { count: budget.count, hits: budget.zones.map(toHit) };
     }
-    const { kind } = budget;
-    if (kind !== 'crash' && kind !== 'omission' && kind !== 'byzantine') return [];
-    const { count, nodes, whole } = budget;
+    if (!('count' in budget) || (budget.kind === 'timing' && !budget.pause)) return { count: 0, hits: [] };
+    const { kind, count, nodes, whole } = budget;
     if (!whole) return { count, hits: nodes.map((node) => ({ ...plain, kind, nodes: [node] })) };
     const allowed = new Set(nodes);
     const toHit = (zone: number): Hit => ({ ...plain, kind, zone, nodes: system.zones[zone]!.nodes.filter((node) => allowed.has(node)) });
@@ -92,9 +125,23 @@ function listFailures(system: System, { budgets, cuts = [] }: FaultModel): Failu
   }));
   const failures = [...ofBudgets, ...ofCuts].flatMap(({ count, hits }, id) => {
     const allowance = { count, id };
-    return hits.map((hit) => ({ ...hit, allowance }));
+    return hits.map((hit) => ({ ...hit, allowance, key: hit.zone < 0 ? `${hit.nodes}-${hit.links}` : `${hit.zone}:${hit.nodes}` }));
   });
   return failures.map((failure, id) => ({ ...failure, id }));
+}
+
+/** Whether a run can inject a failure so that routes avoid it. The others only bound what happens. */
+export function isAvoided({ kind }: Failure): boolean {
+  return kind === 'crash' || kind === 'outage' || kind === 'cut';
+}
+
+export function toWitness(system: System, model: FaultModel, failures: readonly Failure[]): FaultWitness {
+  const listNodes = (kind: Failure['kind']): number[] =>
+    failures.flatMap((each) => (each.kind === kind ? each.nodes : [])).sort((a, b) => a - b);
+  const outages = failures.flatMap(({ kind, zone }) => (kind === 'outage' ? zone : []));
+  const faults = { ...noFaults, crashed: listNodes('crash'), omitting: listNodes('omission'), byzantine: listNodes('byzantine'), outages };
+  const cut = failures.flatMap(({ kind, links }) => (kind === 'cut' ? links : []));
+  return { faults: withDomains(system, model, faults), ...(cut.length > 0 && { cut }) };
 }
 
 export function isSilent({ kind }: { readonly kind: string }): boolean {

@@ -1,0 +1,82 @@
+import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { asCarried } from '../../../language/model/network/carriers.ts';
+import { hasLoadGoals } from '../../../language/model/service-goal.ts';
+import type { Deployment, FaultModel } from '../../../language/model/system.ts';
+import { boundRouteDelays } from '../../../theory/delays/route-delays.ts';
+import { listRequestPairs } from '../../needs/conversations.ts';
+import { ownerAt } from '../../needs/goal-owners.ts';
+import { mayChangeRoutes, mayLoseRelays, needsRelays } from '../../needs/needed-nodes.ts';
+import { deploymentAt } from '../../needs/service-graph.ts';
+import { type Scope, scopeOf } from '../../services/timeline/scope.ts';
+import { isLayered } from '../../services/traffic/pools.ts';
+import { mayTimeOutOnDetours } from '../../services/traffic/timeouts.ts';
+import { isLackOfMembers } from './damage.ts';
+import type { RouteUse } from './search.ts';
+import type { Surroundings } from './surroundings.ts';
+
+/** Decides by bounds what the timelines of each service must take from routes. Most need nothing, which spares them the relays. */
+export class RouteUses {
+  private readonly scopes = new Map<number, Scope>();
+  private readonly timeouts = new Map<FaultModel, Map<number, boolean>>();
+
+  constructor(private readonly around: Surroundings) {}
+
+  of(service: number, model: FaultModel): RouteUse {
+    const { system } = this.around;
+    if (system.network.complete || 'unreachable' in model) return 'none';
+    const hasGoals = hasLoadGoals(ownerAt(system, service)) && this.listMovable(service, model).length > 0;
+    if (hasGoals || this.mayTimeOut(service, model)) return 'trips';
+    const mayStrand = (deployment: Deployment): boolean =>
+      deployment.carriers !== undefined && mayLoseRelays(asCarried(system, deployment), deployment.members, model, model.cuts);
+    return mayLoseRelays(system, this.listNodes(service), model, model.cuts) || this.listDeployments(service).some(mayStrand)
+      ? 'reach'
+      : 'none';
+  }
+
+  /** Whether a detour may make a service miss a timeout, or keep workers waiting. */
+  mayTimeOut(service: number, model: FaultModel): boolean {
+    const { system, survivals } = this.around;
+    const { graph } = survivals;
+    if (system.network.complete) return false;
+    const known = getOrInsert(this.timeouts, model, () => new Map<number, boolean>());
+    return getOrInsert(known, service, () => {
+      const sources = graph.traffic?.sources.filter(({ component, timeout }) => component === service && timeout !== null) ?? [];
+      const members = sources.length > 0 || isLayered(graph) ? this.listMovable(service, model) : [];
+      if (members.length === 0 || isLayered(graph)) return members.length > 0;
+      const { high } = boundRouteDelays({ topology: system, model, members });
+      return sources.some((source) => mayTimeOutOnDetours(graph, source, high));
+    });
+  }
+
+  /** Timelines split routed needs only by failures, cut no link of a full mesh, and know no requirement that a detour violates. */
+  hasUnplayedFaults(service: number, model: FaultModel): boolean {
+    const { system, rulesOf } = this.around;
+    if (system.network.complete) return model.cuts !== undefined;
+    const nodes = this.listNodes(service);
+    if (!mayChangeRoutes(system, nodes, model)) return false;
+    if ('unreachable' in model) return true;
+    if (model.budgets.some(({ kind }) => kind === 'partition') && (model.cuts || needsRelays(system, nodes))) return true;
+    return this.listDeployments(service).some((each) => !rulesOf(each, model).harms.every(isLackOfMembers));
+  }
+
+  /** The nodes of its requests, ascending. Empty if their routes can't change, or take no declared time. */
+  private listMovable(service: number, model: FaultModel): number[] {
+    const { system } = this.around;
+    const { graph, components } = this.scopeOf(service);
+    if (!graph.traffic?.kinds.length) return [];
+    const nodes = [...new Set(listRequestPairs(system, graph, components).flatMap(({ from, to }) => [...from, ...to]))];
+    return mayChangeRoutes(system, nodes, model) ? nodes.sort((a, b) => a - b) : [];
+  }
+
+  private listNodes(service: number): number[] {
+    return [...this.scopeOf(service).nodes.keys()];
+  }
+
+  private listDeployments(service: number): Deployment[] {
+    return this.scopeOf(service).components.flatMap((component) => deploymentAt(this.around.system, component) ?? []);
+  }
+
+  private scopeOf(service: number): Scope {
+    return getOrInsert(this.scopes, service, () => scopeOf(this.around.survivals.graph, [], [service]));
+  }
+}

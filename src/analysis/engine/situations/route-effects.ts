@@ -1,0 +1,180 @@
+import { DisjointItems } from '../../../base/disjoint-sets.ts';
+import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import { once } from '../../../base/once.ts';
+import { endsOf } from '../../../language/model/network/link-id.ts';
+import type { System } from '../../../language/model/system.ts';
+import type { Conversation } from '../../needs/conversations.ts';
+import { addCallers } from '../../needs/needed-nodes.ts';
+import { followRoute } from '../../needs/traffic-graph.ts';
+import { type Detours, findTrip, type ServiceGraph, type Trip } from '../../services/graph.ts';
+import { measureTrip } from '../../services/traffic/timeouts.ts';
+import type { Failure, FailureIndex } from './failures.ts';
+import { routeCost, type Situation, situationOf } from './situation.ts';
+
+/** What the routes of one situation do to some conversations. */
+export interface RouteEffect {
+  /** The working nodes that can work together, the largest side first. Null if none have lost each other. */
+  readonly sides: readonly (readonly number[])[] | null;
+  /** False if two nodes of one side have lost each other, which no timeline shows. */
+  readonly isExact: boolean;
+  readonly detours: Detours | undefined;
+  /** Equal for equal effects, and empty for none. */
+  readonly key: string;
+  /** The steps that it has taken. */
+  readonly cost: number;
+  /** The further failures that can change it. */
+  listMoving(): Failure[];
+}
+
+type Pair = readonly [number, number];
+
+/** Judges conversations in each situation. Of twins, which have the same links and partners, two stand for all. */
+export class RouteEffects {
+  private readonly known = new Map<string, RouteEffect>();
+  private readonly detours = new Map<string, Detours>();
+  private readonly twins: readonly (readonly number[])[];
+
+  /**
+   * @param needed the conversations of needs.
+   * @param timed those of requests, if their latency matters.
+   */
+  constructor(
+    private readonly system: System,
+    private readonly graph: ServiceGraph,
+    private readonly index: FailureIndex,
+    private readonly needed: readonly Conversation[],
+    private readonly timed: readonly Conversation[],
+    isRelay: (node: number) => boolean,
+  ) {
+    const keys = new Map<number, string>();
+    const describe = (node: number): string => (isRelay(node) ? `${node}` : `${graph.traffic?.kinds[node]} ${index.describeAround(node)}`);
+    for (const [at, nodes] of [...needed, ...timed].flatMap(({ from, to }) => [from, to]).entries()) {
+      for (const node of nodes) keys.set(node, `${keys.get(node) ?? describe(node)} ${at}`);
+    }
+    this.twins = [...groupBy([...keys.keys()], (node) => keys.get(node)).values()];
+  }
+
+  of(failures: readonly Failure[]): RouteEffect {
+    return getOrInsert(this.known, `${failures.map(({ id }) => id)}`, () => this.judge(failures));
+  }
+
+  private judge(failures: readonly Failure[]): RouteEffect {
+    const { system, index } = this;
+    const situation = situationOf(system, failures);
+    const touched = new Set(situation.cut.flatMap(endsOf));
+    const classes = this.twins.flatMap((twins) => {
+      const working = twins.filter((node) => !situation.down.has(node));
+      const whole = working.filter((node) => !touched.has(node));
+      return [...working.filter((node) => touched.has(node)).map((node) => [node]), ...(whole.length > 0 ? [whole] : [])];
+    });
+    // The last node stands for its class, because other faults take the first ones.
+    const partners = new Map(classes.map((same) => [same.at(-1)!, same.at(-2)]));
+    const withPairs = ({ from, to, network }: Conversation): Conversation & { pairs: Pair[] } => ({
+      from,
+      to,
+      network,
+      pairs: listPairs(from, to, partners),
+    });
+    const needed = this.needed.map(withPairs);
+    const timed = this.timed.flatMap((each) => withPairs(each).pairs);
+    const lost = needed.flatMap(({ pairs, network }) => pairs.filter((pair) => !areInContact(situation, network, pair)));
+    const sides =
+      lost.length === 0
+        ? null
+        : this.findSides(
+            situation,
+            classes,
+            needed.flatMap(({ pairs }) => pairs),
+            lost,
+          );
+    const sideOf = new Map(sides?.flatMap((side, at) => side.map((node) => [node, at] as const)));
+    const { detours, changes } = this.findDetours(situation, timed, touched);
+    const seconds = new Set(partners.values());
+    const isOfFirst = ({ links, kind }: Failure): boolean => kind !== 'cut' || !links.flatMap(endsOf).some((node) => seconds.has(node));
+    const listMoving = (): Failure[] =>
+      [...needed, { network: system.network, pairs: timed }]
+        .flatMap(({ network, pairs }) => index.listMoving(situation.pathsOn(network), pairs.flatMap(bothWays)))
+        .filter(isOfFirst);
+    const pairCount = needed.reduce((sum, { pairs }) => sum + pairs.length, timed.length);
+    return {
+      sides,
+      isExact: lost.every(([a, b]) => sideOf.get(a) !== sideOf.get(b)),
+      detours,
+      key: `${sides?.slice(1).join(' ') ?? ''}${changes}`,
+      cost: routeCost * pairCount + partners.size * system.network.from.length,
+      listMoving: () => (index.isSpent(failures) ? [] : listMoving()),
+    };
+  }
+
+  /** Nodes are only apart for certain if they are even when all that call may relay. */
+  private findSides(
+    situation: Situation,
+    classes: readonly (readonly number[])[],
+    pairs: readonly Pair[],
+    lost: readonly Pair[],
+  ): number[][] {
+    const hopeful = addCallers(this.system, this.graph).network;
+    const apart = new Set(lost.filter((pair) => !areInContact(situation, hopeful, pair)));
+    const callers = new Set(this.needed.flatMap(({ from, to }) => [...from, ...to]));
+    const talking = classes.filter(([first]) => callers.has(first!));
+    const joined = new DisjointItems(talking.flat());
+    for (const pair of pairs) if (!apart.has(pair)) joined.join(...pair);
+    const alone = new Set([...apart].flat());
+    for (const pair of pairs) if (!apart.has(pair)) for (const node of pair) alone.delete(node);
+    for (const same of talking) if (!alone.has(same.at(-1)!)) for (const node of same) joined.join(node, same.at(-1)!);
+    const sides = [...groupBy(talking.flat(), (node) => joined.find(node)).values()].sort((a, b) => b.length - a.length);
+    // The nodes that never talk to each other aren't apart.
+    const families = [...groupBy(sides, ([first]) => this.families().find(first!)).values()];
+    return [families.flatMap(([largest]) => largest!), ...families.flatMap((own) => own.slice(1))];
+  }
+
+  private readonly families = once((): DisjointItems<number> => {
+    const families = new DisjointItems(this.twins.flat());
+    for (const { from, to } of this.needed)
+      if (from.length * to.length > 0) for (const node of [...from, ...to]) families.join(node, from[0]!);
+    return families;
+  });
+
+  /** A pair without a route keeps its usual trip, because the sides judge that. */
+  private findDetours(situation: Situation, pairs: readonly Pair[], touched: ReadonlySet<number>): { detours?: Detours; changes: string } {
+    const { graph } = this;
+    const changed = pairs.flatMap(bothWays).flatMap(([from, to]) => {
+      const trip = followRoute(situation.pathsOn(), from, to);
+      return trip && measureTrip(trip) !== measureTrip(findTrip(graph, from, to)) ? { from, to, trip } : [];
+    });
+    if (changed.length === 0) return { changes: '' };
+    const changes = `|${changed.map(({ from, to, trip }) => `${from}>${to}:${measureTrip(trip)}`)}`;
+    const build = (): Detours => {
+      const kinds = graph.traffic!.kinds.map((kind, node, { length }) => (touched.has(node) ? length + node : kind));
+      const trips = new Map<number, Map<number, Trip>>();
+      for (const { from, to, trip } of changed) getOrInsert(trips, kinds[from]!, () => new Map()).set(kinds[to]!, trip);
+      return { kinds, trips };
+    };
+    return { detours: getOrInsert(this.detours, changes, build), changes };
+  }
+}
+
+/** @param partners for each node that stands for a class, another node of that class. */
+function listPairs(from: readonly number[], to: readonly number[], partners: ReadonlyMap<number, number | undefined>): Pair[] {
+  const called = to.filter((node) => partners.has(node));
+  return from.flatMap((caller) => {
+    if (!partners.has(caller)) return [];
+    return called.flatMap((node): Pair[] => {
+      const callee = node === caller ? partners.get(node) : node;
+      return callee === undefined ? [] : [[caller, callee]];
+    });
+  });
+}
+
+function bothWays([a, b]: Pair): Pair[] {
+  return [
+    [a, b],
+    [b, a],
+  ];
+}
+
+function areInContact(situation: Situation, network: System['network'], [a, b]: Pair): boolean {
+  const paths = situation.pathsOn(network);
+  return paths.reaches(a, b) && paths.reaches(b, a);
+}
