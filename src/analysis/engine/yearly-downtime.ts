@@ -180,7 +180,7 @@ export class YearlyDowntime {
       return {
         kind: 'outage',
         isSingle: same.some(({ failures }) => Object.values(failures).flat().length === 1),
-        failures: domains.length > 0 ? { domains: domains.slice(0, 1) } : { nodes: nodes.sort((a, b) => a - b) },
+        failures: domains.length > 0 ? { domains: domains.slice(0, 1) } : { nodes: nodes.toSorted((a, b) => a - b) },
         time: yearNs * same.reduce((sum, { share }) => sum + share, 0),
       };
     });

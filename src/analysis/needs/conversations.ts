@@ -21,7 +21,13 @@ export function listConversations(system: System, whole: ServiceGraph, component
   const graph = withoutGuards(whole);
   const entrances = new Entrances(graph);
   const { network } = system;
-  return components.flatMap((component): Conversation[] => {
+  // The items that a restart or a leader waits for must also reach each other.
+  const awaited = components.map((component): Conversation => {
+    const { needs, prefers } = componentAt(graph, component);
+    const items = entrances.listFor(linesOf(graph, component).filter((line) => !needs.includes(line) && !prefers.includes(line)));
+    return { from: items, to: items, network };
+  });
+  const needed = components.flatMap((component): Conversation[] => {
     const own = listOwnNodes(graph, component);
     const lines = linesOf(graph, component);
     const called = entrances.listFor(lines);
@@ -36,6 +42,7 @@ export function listConversations(system: System, whole: ServiceGraph, component
       { from: own, to: called.filter((node) => !own.includes(node)), network },
     ];
   });
+  return [...needed, ...awaited];
 }
 
 /** The calls that requests to some components make, the clients' among them. */

@@ -238,7 +238,7 @@ test.each([
   ],
   [
     `node w ${reliable}  node d ${reliable}  node r  link r -- w + d  service A { needs w, d  requires availability >= 99% }`,
-    /cut the routes/,
+    /failures of `r`/,
   ],
   ['node web[2]  service A { needs atleast(1, web)  requires downtime <= 1s }', /no `faults` block/],
   [
