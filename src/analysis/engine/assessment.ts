@@ -88,6 +88,8 @@ export interface Recovery {
   readonly missesTime: boolean;
   readonly missesData: boolean;
   readonly gaps: readonly Gap[];
+  /** Those of them that bear on whether it stops at all. They take no further timelines. */
+  readonly stopGaps: readonly Gap[];
   /** The deployments whose unknown failover times add to its downtime. */
   readonly untimed: readonly number[];
   /** The smallest disaster that automatic failovers aren't enough for. */
@@ -125,7 +127,7 @@ export interface LoadSample extends FaultWitness {
   readonly isLasting: boolean;
   /** Set if it passes even while the faults last: when it begins and ends, in ns since the disaster. */
   readonly phase?: Period;
-  /** Set if its faults change the routes of requests. */
+  /** Set if its faults change the routes of requests, and leave their nodes headroom. */
   readonly isDetour?: true;
 }
 
@@ -406,6 +408,11 @@ export type LoadRisk = {
   /** This share of the attempts takes longer than their timeout, and that of the requests fails. */
   | { readonly kind: 'timeouts'; readonly source: Source; readonly late: number; readonly failures: number }
 );
+
+/** Whether most attempts time out on a detour, so that their service is down. */
+export function failsOnDetour(risk: LoadRisk): boolean {
+  return risk.kind === 'timeouts' && risk.sample.isDetour === true && risk.late >= 0.5;
+}
 
 /** Links lose all attempts of some requests of a source. Without a `miss`, dsys can't tell whether they are most. */
 export interface LostRequests {

@@ -3,7 +3,6 @@ import { once } from '../../base/once.ts';
 import { breaksWith, type NonEmpty, type Verdict, verdictOn } from '../../base/verdict.ts';
 import { ifDecided, OutOfWork, orOutOfWork } from '../../base/work.ts';
 import type { Requirement } from '../../language/model/code.ts';
-import { canCutBetween } from '../../language/model/cut-links.ts';
 import type { Facts } from '../facts/facts.ts';
 import { mentioned } from '../facts/mentions.ts';
 import { componentOf } from '../needs/service-graph.ts';
@@ -19,7 +18,7 @@ import { isBudgetCovered, isDeafnessOpen } from '../rules/gaps/wider-faults.ts';
 import { quorumsThatCannotForm } from '../rules/unformable-quorums.ts';
 import type { Gap, Harm, TemporaryStop, Violation } from './assessment.ts';
 import { isBrief, temporaryStopOf } from './disruptions.ts';
-import { doubtDetours } from './needs/dead-routes.ts';
+import { doubtDetours, mayCutMessages } from './needs/dead-routes.ts';
 import { mayLoseRelayedMessages } from './needs/omitting-relays.ts';
 import { isTriggered, listedRisks } from './risks.ts';
 
@@ -151,7 +150,7 @@ export class DeploymentRules {
     if (reaching.length > 0 && !hasRequirement(protocolsBehind(system, deployment), 'liveness')) yield { kind: 'unmodelled', origin };
     if (ifDecided(() => hasUnknownLostDisks(facts)) !== false) yield { kind: 'lost-disks', origin };
     if (ifDecided(() => hasUnknownByzantine(facts)) !== false) yield { kind: 'byzantine', origin };
-    if (canCutBetween(system, model, deployment.members)) yield { kind: 'cut-links', origin };
+    if (mayCutMessages(system, deployment, model, () => this.facts.work())) yield { kind: 'cut-links', origin };
     if (this.losesRelayedMessages()) yield { kind: 'uncovered', origin, fault: 'relays that omit messages', isTested: false };
     for (const fault of uncheckedFaults(facts)) yield { kind: 'uncovered', origin, fault, isTested: false };
     const gapOf = (kind: 'uncovered' | 'deafness', fault: Fault): Gap => ({

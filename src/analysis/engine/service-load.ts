@@ -26,7 +26,16 @@ import { sumStatedRates } from '../services/traffic/senders.ts';
 import { findSuccess, isRefined } from '../services/traffic/timeouts.ts';
 import { bottleneckOf, countCalls, keyOfStation, type Visit, visitsOf } from '../services/traffic/visits.ts';
 import { findWorkerDoubts } from '../services/traffic/worker-doubts.ts';
-import type { LoadGap, LoadMiss, LoadRisk, LoadSample, LostRequests, Recovery, ServiceLoad } from './assessment.ts';
+import {
+  failsOnDetour,
+  type LoadGap,
+  type LoadMiss,
+  type LoadRisk,
+  type LoadSample,
+  type LostRequests,
+  type Recovery,
+  type ServiceLoad,
+} from './assessment.ts';
 import type { FullLinks } from './full-links.ts';
 import type { LossyLinks } from './lossy-links.ts';
 import { LossyLoad } from './lossy-load.ts';
@@ -195,7 +204,7 @@ export class LoadQueries implements ServiceLoad {
     const sources = graph.traffic?.sources.filter(({ component, timeout }) => component === service && timeout !== null) ?? [];
     const serving = sources.length > 0 ? this.samples().filter(({ serves, isLasting }) => serves && isLasting) : [];
     const sample = highest(serving, ({ hops }) => [bottleneckOf(graph, hops)?.utilization ?? 0]);
-    return sample ? sources.flatMap((source) => this.riskOf(source, sample) ?? this.findDetourRisk(source) ?? []) : [];
+    return sample ? sources.flatMap((source) => this.findRisk(source, sample) ?? []) : [];
   }
 
   listLost(): LostRequests[] {
@@ -208,6 +217,11 @@ export class LoadQueries implements ServiceLoad {
       const isOpen = share < mostRequests && losses.findDoubt(source, mostRequests);
       return [...(share >= notableTimeouts ? [{ source, miss }] : []), ...(isOpen ? [{ source, miss: null }] : [])];
     });
+  }
+
+  private findRisk(source: Source, busiest: LoadSample): LoadRisk | null {
+    const rerouted = this.findDetourRisk(source);
+    return rerouted && failsOnDetour(rerouted) ? rerouted : (this.riskOf(source, busiest) ?? rerouted);
   }
 
   private findDetourRisk(source: Source): LoadRisk | null {

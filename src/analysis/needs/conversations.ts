@@ -10,6 +10,8 @@ import { deploymentAt } from './service-graph.ts';
 
 /** Each of some nodes may call each of some others. While all these pairs have routes, no need depends on the network. */
 export interface Conversation {
+  /** The one that needs these calls. */
+  readonly component: number;
   readonly from: readonly number[];
   readonly to: readonly number[];
   /** Its hosts are the nodes that don't carry these calls. */
@@ -25,21 +27,22 @@ export function listConversations(system: System, whole: ServiceGraph, component
   const awaited = components.map((component): Conversation => {
     const { needs, prefers } = componentAt(graph, component);
     const items = entrances.listFor(linesOf(graph, component).filter((line) => !needs.includes(line) && !prefers.includes(line)));
-    return { from: items, to: items, network };
+    return { component, from: items, to: items, network };
   });
   const needed = components.flatMap((component): Conversation[] => {
     const own = listOwnNodes(graph, component);
     const lines = linesOf(graph, component);
     const called = entrances.listFor(lines);
     const deployment = deploymentAt(system, component);
-    if (!deployment && own.length > 0) return [{ from: own, to: called, network }];
+    if (!deployment && own.length > 0) return [{ component, from: own, to: called, network }];
     // Nothing says who calls, so each line must reach the later ones.
     if (!deployment)
-      return lines.map((line, at) => ({ from: entrances.listFor([line]), to: entrances.listFor(lines.slice(at + 1)), network }));
-    const hubs = [...new Set(own.flatMap((node) => hubsByNode(graph).get(node) ?? []))];
+      return lines.map((line, at) => ({ component, from: entrances.listFor([line]), to: entrances.listFor(lines.slice(at + 1)), network }));
+    const { members } = deployment;
+    const hubs = members.filter((node) => !own.includes(node));
     return [
-      { from: own, to: hubs.length > 0 ? hubs : own, network: networkOf(system, deployment) },
-      { from: own, to: called.filter((node) => !own.includes(node)), network },
+      { component, from: own, to: hubs.length > 0 ? hubs : own, network: networkOf(system, deployment) },
+      { component, from: own, to: called.filter((node) => !members.includes(node)), network },
     ];
   });
   return [...needed, ...awaited];
@@ -57,14 +60,14 @@ export function listRequestPairs(system: System, whole: ServiceGraph, components
   const clients = [...new Set(sources.flatMap((source) => source.clients))];
   // Unless the first need of each service has its own nodes, any nodes may be the ones that call.
   if (components.some((component) => !beginsWithFront(graph, component)))
-    return [{ from: [...clients, ...serving], to: [...serving], network }];
+    return [{ component: -1, from: [...clients, ...serving], to: [...serving], network }];
   return [
-    ...sources.map(({ component, clients: from }) => ({ from, to: listServing([{ kind: 'component', component }]), network })),
+    ...sources.map(({ component, clients: from }) => ({ component, from, to: listServing([{ kind: 'component', component }]), network })),
     ...components.map((component): Conversation => {
       const { kind, needs, prefers } = componentAt(graph, component);
       const own = listOwnNodes(graph, component).filter((node) => serving.has(node));
       const called = listServing([...needs.slice(Number(kind === 'service')), ...prefers]);
-      return { from: own, to: kind === 'deployment' ? called.filter((node) => !own.includes(node)) : called, network };
+      return { component, from: own, to: kind === 'deployment' ? called.filter((node) => !own.includes(node)) : called, network };
     }),
   ];
 }
@@ -76,11 +79,14 @@ function beginsWithFront(graph: ServiceGraph, component: number): boolean {
   return nodes.length > 0 && components.length === 0 && standbysOf(graph, graph.nodes[nodes[0]!]!.component).length === 0;
 }
 
-/** The nodes from which the needs of a component are judged. */
+/** The nodes from which the needs of a component are judged. The hubs of a quorum only answer its other nodes. */
 function listOwnNodes(graph: ServiceGraph, component: number): readonly number[] {
   const { kind, needs, members } = componentAt(graph, component);
   if (kind === 'group') return nodesOfGroup(graph, component);
-  if (kind !== 'service') return members;
+  if (kind !== 'service') {
+    const hubs = new Set(members.flatMap((node) => hubsByNode(graph).get(node) ?? []));
+    return members.filter((node) => !hubs.has(node));
+  }
   const front = findFront(needs);
   return front ? leavesOf([front]).nodes : [];
 }

@@ -1,8 +1,8 @@
-import { getOrInsert } from '../../base/get-or-insert.ts';
-import { WeakMemo } from '../../base/memo.ts';
+import { Memo, WeakMemo } from '../../base/memo.ts';
 import { Work } from '../../base/work.ts';
 import { isRandom } from '../../language/model/budget.ts';
 import { upperQuantile } from '../../language/model/distributions.ts';
+import { Fingerprint } from '../../language/model/fingerprint.ts';
 import type { FaultModel, Network } from '../../language/model/system.ts';
 import { findSlowestRoute } from '../graphs/faults/figures.ts';
 import { findCost, listMeanLatencies } from '../paths/arcs.ts';
@@ -29,7 +29,9 @@ export interface RouteDelays {
 /** Each expansion takes a first look, so it must be cheap. Digests of runs depend on this limit. */
 const firstLimit = 150_000;
 
-const known = new WeakMemo<Network, WeakMemo<FaultModel | Network, Map<string, RouteDelays>>>();
+/** By content, because most edits and tried fixes leave the links as they are. */
+const known = new Memo<RouteDelays>();
+const networks = new WeakMemo<Network, string>();
 
 /**
  * The slowest route between members that faults leave connected. Random faults only count toward `high`, because their worst case is
@@ -38,9 +40,20 @@ const known = new WeakMemo<Network, WeakMemo<FaultModel | Network, Map<string, R
  */
 export function boundRouteDelays(question: RouteQuestion, work: Work = new Work(firstLimit)): RouteDelays {
   const { topology, model, members, isMean } = question;
-  const answers = known.get(topology.network, () => new WeakMemo()).get(model ?? topology.network, () => new Map());
-  const places = model ? topology.zones.map(({ nodes }) => nodes).join(' ') : '';
-  return getOrInsert(answers, `${work.limit} ${isMean} ${members} ${places}`, () => searchRoutes(question, work));
+  const content = new Fingerprint();
+  const { budgets = [], cuts = [] } = model ?? {};
+  const withoutPlaces = (key: string, value: unknown): unknown => (/span$/i.test(key) ? undefined : value);
+  content.data(JSON.stringify([budgets, cuts, model && topology.zones.map(({ nodes, links }) => [nodes, links])], withoutPlaces));
+  content.numbers(members);
+  const key = `${work.limit} ${isMean} ${topology.nodes.length} ${networks.get(topology.network, describeLinks)} ${content.text}`;
+  return known.get(key, () => searchRoutes(question, work));
+}
+
+function describeLinks({ from, to, directed, linkClass, copy, hosts, classes, isMultipath }: Network): string {
+  const content = new Fingerprint();
+  content.data([isMultipath, classes.map(({ latency, metric }) => [latency, metric])]);
+  for (const column of [from, to, directed, linkClass, copy, hosts]) content.numbers(column ?? []);
+  return content.text;
 }
 
 function searchRoutes({ topology, model, members, isMean }: RouteQuestion, work: Work): RouteDelays {

@@ -9,7 +9,7 @@ import { listRunning } from '../../../language/model/network-goal.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { takingPart } from '../../../language/model/uses.ts';
 import type { WorkloadCall } from '../../../language/model/workload.ts';
-import { workloadsOf } from '../../facts/cost/content.ts';
+import { workloadsOf } from '../../facts/cost/known-nodes.ts';
 import { flowProfile } from '../../facts/cost/profile.ts';
 import { findPatience, type Trial, tryDeployment } from '../../facts/cost/trial.ts';
 import { effectsOf } from '../../facts/timer-code.ts';

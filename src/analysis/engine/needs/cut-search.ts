@@ -7,11 +7,13 @@ import type { LinkId } from '../../../language/model/network/link-id.ts';
 import { endsOf, keepRows, linkAt } from '../../../language/model/network/link-id.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { callingNodes, nodesBehind } from '../../needs/needed-nodes.ts';
+import { deploymentAt } from '../../needs/service-graph.ts';
 import { nodeBudget } from '../../rules/fault-models.ts';
 import { FaultTree } from '../../services/fault-tree.ts';
 import { componentAt, neededBy, type ServiceGraph } from '../../services/graph.ts';
 import { Outage } from '../../services/what-if.ts';
 import type { Survival } from '../assessment.ts';
+import { mayCutMessages } from './dead-routes.ts';
 import { type Breach, isBudgeted } from './gate-faults.ts';
 import { ReachedNeeds } from './reached-needs.ts';
 
@@ -55,7 +57,11 @@ export class CutSearch {
     const nodes = this.nodesOf(component);
     if (!canCutBetween(system, this.model, nodes)) return { kind: 'holds' };
     const deployments = neededBy(graph, component).filter((each) => componentAt(graph, each).kind === 'deployment');
-    const affected = deployments.filter((each) => canCutBetween(system, this.model, this.nodesOf(each)));
+    const affected = deployments.filter((each) =>
+      system.network.complete
+        ? canCutBetween(system, this.model, this.nodesOf(each))
+        : mayCutMessages(system, deploymentAt(system, each)!, this.model, this.work),
+    );
     const unproved: Survival | undefined =
       affected[0] === undefined ? undefined : { kind: 'undecided', gap: { kind: 'cut-links', origin: affected[0] } };
     if (!system.network.complete && !this.needs.onSides.isSplit) {

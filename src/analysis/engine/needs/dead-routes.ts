@@ -1,7 +1,9 @@
 import { formatDuration } from '../../../base/units.ts';
 import { ifDecided, type Work } from '../../../base/work.ts';
-import type { FaultModel, System } from '../../../language/model/system.ts';
+import { canCutBetween } from '../../../language/model/cut-links.ts';
+import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
 import { arcsOf } from '../../../theory/paths/arcs.ts';
+import { nodesKnownTo } from '../../facts/cost/known-nodes.ts';
 import type { Facts } from '../../facts/facts.ts';
 import { boundReroute } from '../../facts/links.ts';
 import { mayChangeRoutes } from '../../needs/needed-nodes.ts';
@@ -31,6 +33,15 @@ export function doubtDetours(outcome: RequirementOutcome, facts: Facts): Require
 export function mayCrossOmittingRelay(system: System, model: FaultModel, ends: readonly number[], createWork: () => Work): boolean {
   if (!mayOmit(system, model) || !mayChangeRoutes(system, ends, model)) return false;
   return mayBreakRoute(system, model, ends, createWork(), ({ kind }) => kind === 'omission');
+}
+
+/** Whether a cut link may be on a route between the members of a deployment. With carriers or neighbors, a protocol can use any link. */
+export function mayCutMessages(system: System, deployment: Deployment, model: FaultModel | null, createWork: () => Work): boolean {
+  if (model === null || !canCutBetween(system, model, deployment.members)) return false;
+  const known = system.network.complete || deployment.carriers ? null : nodesKnownTo(system, deployment);
+  const clients = new Set(system.workloads.flatMap((workload) => workload.clients));
+  const ends = known && [...known].filter((node) => !clients.has(node) || deployment.members.includes(node));
+  return ends === null || mayBreakRoute(system, model, ends, createWork(), ({ kind }) => kind === 'cut');
 }
 
 function mayOmit({ network }: System, { budgets }: FaultModel): boolean {

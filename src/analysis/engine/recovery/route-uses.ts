@@ -1,4 +1,5 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import { Work } from '../../../base/work.ts';
 import { asCarried } from '../../../language/model/network/carriers.ts';
 import { hasLoadGoals } from '../../../language/model/service-goal.ts';
 import type { Deployment, FaultModel } from '../../../language/model/system.ts';
@@ -11,17 +12,32 @@ import { type Scope, scopeOf } from '../../services/timeline/scope.ts';
 import { isLayered } from '../../services/traffic/pools.ts';
 import { mayTimeOutOnDetours } from '../../services/traffic/timeouts.ts';
 import { isLackOfMembers } from './damage.ts';
-import type { RouteUse } from './search.ts';
+import type { RouteUse, Trials } from './search.ts';
 import type { Surroundings } from './surroundings.ts';
+
+/** The steps for a closer bound on the routes, which is far cheaper than a timeline for each detour. */
+const secondLook = 5_000_000;
 
 /** Decides by bounds what the timelines of each service must take from routes. Most need nothing, which spares them the relays. */
 export class RouteUses {
   private readonly scopes = new Map<number, Scope>();
+  private readonly uses = new Map<FaultModel, Map<number, RouteUse>>();
   private readonly timeouts = new Map<FaultModel, Map<number, boolean>>();
 
   constructor(private readonly around: Surroundings) {}
 
+  /** What the most demanding of some services takes. */
+  ofAll(services: Iterable<number>, model: FaultModel): RouteUse {
+    const uses = Array.from(services, (service) => this.of(service, model));
+    return uses.includes('trips') ? 'trips' : (uses.find((use) => use === 'reach') ?? 'none');
+  }
+
   of(service: number, model: FaultModel): RouteUse {
+    const known = getOrInsert(this.uses, model, () => new Map<number, RouteUse>());
+    return getOrInsert(known, service, () => this.decide(service, model));
+  }
+
+  private decide(service: number, model: FaultModel): RouteUse {
     const { system } = this.around;
     if (system.network.complete || 'unreachable' in model) return 'none';
     const hasGoals = hasLoadGoals(ownerAt(system, service)) && this.listMovable(service, model).length > 0;
@@ -43,15 +59,20 @@ export class RouteUses {
       const sources = graph.traffic?.sources.filter(({ component, timeout }) => component === service && timeout !== null) ?? [];
       const members = sources.length > 0 || isLayered(graph) ? this.listMovable(service, model) : [];
       if (members.length === 0 || isLayered(graph)) return members.length > 0;
-      const { high } = boundRouteDelays({ topology: system, model, members });
-      return sources.some((source) => mayTimeOutOnDetours(graph, source, high));
+      const isAtRisk = (work?: Work): boolean => {
+        const { high } = boundRouteDelays({ topology: system, model, members }, work);
+        return sources.some((source) => mayTimeOutOnDetours(graph, source, high));
+      };
+      return isAtRisk() && isAtRisk(new Work(secondLook, this.around.options.shouldStop));
     });
   }
 
   /** Timelines split routed needs only by failures, cut no link of a full mesh, and know no requirement that a detour violates. */
-  hasUnplayedFaults(service: number, model: FaultModel): boolean {
+  hasUnplayedFaults(service: number, model: FaultModel, all: readonly Trials[]): boolean {
     const { system, rulesOf } = this.around;
     if (system.network.complete) return model.cuts !== undefined;
+    const isOwn = (component: number): boolean => this.scopeOf(service).components.includes(component);
+    if (all.some(({ trials }) => trials.some(({ disaster }) => disaster.routing?.inexact.some(isOwn)))) return true;
     const nodes = this.listNodes(service);
     if (!mayChangeRoutes(system, nodes, model)) return false;
     if ('unreachable' in model) return true;

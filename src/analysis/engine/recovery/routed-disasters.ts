@@ -90,8 +90,8 @@ export class RoutedDisasters {
   private describe(failures: readonly Failure[], phases: readonly Phase[]): string {
     const own = failures.filter((failure) => this.isOwn(failure));
     const names = own.map((each) => `${each.allowance.id}.${each.kind === 'outage' ? each.zone : this.classOf(targetOf(each))}`);
-    const changes = phases.filter(({ effect }, at) => effect.key !== (phases[at + 1]?.effect.key ?? '') || !effect.isExact);
-    return `${names.sort()} ${changes.map(({ until, effect }) => `${until} ${effect.key} ${effect.isExact}`)}`;
+    const changes = phases.filter(({ effect }, at) => effect.key !== (phases[at + 1]?.effect.key ?? ''));
+    return `${names.sort()} ${changes.map(({ until, effect }) => `${until} ${effect.key}`)}`;
   }
 
   private *addHosts(failures: readonly Failure[], phases: readonly Phase[]): Generator<Disaster> {
@@ -122,13 +122,13 @@ export class RoutedDisasters {
 
   /** Null if the failures change no route that matters. */
   private toRouting(failures: readonly Failure[], phases: readonly Phase[]): Routing | null {
-    if (phases.every(({ effect }) => effect.key === '' && effect.isExact)) return null;
+    if (phases.every(({ effect }) => effect.key === '')) return null;
     const isSplit = phases.some(({ effect }) => effect.sides);
     return {
       cut: failures.flatMap(({ kind, links }) => (kind === 'cut' ? links : [])),
       beyond: isSplit ? this.listHomes(phases).map((home) => timeReconnections(home, phases)) : [new Map()],
       routes: phases.map(({ until, effect }) => ({ until, detours: effect.detours })),
-      isExact: phases.every(({ effect }) => effect.isExact),
+      inexact: phases.flatMap(({ effect }) => effect.inexact),
     };
   }
 

@@ -18,8 +18,8 @@ import { addSlowness } from './slowness.ts';
 export interface Trial {
   readonly disaster: Disaster;
   readonly most: Choice;
-  /** Null if the disaster only stands for an upper bound. */
-  readonly least: Choice | null;
+  /** Null if the disaster only stands for an upper bound. It is played when it is first asked for. */
+  least(): Choice | null;
 }
 
 /** The disasters of one cluster, the smallest first. */
@@ -53,9 +53,11 @@ export function tryDisasters(planner: Planner, cluster: Cluster, classOf: (node:
   const play = (disasters: Iterable<Disaster>): true => {
     for (const disaster of disasters) {
       const most = planner.choose(cluster, disaster, cautious);
-      const least = most.hasDoubt || most.outcome.hasAbsentCalls() ? planner.choose(cluster, disaster, hopeful) : most;
-      trials.push({ disaster, most, least: disaster.split?.sides === null || disaster.ignoresRelays ? null : least });
-      const cost = most.cost + (least === most ? 0 : least.cost);
+      const isOpen = most.hasDoubt || most.outcome.hasAbsentCalls();
+      const isBound = disaster.split?.sides === null || disaster.ignoresRelays;
+      const findLeast = (): Choice => (isOpen ? planner.choose(cluster, disaster, hopeful) : most);
+      trials.push({ disaster, most, least: () => (isBound ? null : findLeast()) });
+      const cost = isOpen ? 2 * most.cost : most.cost;
       played += cost;
       if (played > freeTimelines) limit.spend(price * cost);
     }

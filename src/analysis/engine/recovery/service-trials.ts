@@ -14,9 +14,11 @@ import {
 import { storeNeeds, storeOf, withoutGuards } from '../../services/stores.ts';
 import { listFaultEnds, openEnded } from '../../services/timeline/incident.ts';
 import { outageAtStart, waitOf } from '../../services/timeline/steps.ts';
+import type { Hop } from '../../services/traffic/hops.ts';
 import { findDetours } from '../../services/traffic/latency.ts';
 import { reachesPool } from '../../services/traffic/pools.ts';
 import { findSurge } from '../../services/traffic/surges.ts';
+import { bottleneckOf } from '../../services/traffic/visits.ts';
 import type { Course, CourseDetails, FaultWitness, Gap, LoadSample, LostData } from '../assessment.ts';
 import { findLeastDowntime, findOverrun } from './catch-up.ts';
 import type { Cluster } from './clusters.ts';
@@ -40,9 +42,9 @@ export interface Share extends Downtime {
 
 /** The queries of one service on the disasters of one fault model. */
 export class ServiceTrials {
-  /** The lower and the upper figures of each disaster, the smallest disasters first. */
-  readonly least: readonly Share[];
+  /** The upper figures of each disaster, the smallest disasters first. */
   readonly most: readonly Share[];
+  private readonly least: readonly (() => Share | null)[];
 
   constructor(
     private readonly planner: Planner,
@@ -58,11 +60,20 @@ export class ServiceTrials {
     const trials = all.flatMap(({ cluster, trials }) => trials.map((trial) => ({ ...trial, cluster, size: sizeOf(trial) })));
     trials.sort((a, b) => a.size - b.size);
     this.most = trials.map(({ cluster, disaster, most }) => this.shareOf(cluster, disaster, cautious, most));
-    this.least = trials.flatMap(({ cluster, disaster, most, least }, at) => {
-      if (least === null) return [];
-      // The course of a share plays the other clusters with the same figures.
-      return least === most ? { ...(this.most[at] as Share), figures: hopeful } : this.shareOf(cluster, disaster, hopeful, least);
-    });
+    this.least = trials.map(({ cluster, disaster, most, least: findLeast }, at) =>
+      once((): Share | null => {
+        const least = findLeast();
+        // The course of a share plays the other clusters with the same figures.
+        return least === most
+          ? { ...(this.most[at] as Share), figures: hopeful }
+          : least && this.shareOf(cluster, disaster, hopeful, least);
+      }),
+    );
+  }
+
+  /** The lower figures that are so bad. Only the disasters whose upper figures are too are played for them. */
+  listLeast(isBad: (share: Share) => boolean): Share[] {
+    return this.most.flatMap((most, at) => (isBad(most) && this.least[at]!()) || []).filter(isBad);
   }
 
   accepting(loss: Loss): LostData {
@@ -122,7 +133,7 @@ export class ServiceTrials {
         const hops = all.get(service);
         const until = moments[at + 1]?.from ?? Infinity;
         const serves = !intervals.get(service)?.some((outage) => outage.from <= from && outage.to >= until);
-        const detour = !losesNodes && hops && findDetours(planner.clusters.graph, hops) && ({ isDetour: true } as const);
+        const detour = hops && isDetour(planner.clusters.graph, hops, losesNodes) && { isDetour: true as const };
         const phase = until < openEnded && !ends.includes(until) && { phase: { start: from, end: until } };
         const state = { serves, mayGoUnnoticed: !serves && isFleeting, isLasting: until >= openEnded };
         return hops ? { ...witness, hops: retries.steady(hops), retries, ...state, ...phase, ...detour } : [];
@@ -132,7 +143,9 @@ export class ServiceTrials {
 
   findCongestedByFailover(): Course | null {
     const { service } = this;
-    const congested = this.least.filter(({ choice }) => sumCongestionInFailovers(choice.outcome.timelineFor(service), service) > 0);
+    const congested = this.listLeast(({ time }) => time > 0).filter(
+      ({ choice }) => sumCongestionInFailovers(choice.outcome.timelineFor(service), service) > 0,
+    );
     const longest = highest(congested, ({ time }) => [time]);
     return longest ? this.courseOf(longest) : null;
   }
@@ -230,6 +243,13 @@ export class ServiceTrials {
     const losses = outcome.lossesOf(this.planner.clusters.dataOf(this.service)).map((loss) => this.accepting(loss));
     return { ...outcome.downtimeOfAll(this.partsIn(cluster)), cluster, disaster, figures, choice, losses: worstLossesFirst(losses) };
   }
+}
+
+/** Above this utilization, the queues of the nodes that are left may explain a latency better than their routes. */
+const lightLoad = 0.5;
+
+function isDetour(graph: ServiceGraph, hops: readonly Hop[], losesNodes: boolean): boolean {
+  return findDetours(graph, hops) !== undefined && (!losesNodes || (bottleneckOf(graph, hops)?.utilization ?? 0) < lightLoad);
 }
 
 /** Whether a service has a need with one alternative that leads to the original, and a different one that leads to its standby. */

@@ -3,7 +3,7 @@ import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
 import { endsOf } from '../../../language/model/network/link-id.ts';
-import type { System } from '../../../language/model/system.ts';
+import type { Network, System } from '../../../language/model/system.ts';
 import type { Conversation } from '../../needs/conversations.ts';
 import { addCallers } from '../../needs/needed-nodes.ts';
 import { followRoute } from '../../needs/traffic-graph.ts';
@@ -16,8 +16,8 @@ import { routeCost, type Situation, situationOf } from './situation.ts';
 export interface RouteEffect {
   /** The working nodes that can work together, the largest side first. Null if none have lost each other. */
   readonly sides: readonly (readonly number[])[] | null;
-  /** False if two nodes of one side have lost each other, which no timeline shows. */
-  readonly isExact: boolean;
+  /** The components that lose calls between two nodes of one side, which no timeline shows. */
+  readonly inexact: readonly number[];
   readonly detours: Detours | undefined;
   /** Equal for equal effects, and empty for none. */
   readonly key: string;
@@ -33,6 +33,7 @@ type Pair = readonly [number, number];
 export class RouteEffects {
   private readonly known = new Map<string, RouteEffect>();
   private readonly detours = new Map<string, Detours>();
+  private readonly isDirected: boolean;
   private readonly twins: readonly (readonly number[])[];
 
   /**
@@ -47,12 +48,20 @@ export class RouteEffects {
     private readonly timed: readonly Conversation[],
     isRelay: (node: number) => boolean,
   ) {
+    this.isDirected = system.network.directed.includes(1);
     const keys = new Map<number, string>();
     const describe = (node: number): string => (isRelay(node) ? `${node}` : `${graph.traffic?.kinds[node]} ${index.describeAround(node)}`);
     for (const [at, nodes] of [...needed, ...timed].flatMap(({ from, to }) => [from, to]).entries()) {
       for (const node of nodes) keys.set(node, `${keys.get(node) ?? describe(node)} ${at}`);
     }
     this.twins = [...groupBy([...keys.keys()], (node) => keys.get(node)).values()];
+  }
+
+  /** Unless a link is one-way, an answer takes the links of its call. */
+  private readonly listWays = ([a, b]: Pair): Pair[] => [[a, b], ...(this.isDirected ? [[b, a] as const] : [])];
+
+  private areInContact(situation: Situation, network: Network, pair: Pair): boolean {
+    return this.listWays(pair).every((way) => situation.pathsOn(network).reaches(...way));
   }
 
   of(failures: readonly Failure[]): RouteEffect {
@@ -70,15 +79,13 @@ export class RouteEffects {
     });
     // The last node stands for its class, because other faults take the first ones.
     const partners = new Map(classes.map((same) => [same.at(-1)!, same.at(-2)]));
-    const withPairs = ({ from, to, network }: Conversation): Conversation & { pairs: Pair[] } => ({
-      from,
-      to,
-      network,
-      pairs: listPairs(from, to, partners),
+    const withPairs = (each: Conversation): Conversation & { pairs: Pair[] } => ({
+      ...each,
+      pairs: listPairs(each.from, each.to, partners),
     });
     const needed = this.needed.map(withPairs);
     const timed = this.timed.flatMap((each) => withPairs(each).pairs);
-    const lost = needed.flatMap(({ pairs, network }) => pairs.filter((pair) => !areInContact(situation, network, pair)));
+    const lost = needed.flatMap(({ pairs, network }) => pairs.filter((pair) => !this.areInContact(situation, network, pair)));
     const sides =
       lost.length === 0
         ? null
@@ -90,18 +97,21 @@ export class RouteEffects {
           );
     const sideOf = new Map(sides?.flatMap((side, at) => side.map((node) => [node, at] as const)));
     const { detours, changes } = this.findDetours(situation, timed, touched);
+    const withinSide = new Set(lost.filter(([a, b]) => sideOf.get(a) === sideOf.get(b)));
+    const inexact =
+      withinSide.size === 0 ? [] : needed.flatMap(({ component, pairs }) => (pairs.some((pair) => withinSide.has(pair)) ? component : []));
     const seconds = new Set(partners.values());
     const isOfFirst = ({ links, kind }: Failure): boolean => kind !== 'cut' || !links.flatMap(endsOf).some((node) => seconds.has(node));
     const listMoving = (): Failure[] =>
       [...needed, { network: system.network, pairs: timed }]
-        .flatMap(({ network, pairs }) => index.listMoving(situation.pathsOn(network), pairs.flatMap(bothWays)))
+        .flatMap(({ network, pairs }) => index.listMoving(situation.pathsOn(network), pairs.flatMap(this.listWays)))
         .filter(isOfFirst);
     const pairCount = needed.reduce((sum, { pairs }) => sum + pairs.length, timed.length);
     return {
       sides,
-      isExact: lost.every(([a, b]) => sideOf.get(a) !== sideOf.get(b)),
+      inexact,
       detours,
-      key: `${sides?.slice(1).join(' ') ?? ''}${changes}`,
+      key: `${sides?.slice(1).join(' ') ?? ''}${changes}${inexact.length > 0 ? `!${inexact}` : ''}`,
       cost: routeCost * pairCount + partners.size * system.network.from.length,
       listMoving: () => (index.isSpent(failures) ? [] : listMoving()),
     };
@@ -115,7 +125,7 @@ export class RouteEffects {
     lost: readonly Pair[],
   ): number[][] {
     const hopeful = addCallers(this.system, this.graph).network;
-    const apart = new Set(lost.filter((pair) => !areInContact(situation, hopeful, pair)));
+    const apart = new Set(lost.filter((pair) => !this.areInContact(situation, hopeful, pair)));
     const callers = new Set(this.needed.flatMap(({ from, to }) => [...from, ...to]));
     const talking = classes.filter(([first]) => callers.has(first!));
     const joined = new DisjointItems(talking.flat());
@@ -139,7 +149,7 @@ export class RouteEffects {
   /** A pair without a route keeps its usual trip, because the sides judge that. */
   private findDetours(situation: Situation, pairs: readonly Pair[], touched: ReadonlySet<number>): { detours?: Detours; changes: string } {
     const { graph } = this;
-    const changed = pairs.flatMap(bothWays).flatMap(([from, to]) => {
+    const changed = pairs.flatMap(this.listWays).flatMap(([from, to]) => {
       const trip = followRoute(situation.pathsOn(), from, to);
       return trip && measureTrip(trip) !== measureTrip(findTrip(graph, from, to)) ? { from, to, trip } : [];
     });
@@ -148,7 +158,12 @@ export class RouteEffects {
     const build = (): Detours => {
       const kinds = graph.traffic!.kinds.map((kind, node, { length }) => (touched.has(node) ? length + node : kind));
       const trips = new Map<number, Map<number, Trip>>();
-      for (const { from, to, trip } of changed) getOrInsert(trips, kinds[from]!, () => new Map()).set(kinds[to]!, trip);
+      const setTrip = (from: number, to: number, trip: Trip): unknown =>
+        getOrInsert(trips, kinds[from]!, () => new Map()).set(kinds[to]!, trip);
+      for (const { from, to, trip } of changed) {
+        setTrip(from, to, trip);
+        if (!this.isDirected) setTrip(to, from, trip.toReversed());
+      }
       return { kinds, trips };
     };
     return { detours: getOrInsert(this.detours, changes, build), changes };
@@ -165,16 +180,4 @@ function listPairs(from: readonly number[], to: readonly number[], partners: Rea
       return callee === undefined ? [] : [[caller, callee]];
     });
   });
-}
-
-function bothWays([a, b]: Pair): Pair[] {
-  return [
-    [a, b],
-    [b, a],
-  ];
-}
-
-function areInContact(situation: Situation, network: System['network'], [a, b]: Pair): boolean {
-  const paths = situation.pathsOn(network);
-  return paths.reaches(a, b) && paths.reaches(b, a);
 }

@@ -4,13 +4,13 @@ import type { ProtocolCode } from '../../../language/model/code.ts';
 import { declaredScaling } from '../../../language/model/declared-scaling.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { takingPart } from '../../../language/model/uses.ts';
-import type { Workload } from '../../../language/model/workload.ts';
 import { codeSummaryOf } from './code-summary.ts';
+import { nodesKnownTo, workloadsOf } from './known-nodes.ts';
 import type { Conditions } from './reference-run.ts';
 
 /** The cache key of a deployment's flow. Rates are left out, since the flow of one call doesn't depend on them. */
 export function flowContent(system: System, deployment: Deployment, conditions: Conditions): string {
-  const { down, service, workers, capacities, waits, seed, ways, countsBytes } = conditions;
+  const { waits, seed, countsBytes } = conditions;
   const code = takingPart(system, deployment).map((part) => codeContent(system, part));
   const calls = workloadsOf(system, deployment).map(({ clients, calls: own }) => [
     clients,
@@ -18,7 +18,22 @@ export function flowContent(system: System, deployment: Deployment, conditions: 
   ]);
   const queues = waits === null ? '' : `${waits.nodes}|${[...waits.lines]}`;
   const { pool, weights, choices, batch } = declaredScaling(system, deployment);
-  return `${seed}|${pool}|${weights}|${choices}|${code}|${JSON.stringify(calls)}|${down}|${service}|${workers}|${capacities}|${ways.content}|${queues}|${countsBytes && batch}`;
+  return `${seed}|${pool}|${weights}|${choices}|${code}|${JSON.stringify(calls)}|${surroundingsContent(system, deployment, conditions)}|${queues}|${countsBytes && batch}`;
+}
+
+/** With more nodes, listing their routes takes longer than most edits save. */
+const maxListedNodes = 24;
+
+/** What a run reads of nodes and links. If it is known which nodes its messages can reach, no others count. */
+function surroundingsContent(system: System, deployment: Deployment, { down, service, workers, capacities, ways }: Conditions): string {
+  const known = nodesKnownTo(system, deployment);
+  if (known === null || known.size > maxListedNodes) return `${down}|${service}|${workers}|${capacities}|${ways.content}`;
+  // It makes the calls that no workload has.
+  const outside = system.nodes.find(({ index }) => !down.includes(index) && !deployment.members.includes(index));
+  const { pool } = declaredScaling(system, deployment);
+  const nodes = [...new Set([...known, ...(pool ?? []), ...(outside ? [outside.index] : [])])];
+  const describeNode = (node: number): unknown => [node, down.includes(node), service[node], workers[node], capacities[node]];
+  return shortName(`${nodes.map(describeNode)}|${ways.describeAmong(nodes, ways.layerOf(deployment.index))}`);
 }
 
 /** The cache key of a deployment's compiled code: its protocols, the nodes of the system, and the values that the code reads. */
@@ -42,11 +57,4 @@ export function codeContent(system: System, deployment: Deployment): string {
     ]),
   ]);
   return shortName(content);
-}
-
-/** The workloads that call a deployment, with only the calls that go to it. */
-export function workloadsOf({ workloads }: System, { index }: Deployment): readonly Workload[] {
-  return workloads
-    .map((workload) => ({ ...workload, calls: workload.calls.filter(({ deployment }) => deployment === index) }))
-    .filter(({ calls }) => calls.length > 0);
 }

@@ -5,9 +5,8 @@ import { nodesOfQuorum } from '../../../language/model/quorum-values.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import type { FieldType, Type } from '../../../language/model/types.ts';
 import type { Value } from '../../../language/model/values.ts';
-import type { Generator } from '../../../language/model/workload.ts';
+import type { Generator, Workload } from '../../../language/model/workload.ts';
 import { codeSummaryOf } from './code-summary.ts';
-import { workloadsOf } from './content.ts';
 
 /** The nodes that a deployment's messages can reach: members, clients, and nodes in the values that its code reads. Null means any node. */
 export function nodesKnownTo(system: System, deployment: Deployment): Set<number> | null {
@@ -60,4 +59,11 @@ export function nodesKnownTo(system: System, deployment: Deployment): Set<number
     ...deployment.quorums.flatMap((quorum) => (values.has(quorum.name) ? inValue(quorum.system) : [])),
     ...system.constants.flatMap(({ name, value }) => (constants.has(name) ? inValue(value, constants.get(name)) : [])),
   ]);
+}
+
+/** The workloads that call a deployment, with only the calls that go to it. */
+export function workloadsOf({ workloads }: System, { index }: Deployment): readonly Workload[] {
+  return workloads
+    .map((workload) => ({ ...workload, calls: workload.calls.filter(({ deployment }) => deployment === index) }))
+    .filter(({ calls }) => calls.length > 0);
 }

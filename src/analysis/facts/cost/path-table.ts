@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { Memo, WeakMemo } from '../../../base/memo.ts';
 import { mean, median } from '../../../language/model/distributions.ts';
 import { type Access, accessOf } from '../../../language/model/network/access.ts';
@@ -48,6 +49,7 @@ export class PathTable {
   private readonly network: Network;
   private readonly hasBandwidths: boolean;
   private readonly paths: Paths[] = [];
+  private readonly descriptions = new Map<string, string>();
 
   constructor(
     /** A cache key: equal keys mean equal paths. */
@@ -63,6 +65,21 @@ export class PathTable {
     this.network = layers[0]!;
     this.nodeCount = access.uplink.length;
     this.hasBandwidths = access.isLimited || this.network.classes.some(({ bandwidth }) => bandwidth !== null);
+  }
+
+  /** All that calls and the messages of one layer between some nodes cost, as text. */
+  describeAmong(nodes: readonly number[], layer: number): string {
+    const describeWay = (from: number, to: number, on: number): string => {
+      const { delay, queues, lines } = this.findWay(from, to, on);
+      return `${delay} ${queues.map(({ line, bandwidth }) => [line, bandwidth])} ${lines.map((line) => [line, this.bandwidth(line)])}`;
+    };
+    const describePair = (from: number, to: number): string =>
+      `${this.areLinked(from, to)} ${[...new Set([0, layer])].map((on) => describeWay(from, to, on))}`;
+    return getOrInsert(
+      this.descriptions,
+      `${layer} ${nodes}`,
+      () => `${layer} ${nodes.map((from) => nodes.map((to) => describePair(from, to)))}`,
+    );
   }
 
   layerOf(deployment: number): number {

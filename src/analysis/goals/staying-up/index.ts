@@ -2,7 +2,7 @@ import { formatDuration, listed } from '../../../base/units.ts';
 import type { Service } from '../../../language/model/service.ts';
 import { findDowntimeLimit } from '../../../language/model/service-goal.ts';
 import { phraseFaults } from '../../../words/faults.ts';
-import { type Assessment, OutageLengths, type TemporaryStop } from '../../engine/index.ts';
+import { type Assessment, failsOnDetour, OutageLengths, type TemporaryStop } from '../../engine/index.ts';
 import { serviceDoubt } from '../../harms/gap-words.ts';
 import { explainTrigger } from '../../harms/trigger.ts';
 import { harmReplay } from '../../replay/replays.ts';
@@ -51,11 +51,13 @@ export const stayingUpGoal: GoalKind<Service, StopScore> = {
   },
 };
 
-function explainCase(sheet: Sheet, service: Service, { gaps, briefStop, stop, faults }: Assessment): void {
+function explainCase(sheet: Sheet, service: Service, { gaps, briefStop, stop, faults, load }: Assessment): void {
   const { engine } = sheet.card;
   const own = gaps.filter((gap) => serviceDoubt(engine, faults, gap, 'stop') !== null);
   sheet.remarks.gaps.push(...own.map((gap) => describeStopGap(engine, 'stop', faults, gap)));
   if (briefStop !== null) explainBriefStop(sheet, service, briefStop);
+  // The goal for load reports that, with the detour as its cause.
+  if (stop?.cause.kind === 'timeline' && load?.risks().some(failsOnDetour)) return;
   if (stop !== null) sheet.report.use(Stops).explain(sheet, service, faults, stop);
 }
 

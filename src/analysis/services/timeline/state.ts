@@ -74,6 +74,15 @@ export class State {
     return this.incident.routes?.find(({ until }) => this.now < until)?.detours;
   }
 
+  /** All that requests depend on, besides detours and what lacks a need. Null once anything has been switched, replaced or slowed. */
+  describeRoutes(): string | null {
+    const { incident, leaderNeeds, observed } = this;
+    if (this.active.size + this.moved.size + this.expiredGraces.size + leaderNeeds.size > 0 || observed || incident.slowness) return null;
+    const unreachable = [...incident.unreachable.keys()].filter((node) => !this.isReachable(node));
+    const refusing = [...incident.nodes.keys()].filter((node) => this.scope.graph.nodes[node]?.refuses);
+    return `${[...this.stoppedNodes]}|${unreachable}|${refusing}|${[...this.stopped]}|${[...this.pauses].map(([each, { kind }]) => `${each}${kind}`)}`;
+  }
+
   /** How many times as long a node takes now, or the external service with this name. */
   findSlowdown(target: number | string): number {
     const isHit = ({ nodes, externals, heals }: Slowness): boolean =>

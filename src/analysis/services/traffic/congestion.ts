@@ -2,7 +2,7 @@ import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { OutOfWork } from '../../../base/work.ts';
 import { mark } from '../../../theory/node-marks.ts';
-import { activeParts, componentAt, type ServiceGraph, type Source, type Threshold } from '../graph.ts';
+import { activeParts, componentAt, type Detours, type ServiceGraph, type Source, type Threshold } from '../graph.ts';
 import { listSources, type Scope } from '../timeline/scope.ts';
 import { type Congested, type State, uncongested, View } from '../timeline/state.ts';
 import { cachesOn, calmOf } from './calm.ts';
@@ -25,6 +25,12 @@ interface Forecast {
   /** Set if switches have left these routes, so that only their backlogs remain. */
   readonly isLeft?: true;
 }
+
+/** The part of a moment that doesn't depend on the queues. */
+type Flow = Omit<Moment, 'from' | 'isCold'>;
+
+/** The timelines of a scope pass through the same states again and again. */
+const knownFlows = new WeakMemo<Scope, WeakMemo<Scope | Detours, Map<string, Flow>>>();
 
 /** Far more than the backlogs of one disaster, for each component. Only a timeline that never settles has so many. */
 const maxMoments = 200;
@@ -137,8 +143,13 @@ export class Congestion {
   /** A cache only refills from answers that arrive in time. */
   private forecast(queues: Queues, state: State, view: View, congested: View): Forecast {
     const { cold } = this;
-    const route = (empty: ReadonlySet<number>): LoadedHops =>
-      new LoadedHops(state, new Hops(state, view, empty, congested), this.skipped.skipsAbsentCalls);
+    const route = (empty: ReadonlySet<number>): Flow => {
+      const follow = (): Flow => this.follow(new LoadedHops(state, new Hops(state, view, empty, congested), this.skipped.skipsAbsentCalls));
+      const key = view === congested && state.describeRoutes();
+      if (!key) return follow();
+      const known = knownFlows.get(state.scope, () => new WeakMemo()).get(state.detours ?? state.scope, () => new Map());
+      return getOrInsert(known, `${key} ${[...view.lacking]} ${[...empty]} ${this.skipped.skipsAbsentCalls}`, follow);
+    };
     if ([...cold].some((node) => !state.stoppedNodes.has(node))) {
       const emptied = this.project(queues, state, route(cold), true);
       if (this.sources.some((source) => this.keepsCold(source, emptied))) return emptied;
@@ -158,12 +169,16 @@ export class Congestion {
     return isOverloaded(bottleneckOf(graph, hops)?.utilization ?? 0) || misses.some((call) => runsIntoJam(call.hops));
   }
 
-  private project(queues: Queues, state: State, routes: LoadedHops, isCold: boolean): Forecast {
+  private follow(routes: LoadedHops): Flow {
     const { graph, sources } = this;
     const hops = new Map(this.watched.map((each) => [each, routes.of(each)]));
     const retries = new Retries(graph, sources, ({ component }) => hops.get(component) ?? null, routes.stuck);
     const late = sources.filter((source) => isTimingOut(graph, source, hops.get(source.component) ?? []));
-    const moment = { from: state.now, isCold, hops, retries, late, stuck: routes.stuck };
+    return { hops, retries, late, stuck: routes.stuck };
+  }
+
+  private project(queues: Queues, state: State, flow: Flow, isCold: boolean): Forecast {
+    const moment = { from: state.now, isCold, ...flow };
     return {
       moment,
       jams: queues

@@ -3,7 +3,7 @@ import { strongComponents } from '../../../base/strong-components.ts';
 import { chanceBeyond, truncateDelay } from '../../../theory/probability/delays.ts';
 import { serviceOf } from '../../../theory/probability/queueing.ts';
 import type { Trip } from '../graph.ts';
-import { type Condition, componentAt, componentsIn, type GraphNode, type ServiceGraph, type Source } from '../graph.ts';
+import { type Condition, componentAt, componentsIn, type Detours, type GraphNode, type ServiceGraph, type Source } from '../graph.ts';
 import { linesOf, servingNodesOf, standbysOf, storeOf } from '../stores.ts';
 import type { Hop } from './hops.ts';
 import { findDetours, latencyOf } from './latency.ts';
@@ -27,7 +27,7 @@ export function isTimingOut(graph: ServiceGraph, source: Source, hops: readonly 
   if (timeout === null || hops.length === 0) return false;
   const utilization = bottleneckOf(graph, hops)?.utilization ?? 0;
   // An overload is a jam.
-  if (utilization >= 1 || !(findDetours(graph, hops) || mayTimeOut(graph, source, utilization))) return false;
+  if (utilization >= 1 || !mayTimeOut(graph, source, utilization, findDetours(graph, hops))) return false;
   const { delay } = latencyOf(graph, hops, clients);
   return 2 * delay.mean > timeout && chanceBeyond(delay, timeout) > 0.5;
 }
@@ -49,11 +49,10 @@ export function findSuccess(
 }
 
 /** On any of its routes, while no node is busier than this. */
-export function mayTimeOut(graph: ServiceGraph, { component, timeout }: Source, utilization: number): boolean {
-  return (
-    timeout !== null &&
-    2 * (bounds.get(graph, () => boundTimes(graph, 2 * measureSlowestTrip(graph)))[component] ?? Infinity) > timeout * (1 - utilization)
-  );
+export function mayTimeOut(graph: ServiceGraph, { component, timeout }: Source, utilization: number, detours?: Detours): boolean {
+  if (timeout === null) return false;
+  const times = bounds.get(detours ?? graph, () => boundTimes(graph, 2 * measureSlowestTrip(graph, detours)));
+  return 2 * (times[component] ?? Infinity) > timeout * (1 - utilization);
 }
 
 /** Whether it may if each way of a call takes this many ns, while its nodes are busy. */
@@ -67,11 +66,15 @@ export function measureTrip(trip: Trip): number {
   return trip?.reduce((sum, latency) => sum + serviceOf(latency).mean, 0) ?? 0;
 }
 
-function measureSlowestTrip({ traffic }: ServiceGraph): number {
-  return (traffic?.links ?? []).flat().reduce((most, trip) => Math.max(most, measureTrip(trip)), 0);
+const slowestTrips = new WeakMemo<ServiceGraph, number>();
+
+function measureSlowestTrip(graph: ServiceGraph, detours?: Detours): number {
+  const measureSlowest = (trips: readonly Trip[]): number => trips.reduce((most, trip) => Math.max(most, measureTrip(trip)), 0);
+  const usual = slowestTrips.get(graph, ({ traffic }) => measureSlowest(traffic?.links.flat() ?? []));
+  return Math.max(usual, measureSlowest([...(detours?.trips.values() ?? [])].flatMap((row) => [...row.values()])));
 }
 
-const bounds = new WeakMemo<ServiceGraph, readonly number[]>();
+const bounds = new WeakMemo<ServiceGraph | Detours, readonly number[]>();
 
 /** For each component, the time of a request that uses all alternatives and standbys, without queues. */
 function boundTimes(graph: ServiceGraph, roundTrip: number): number[] {

@@ -72,12 +72,13 @@ test('a client needs a route to its service', () => {
   expect(replaysOf(text).findings).toMatchObject([{ code: 'DS3902', caller: 'w' }]);
 });
 
-test('a detour that takes a failed server leaves the verdict open', () => {
-  const { checked } = replaysOf(`system S { node api (cpu: 2ms)  node db[2] (cpu: 2ms)  node far
+test('a detour that takes a failed server is an error that a run reproduces', () => {
+  const { findings, run } = replaysOf(`system S { node api (cpu: 2ms)  node db[2] (cpu: 2ms)  node far
     link db[0] -- api + db[1] with (latency: 1ms)
     link far -- api + db[1] with (latency: 300ms)
     faults F { crash 1 of db }
     workload users { call Web with (rate: 20/s, timeout: 500ms) }
     service Web { needs serving(api), serving(db) } }`);
-  expect(JSON.stringify(checked.caveats)).toContain('detour');
+  expect(findings).toMatchObject([{ code: 'DS3909', severity: 'error' }]);
+  expect(run(findings[0]!.replay!)).toMatchObject({ outcome: 'harm' });
 });
