@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Facts } from '../../src/analysis/facts/facts.ts';
 import { roundDelay } from '../../src/language/model/expand/derived-timing.ts';
+import { boundAfterCuts } from '../../src/theory/delays/after-cuts.ts';
 import { boundRouteDelays } from '../../src/theory/delays/route-delays.ts';
 import { checkOne, runScenarioOf } from '../support/one-system.ts';
 import { casesOf } from '../support/tries.ts';
@@ -76,6 +77,7 @@ test('it is the slowest route that faults leave between members, and no message 
       const { low, high } = boundRouteDelays({ topology: system, model, members });
       expect(low / 1e6, text).toBeCloseTo(worst.time, 3);
       expect(high, text).toBe(low);
+      expect(boundAfterCuts({ topology: system, model }) / 1e6, text).toBeGreaterThanOrEqual(worst.time);
       expect([calm.under(model).delay, calm.deployment.delay ?? system.timing.delay], text).toEqual([roundDelay(low), roundDelay(low)]);
       expect(calm.delay, text).toBe(roundDelay(outcomes[0]!.time * 1e6));
       const [isInTime, isReached] = runScenarioOf(system).expectations.map(({ held }) => held);

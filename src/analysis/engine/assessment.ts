@@ -386,6 +386,8 @@ export type LoadGap =
   | { readonly kind: 'unserved' }
   /** Those of one caller never do. */
   | { readonly kind: 'lost-caller' }
+  /** It may be missed while faults leave only the distant clients. */
+  | { readonly kind: 'distant-clients' }
   /** The fault model slows its nodes down or loses the messages of a deployment, and no figure includes that. */
   | { readonly kind: 'degraded' }
   /** The bounds on what lost messages do lie on both sides of the limit. */

@@ -46,6 +46,11 @@ export function findServicesBehindBacklogs(graph: ServiceGraph, outageOf: (servi
   return new Set(senders.size === 0 ? [] : [...graph.components.keys()].filter(isBehind));
 }
 
+/** A bound on how many of some nodes a fault model can take away at once. */
+export function boundLosses(graph: ServiceGraph, { budgets }: FaultModel, nodes: readonly number[]): number {
+  return budgets.filter(takesAway).reduce((sum, budget) => sum + createLossCounter(budget, graphIndexOf(graph).domainsOfNode)(nodes), 0);
+}
+
 /** Bounds how many of some nodes a budget can take away. */
 function createLossCounter(
   budget: Extract<Budget, { readonly count: number }>,

@@ -8,7 +8,7 @@ import type { Goal, LoadGoal } from '../../language/model/service-goal.ts';
 import { covers, isLatency, type LoadMetric } from '../../language/model/service-goal.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import { noFaults } from '../../theory/quorums/fault-sets.ts';
-import { figureOf, findLateFailures, isFragile, isWithinError, unluckyFactorOf } from '../needs/load-figures.ts';
+import { figureOf, findLateFailures, isFragile, isWithinError, listClients, unluckyFactorOf } from '../needs/load-figures.ts';
 import type { Detours, ServiceGraph, Source } from '../services/graph.ts';
 import { componentAt, switchesOf } from '../services/graph.ts';
 import { fixedPauses, type Incident, lastingIncident, waiting } from '../services/timeline/incident.ts';
@@ -36,6 +36,7 @@ import {
   type Recovery,
   type ServiceLoad,
 } from './assessment.ts';
+import { boundLosses } from './busy-components.ts';
 import type { FullLinks } from './full-links.ts';
 import type { LossyLinks } from './lossy-links.ts';
 import { LossyLoad } from './lossy-load.ts';
@@ -116,10 +117,10 @@ export class LoadQueries implements ServiceLoad {
     this.judged().map((sample) => ({ ...sample, hops: sample.retries.keepArriving(sample.hops) })),
   );
 
-  private findWorst(serving: readonly LoadSample[], measure: LoadMetric): LoadMiss | null {
+  private findWorst(serving: readonly LoadSample[], measure: LoadMetric, clients?: readonly number[]): LoadMiss | null {
     const figuresOf = (samples: readonly LoadSample[], of: typeof measure): LoadMiss[] =>
       samples
-        .map((sample) => ({ sample, ...figureOf(this.graph, this.service, sample.hops, of) }))
+        .map((sample) => ({ sample, ...figureOf(this.graph, this.service, sample.hops, of, 1, clients) }))
         .sort((a, b) => Math.sign(b.value - a.value));
     const rough = figuresOf(serving, isLatency(measure) ? 'mean' : measure);
     const slowest = rough.slice(0, mostPercentiles).map(({ sample }) => sample);
@@ -162,9 +163,22 @@ export class LoadQueries implements ServiceLoad {
         ...(measure !== 'utilization' && this.fullLinks().mayCross ? [{ kind: 'full-link' } as const] : []),
         ...doubted.map(({ doubt, nodes }) => ({ kind: 'other', gap: { kind: 'traffic', doubt, nodes } }) as const),
         ...(this.samples().some(({ mayGoUnnoticed }) => mayGoUnnoticed) ? [{ kind: 'other', gap: { kind: 'onset' } } as const] : []),
+        ...(this.mayMissWithoutClients(worst.sample, goal) ? [{ kind: 'distant-clients' } as const] : []),
         ...(limited ? [{ kind: 'other', gap: limited } as const] : []),
       ],
     );
+  }
+
+  /** A client that is down makes no calls, so the nearest ones may no longer make up for the others. */
+  private mayMissWithoutClients({ hops }: LoadSample, { measure, limit }: LoadGoal): boolean {
+    const { graph, model } = this;
+    const clients = listClients(graph, this.service);
+    const kinds = new Set(clients.map((client) => graph.traffic?.kinds[client]));
+    const lost = model && isLatency(measure) && kinds.size > 1 ? boundLosses(graph, model, clients) : 0;
+    if (lost === 0) return false;
+    const means = new Map(clients.map((client) => [client, latencyOf(graph, hops, [client]).delay.mean]));
+    const distant = clients.toSorted((a, b) => means.get(b)! - means.get(a)!).slice(0, Math.max(1, clients.length - lost));
+    return (this.findWorst(this.judged(), measure, distant)?.value ?? 0) > limit;
   }
 
   /** As in a run, a latency only leaves out the failed requests that a goal for `success` pays for. */

@@ -26,7 +26,14 @@ export function isWithinError({ value, error }: LoadFigure, limit: number): bool
 }
 
 /** @param factor on all traffic. */
-export function figureOf(graph: ServiceGraph, service: number, hops: readonly Hop[], measure: LoadMetric, factor: number = 1): LoadFigure {
+export function figureOf(
+  graph: ServiceGraph,
+  service: number,
+  hops: readonly Hop[],
+  measure: LoadMetric,
+  factor: number = 1,
+  clients: readonly number[] = listClients(graph, service),
+): LoadFigure {
   const hasEstimates = (): boolean =>
     [...visitsOf(graph, hops).values()].some(
       ({ station }) => station.pool.keys || station.hasRetries || station.loads?.some(({ error }) => error > 1),
@@ -34,7 +41,7 @@ export function figureOf(graph: ServiceGraph, service: number, hops: readonly Ho
   if (measure === 'utilization')
     return { value: factor * (bottleneckOf(graph, hops)?.utilization ?? 0), isEstimate: hasEstimates(), error: 1, untimed: [] };
   const { sources = [] } = graph.traffic ?? {};
-  const { delay, untimed, isExact, error } = latencyOf(graph, hops, listClients(graph, service), factor);
+  const { delay, untimed, isExact, error } = latencyOf(graph, hops, clients, factor);
   if (measure === 'failures') {
     const own = sources.filter(({ component }) => component === service);
     const callers = own.length > 0 ? own : [{ timeout: null, clients: [], retries: 0 }];
@@ -76,7 +83,7 @@ export function headroomOf(graph: ServiceGraph, hops: readonly Hop[]): number {
   return 1 / (bottleneckOf(graph, hops)?.utilization ?? 0);
 }
 
-function listClients({ traffic }: ServiceGraph, service: number): number[] {
+export function listClients({ traffic }: ServiceGraph, service: number): number[] {
   return [...new Set(traffic?.sources.flatMap((source) => (source.component === service ? source.clients : [])))];
 }
 

@@ -3,6 +3,7 @@ import { Work } from '../../../base/work.ts';
 import { asCarried } from '../../../language/model/network/carriers.ts';
 import { hasLoadGoals } from '../../../language/model/service-goal.ts';
 import type { Deployment, FaultModel } from '../../../language/model/system.ts';
+import { boundAfterCuts } from '../../../theory/delays/after-cuts.ts';
 import { boundRouteDelays } from '../../../theory/delays/route-delays.ts';
 import { listRequestPairs } from '../../needs/conversations.ts';
 import { ownerAt } from '../../needs/goal-owners.ts';
@@ -59,11 +60,13 @@ export class RouteUses {
       const sources = graph.traffic?.sources.filter(({ component, timeout }) => component === service && timeout !== null) ?? [];
       const members = sources.length > 0 || isLayered(graph) ? this.listMovable(service, model) : [];
       if (members.length === 0 || isLayered(graph)) return members.length > 0;
-      const isAtRisk = (work?: Work): boolean => {
-        const { high } = boundRouteDelays({ topology: system, model, members }, work);
-        return sources.some((source) => mayTimeOutOnDetours(graph, source, high));
-      };
-      return isAtRisk() && isAtRisk(new Work(secondLook, this.around.options.shouldStop));
+      const question = { topology: system, model, members };
+      const bounds = [
+        () => boundRouteDelays(question).high,
+        () => boundAfterCuts(question),
+        () => boundRouteDelays(question, new Work(secondLook, this.around.options.shouldStop)).high,
+      ];
+      return bounds.every((findBound) => sources.some((source) => mayTimeOutOnDetours(graph, source, findBound())));
     });
   }
 

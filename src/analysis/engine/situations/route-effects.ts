@@ -7,7 +7,8 @@ import type { Network, System } from '../../../language/model/system.ts';
 import type { Conversation } from '../../needs/conversations.ts';
 import { addCallers } from '../../needs/needed-nodes.ts';
 import { followRoute } from '../../needs/traffic-graph.ts';
-import { type Detours, findTrip, type ServiceGraph, type Trip } from '../../services/graph.ts';
+import { componentAt, type Detours, findTrip, isMet, type ServiceGraph, type Trip } from '../../services/graph.ts';
+import { divideNeeds } from '../../services/support.ts';
 import { measureTrip } from '../../services/traffic/timeouts.ts';
 import type { Failure, FailureIndex } from './failures.ts';
 import { routeCost, type Situation, situationOf } from './situation.ts';
@@ -28,6 +29,13 @@ export interface RouteEffect {
 }
 
 type Pair = readonly [number, number];
+
+/** Working twins. The last node stands for its class, because other faults take the first ones. */
+type Classes = readonly (readonly number[])[];
+
+interface Paired extends Conversation {
+  readonly pairs: readonly Pair[];
+}
 
 /** Judges conversations in each situation. Of twins, which have the same links and partners, two stand for all. */
 export class RouteEffects {
@@ -77,24 +85,15 @@ export class RouteEffects {
       const whole = working.filter((node) => !touched.has(node));
       return [...working.filter((node) => touched.has(node)).map((node) => [node]), ...(whole.length > 0 ? [whole] : [])];
     });
-    // The last node stands for its class, because other faults take the first ones.
     const partners = new Map(classes.map((same) => [same.at(-1)!, same.at(-2)]));
-    const withPairs = (each: Conversation): Conversation & { pairs: Pair[] } => ({
+    const withPairs = (each: Conversation): Paired => ({
       ...each,
       pairs: listPairs(each.from, each.to, partners),
     });
     const needed = this.needed.map(withPairs);
     const timed = this.timed.flatMap((each) => withPairs(each).pairs);
     const lost = needed.flatMap(({ pairs, network }) => pairs.filter((pair) => !this.areInContact(situation, network, pair)));
-    const sides =
-      lost.length === 0
-        ? null
-        : this.findSides(
-            situation,
-            classes,
-            needed.flatMap(({ pairs }) => pairs),
-            lost,
-          );
+    const sides = lost.length === 0 ? null : this.findSides(situation, classes, needed, new Set(lost));
     const sideOf = new Map(sides?.flatMap((side, at) => side.map((node) => [node, at] as const)));
     const { detours, changes } = this.findDetours(situation, timed, touched);
     const withinSide = new Set(lost.filter(([a, b]) => sideOf.get(a) === sideOf.get(b)));
@@ -117,26 +116,39 @@ export class RouteEffects {
     };
   }
 
-  /** Nodes are only apart for certain if they are even when all that call may relay. */
-  private findSides(
-    situation: Situation,
-    classes: readonly (readonly number[])[],
-    pairs: readonly Pair[],
-    lost: readonly Pair[],
-  ): number[][] {
+  /** Callers are only apart for certain if they are even when all that call may relay. */
+  private findSides(situation: Situation, classes: Classes, needed: readonly Paired[], lost: ReadonlySet<Pair>): number[][] {
     const hopeful = addCallers(this.system, this.graph).network;
-    const apart = new Set(lost.filter((pair) => !this.areInContact(situation, hopeful, pair)));
-    const callers = new Set(this.needed.flatMap(({ from, to }) => [...from, ...to]));
-    const talking = classes.filter(([first]) => callers.has(first!));
-    const joined = new DisjointItems(talking.flat());
-    for (const pair of pairs) if (!apart.has(pair)) joined.join(...pair);
-    const alone = new Set([...apart].flat());
-    for (const pair of pairs) if (!apart.has(pair)) for (const node of pair) alone.delete(node);
-    for (const same of talking) if (!alone.has(same.at(-1)!)) for (const node of same) joined.join(node, same.at(-1)!);
-    const sides = [...groupBy(talking.flat(), (node) => joined.find(node)).values()].sort((a, b) => b.length - a.length);
+    const detached = needed.flatMap((each) => this.listDetached(each, classes, lost)).map((nodes) => new Set(nodes));
+    const isApart = (pair: Pair): boolean =>
+      detached.some((nodes) => nodes.has(pair[0]) !== nodes.has(pair[1])) ||
+      (lost.has(pair) && !this.areInContact(situation, hopeful, pair));
+    const sides = groupLinked(
+      classes,
+      new Set(needed.flatMap(({ from, to }) => [...from, ...to])),
+      needed.flatMap(({ pairs }) => pairs),
+      isApart,
+    );
     // The nodes that never talk to each other aren't apart.
     const families = [...groupBy(sides, ([first]) => this.families().find(first!)).values()];
     return [families.flatMap(([largest]) => largest!), ...families.flatMap((own) => own.slice(1))];
+  }
+
+  /** The parts of a split deployment that lack a quorum. They are of no use even to a caller that reaches all parts. */
+  private listDetached({ component, from, to, pairs }: Paired, classes: Classes, lost: ReadonlySet<Pair>): number[][] {
+    const deployment = componentAt(this.graph, component);
+    if (deployment.kind !== 'deployment' || from !== to || !pairs.some((pair) => lost.has(pair))) return [];
+    const parts = groupLinked(classes, new Set(from), pairs, (pair) => lost.has(pair));
+    const hasQuorum = (part: readonly number[]): boolean =>
+      divideNeeds(deployment).own.every((need) =>
+        isMet(
+          need,
+          (node) => part.includes(node) || !from.includes(node),
+          () => true,
+        ),
+      );
+    const lacking = parts.filter((part) => !hasQuorum(part));
+    return lacking.length === parts.length ? lacking.slice(1) : lacking;
   }
 
   private readonly families = once((): DisjointItems<number> => {
@@ -168,6 +180,20 @@ export class RouteEffects {
     };
     return { detours: getOrInsert(this.detours, changes, build), changes };
   }
+}
+
+/** The parts into which some nodes fall, the largest first. Twins stay together, unless they are apart from everybody. */
+function groupLinked(classes: Classes, nodes: ReadonlySet<number>, pairs: readonly Pair[], isApart: (pair: Pair) => boolean): number[][] {
+  const among = classes.filter(([first]) => nodes.has(first!));
+  const joined = new DisjointItems(among.flat());
+  const linked = pairs.filter((pair) => !isApart(pair));
+  const alone = new Set(pairs.flat());
+  for (const pair of linked) {
+    joined.join(...pair);
+    for (const node of pair) alone.delete(node);
+  }
+  for (const same of among) if (!alone.has(same.at(-1)!)) for (const node of same) joined.join(node, same.at(-1)!);
+  return [...groupBy(among.flat(), (node) => joined.find(node)).values()].sort((a, b) => b.length - a.length);
 }
 
 /** @param partners for each node that stands for a class, another node of that class. */

@@ -237,6 +237,8 @@ function loadGapText({ graph }: Engine, { measure, limit }: LoadGoal, model: Fau
   if (gap.kind === 'no-capacity') return 'no requests reach a node of it that has a `capacity` or a `cpu`';
   if (gap.kind === 'unserved') return `no request gets through${model ? ` under \`${model.name}\`` : ''}`;
   if (gap.kind === 'lost-caller') return `some of its callers can't reach it${model ? ` under \`${model.name}\`` : ''}`;
+  if (gap.kind === 'distant-clients')
+    return `\`${model?.name}\` can stop its nearest clients, and the others may wait too long; a run can decide`;
   if (gap.kind === 'failures') {
     const failing = `about ${formatShare(gap.share)} of its requests fail${model ? ` under \`${model.name}\`` : ''}`;
     return `${failing} and count as infinitely late; if some may fail, add \`requires success >= …\``;

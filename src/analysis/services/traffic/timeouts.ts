@@ -58,7 +58,7 @@ export function mayTimeOut(graph: ServiceGraph, { component, timeout }: Source, 
 /** Whether it may if each way of a call takes this many ns, while its nodes are busy. */
 export function mayTimeOutOnDetours(graph: ServiceGraph, { component, timeout }: Source, trip: number): boolean {
   const work = boundTimes(graph, 0)[component] ?? Infinity;
-  return timeout !== null && boundTimes(graph, 2 * trip)[component]! + (2 * work) / (1 - busyUtilization) > timeout;
+  return timeout !== null && !(boundTimes(graph, 2 * trip)[component]! + (2 * work) / (1 - busyUtilization) <= timeout);
 }
 
 /** The mean, in ns. */
