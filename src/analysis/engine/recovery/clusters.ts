@@ -38,12 +38,12 @@ export class Clusters {
   private readonly services: readonly number[];
 
   /**
-   * @param keepsWhole whether to leave each service in one piece, as under a partition, where its needs must meet on one side.
+   * @param keepsWhole whether to leave each service in one piece, or which, because their needs must meet on one side of a split.
    * @param deployments each counts as a further service with that one need.
    */
   constructor(
     readonly graph: ServiceGraph,
-    private readonly keepsWhole: boolean,
+    private readonly keepsWhole: boolean | ReadonlySet<number>,
     deployments: readonly number[] = [],
   ) {
     this.index = graphIndexOf(graph);
@@ -125,7 +125,9 @@ export class Clusters {
   private partsOf(service: number): Parts {
     return getOrInsert(this.parts, service, () => {
       const { needs, prefers, startsAfter } = componentAt(this.graph, service);
-      const staysWhole = this.keepsWhole || startsAfter.length > 0 || this.canFailLate(service) || this.cyclic().has(service);
+      const { keepsWhole } = this;
+      const maySplit = typeof keepsWhole === 'boolean' ? keepsWhole : keepsWhole.has(service);
+      const staysWhole = maySplit || startsAfter.length > 0 || this.canFailLate(service) || this.cyclic().has(service);
       if (staysWhole || !this.isService(service)) return { needed: [this.wholeOf(service)], preferred: [] };
       const [hard, soft] = [needs.map((line) => this.partsIn(line)), prefers.map((line) => this.partsIn(line))];
       return {
