@@ -5,14 +5,21 @@ import type { RunParams } from '../../src/output/editor-api/messages.ts';
 const patienceMs = 1_000;
 
 /** Runs `work`, and shows a progress indicator in the editor if it takes long. */
-export async function withProgress<T>(connection: Connection, isSupported: boolean, title: string, work: () => Promise<T>): Promise<T> {
-  if (!isSupported) return work();
+export async function withProgress<T>(
+  connection: Connection,
+  isSupported: boolean,
+  title: string,
+  work: (say: Say) => Promise<T>,
+): Promise<T> {
+  if (!isSupported) return work(() => undefined);
   let over = false;
   let end = (): void => undefined;
+  let say: Say = () => undefined;
   const timer = setTimeout(() => {
     connection.window.createWorkDoneProgress().then(
       (progress) => {
         end = () => progress.done();
+        say = (message) => progress.report(message);
         // The editor keeps a token until it is ended, even if the work finished while it was created.
         progress.begin(title);
         if (over) end();
@@ -22,7 +29,7 @@ export async function withProgress<T>(connection: Connection, isSupported: boole
     );
   }, patienceMs);
   try {
-    return await work();
+    return await work((message) => say(message));
   } finally {
     over = true;
     clearTimeout(timer);

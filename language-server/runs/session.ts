@@ -1,14 +1,14 @@
 import type { Diagnostic } from 'vscode-languageserver';
 import type { Finding, Severities } from '../../src/base/finding.ts';
-import { getOrInsert } from '../../src/base/get-or-insert.ts';
 import { LineIndex, type Span } from '../../src/base/source.ts';
+import type { Steps } from '../../src/base/steps.ts';
 import type { RunSummary } from '../../src/execution/simulator/summary/summary.ts';
 import type { CheckedFile } from '../../src/language/frontend/check-file.ts';
 import type { Declaration } from '../../src/language/frontend/elaborate/context.ts';
 import type { Pages } from '../../src/language/frontend/pages.ts';
 import type { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { CheckReport } from '../../src/pipeline/api.ts';
-import { type CheckOptions, checkFile, rememberedCheck } from '../../src/pipeline/check.ts';
+import { type CheckOptions, type CheckStep, checkFile, checkInSteps } from '../../src/pipeline/check.ts';
 import type { ExplorationOutcome } from '../../src/pipeline/exploration-outcome.ts';
 import type { LinesOf } from '../host/convert.ts';
 import { toDiagnostic, touches } from '../host/convert.ts';
@@ -30,8 +30,8 @@ export class Session {
   /** Numbers the edited copies of files that runs use. */
   copies = 0;
   private reports = new WeakMap<CheckedFile, CheckReport>();
-  /** Files whose report can't be assembled from cached results alone. */
-  private readonly unchecked = new WeakSet<CheckedFile>();
+  /** The checks that have begun, but not ended. */
+  private paused = new WeakMap<CheckedFile, Steps<CheckStep, CheckReport>>();
   private readonly foreignLines = new Map<string, { text: string; lines: LineIndex }>();
   private readonly runs = new Map<string, { readonly file: CheckedFile; readonly run: LastRun }>();
 
@@ -63,7 +63,22 @@ export class Session {
 
   /** The full check, at first without quick fixes. It is cached until the file or one of its imports changes. */
   report(uri: string): CheckReport {
-    return getOrInsert(this.reports, this.file(uri), () => checkFile(this.workspace, uri, this.optionsFor(uri)));
+    const file = this.file(uri);
+    while (!this.reports.has(file)) this.advance(uri);
+    return this.reports.get(file) as CheckReport;
+  }
+
+  /** Takes one step of the check. Returns the next one, or null once the report is complete. */
+  advance(uri: string): CheckStep | null {
+    const file = this.file(uri);
+    if (this.reports.has(file)) return null;
+    const steps = this.paused.get(file) ?? checkInSteps(this.workspace, uri, this.optionsFor(uri));
+    // A check that throws starts again the next time.
+    this.paused.delete(file);
+    const next = steps.next();
+    if (next.done) this.reports.set(file, next.value);
+    else this.paused.set(file, steps);
+    return next.done ? null : next.value;
   }
 
   /** Adds the quick fixes to the report, for a user who asks before the background analysis has found them. */
@@ -79,16 +94,13 @@ export class Session {
   /** Whether `report` can return quickly from cached results. */
   isReportAtHand(uri: string): boolean {
     const file = this.file(uri);
-    if (this.reports.has(file)) return true;
-    const report = this.unchecked.has(file) ? null : rememberedCheck(this.workspace, uri, this.optionsFor(uri));
-    if (report) this.reports.set(file, report);
-    else this.unchecked.add(file);
-    return report !== null;
+    return this.reports.has(file) || (!this.paused.has(file) && this.advance(uri) === null);
   }
 
   /** Invalidates all reports, after a change to something other than the texts, such as the configuration. */
   forgetReports(): void {
     this.reports = new WeakMap();
+    this.paused = new WeakMap();
   }
 
   /** Replaces the report of the current text with a more thorough one. */

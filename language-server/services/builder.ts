@@ -5,6 +5,7 @@ import {
   delayNextTick,
   interruptAndCheck,
   type LangiumDocument,
+  OperationCancelled,
   URI,
 } from 'langium';
 import type { SharedServices } from './server-services.ts';
@@ -29,9 +30,12 @@ export class DocumentBuilder extends DefaultDocumentBuilder {
 
   protected override async validate(document: LangiumDocument, cancelToken: Cancellation.CancellationToken): Promise<void> {
     const { Publisher: publisher, Uris: uris } = this.services.dsys;
-    // The check blocks the event loop. Input is read first, so that a burst of keystrokes is checked only once.
+    const uri = uris.ofDocument(document.uri);
+    // Input is read first, so that a burst of keystrokes is checked only once.
     await readInput(cancelToken);
-    if (await publisher.publishInterim(uris.ofDocument(document.uri))) await readInput(cancelToken);
+    if (await publisher.publishInterim(uri)) await readInput(cancelToken);
+    await publisher.check(uri, cancelToken);
+    if (cancelToken.isCancellationRequested) throw OperationCancelled;
     await super.validate(document, cancelToken);
   }
 

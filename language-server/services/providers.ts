@@ -28,6 +28,7 @@ import { signatureHelp } from '../features/signature-help.ts';
 import { documentSymbols, workspaceSymbols } from '../features/symbols.ts';
 import { actionsFor, itemsFor } from '../host/client.ts';
 import type { Session } from '../runs/session.ts';
+import { checkStepwise } from '../state/stepwise-check.ts';
 import { tools } from '../tools.ts';
 import { answer, offsetAt } from './answer.ts';
 import type { LanguageServices, SharedServices } from './server-services.ts';
@@ -44,6 +45,19 @@ function ofFile<Params extends InFile, Result>(
   feature: (session: Session, uri: string, params: Params) => Result | Promise<Result>,
 ): Method<Params, Result> {
   return (_, params, token) => answer(shared, token, () => feature(shared.dsys.Session, params.textDocument.uri, params));
+}
+
+/** For what editors ask after every edit. It waits for the check instead of finishing it at once, which would block all input. */
+function afterCheck<Params extends InFile, Result>(
+  shared: SharedServices,
+  feature: (session: Session, uri: string, params: Params) => Result | Promise<Result>,
+): Method<Params, Result> {
+  return async (document, params, token) => {
+    const { Session: session, Manifests: manifests } = shared.dsys;
+    const { uri } = params.textDocument;
+    if (!manifests.has(uri)) await checkStepwise(session, uri, token);
+    return ofFile(shared, feature)(document, params, token);
+  };
 }
 
 function atCursor<Params extends InFile & { readonly position: Position }, Result>(
@@ -113,12 +127,12 @@ export const providers: Module<LanguageServices, LangiumLSPServices['lsp']> = {
   },
   CodeActionProvider: ({ shared }) => codeActionProvider(shared),
   InlayHintProvider: ({ shared }) => ({
-    getInlayHints: ofFile(shared, async (session, uri, { range }) =>
+    getInlayHints: afterCheck(shared, async (session, uri, { range }) =>
       (await isOn(shared, 'inlayHints', 'resilience')) ? inlayHints(session, shared.dsys.Analysis, uri, range) : [],
     ),
   }),
   CodeLensProvider: ({ shared }) => ({
-    provideCodeLens: ofFile(shared, (session, uri) => {
+    provideCodeLens: afterCheck(shared, (session, uri) => {
       const lenses = codeLenses(session, shared.dsys.Analysis, uri);
       if (!shared.dsys.Editor.client.isExtension) return withoutIcons(lenses);
       return [...lenses, ...tools.flatMap((tool) => tool.listLenses?.(session, uri) ?? [])];
@@ -146,7 +160,7 @@ function codeActionProvider(shared: SharedServices): CodeActionProvider {
     return mergeEqual([...changes, ...acceptances]);
   };
   return {
-    getCodeActions: ofFile(shared, async (session, uri, params) =>
+    getCodeActions: afterCheck(shared, async (session, uri, params) =>
       actionsFor(shared.dsys.Editor.client, await actionsAt(session, uri, params)),
     ),
   };

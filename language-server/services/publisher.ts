@@ -1,11 +1,16 @@
-import type { Diagnostic, PublishDiagnosticsParams } from 'vscode-languageserver';
+import type { CancellationToken, Diagnostic, PublishDiagnosticsParams } from 'vscode-languageserver';
 import type { Finding } from '../../src/base/finding.ts';
 import { once } from '../../src/base/once.ts';
 import { type PendingDiagnostics, updatingSource } from '../../src/output/editor-api/messages.ts';
 import { forEditor } from '../../src/output/report/brief-findings.ts';
 import { openRisks } from '../features/risks.ts';
-import { InterimChecks } from '../state/interim.ts';
+import { withProgress } from '../runs/progress.ts';
+import { InterimChecks, type InterimFindings } from '../state/interim.ts';
+import { checkStepwise } from '../state/stepwise-check.ts';
 import { isKnown, type Publisher, type SharedServices } from './server-services.ts';
+
+/** A check that ends within this many ms shows its findings all at once. */
+const flickerMs = 250;
 
 export class DefaultPublisher implements Publisher {
   /** By file: the URI under which the client has its diagnostics. */
@@ -21,19 +26,28 @@ export class DefaultPublisher implements Publisher {
 
   diagnosticsOf(uri: string): Diagnostic[] {
     const { Session: session } = this.services.dsys;
-    if (this.versionOf(uri) !== undefined) this.interim()?.check(uri);
+    if (this.versionOf(uri) !== undefined) this.interim()?.remember(uri);
     return [...this.converted(uri, session.findings(uri)), ...openRisks(session, uri).map(({ diagnostic }) => diagnostic)];
   }
 
   async publishInterim(uri: string): Promise<boolean> {
-    const version = this.versionOf(uri);
-    const interim = version === undefined ? null : this.interim()?.findingsOf(uri);
-    if (!interim) return false;
-    const updating = [...this.converted(uri, interim.earlier), ...interim.risks].map((each) => ({ ...each, source: updatingSource }));
-    await this.send({ uri, diagnostics: [...this.converted(uri, interim.settled), ...updating], version, pending: true }).catch(
-      () => undefined,
+    const interim = this.versionOf(uri) === undefined ? null : this.interim()?.findingsOf(uri);
+    if (interim) await this.sendInterim(uri, interim);
+    return Boolean(interim);
+  }
+
+  async check(uri: string, token: CancellationToken): Promise<void> {
+    const { Session: session, Connection: connection, Editor: editor } = this.services.dsys;
+    if (session.isReportAtHand(uri)) return;
+    const interim = this.versionOf(uri) === undefined ? null : this.interim();
+    const begun = performance.now();
+    await withProgress(connection, editor.client.showsProgress, `dsys: checking ${uri.split('/').at(-1)}`, (say) =>
+      checkStepwise(session, uri, token, (step) => {
+        say(step.subject);
+        if (interim && performance.now() - begun > flickerMs) void this.sendInterim(uri, interim.findingsAt(uri, step));
+      }),
     );
-    return true;
+    if (!token.isCancellationRequested) interim?.recordDuration(uri, performance.now() - begun);
   }
 
   async publish(uri: string): Promise<void> {
@@ -55,6 +69,12 @@ export class DefaultPublisher implements Publisher {
 
   closed(uri: string): void {
     this.interim()?.forget(uri);
+  }
+
+  private sendInterim(uri: string, { settled, updating, risks }: InterimFindings): Promise<void> {
+    const marked = [...this.converted(uri, updating), ...risks].map((each) => ({ ...each, source: updatingSource }));
+    const diagnostics = [...this.converted(uri, settled), ...marked];
+    return this.send({ uri, diagnostics, version: this.versionOf(uri) as number, pending: true }).catch(() => undefined);
   }
 
   private validated(uri: string, diagnostics: Diagnostic[]): Promise<void> {

@@ -1,5 +1,5 @@
 import type { LangiumServices, LangiumSharedServices } from 'langium/lsp';
-import type { Connection, Diagnostic, PublishDiagnosticsParams } from 'vscode-languageserver';
+import type { CancellationToken, Connection, Diagnostic, PublishDiagnosticsParams } from 'vscode-languageserver';
 import type { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { Client } from '../host/client.ts';
 import type { UriMapper } from '../host/uris.ts';
@@ -33,6 +33,8 @@ export interface Publisher {
   diagnosticsOf(uri: string): Diagnostic[];
   /** Publishes syntax and type errors ahead of a slow check. Resolves with whether it has. */
   publishInterim(uri: string): Promise<boolean>;
+  /** Completes the report of a file. A slow check shows its progress, and its findings as it makes them. */
+  check(uri: string, token: CancellationToken): Promise<void>;
   /** Shows what has changed about a file although its text hasn't, such as the result of a run. */
   publish(uri: string): Promise<void>;
   /** Takes the notifications of Langium, which sends one for each document that it has validated or deleted. */

@@ -1,7 +1,7 @@
 import { host } from '#host';
 import { fingerprintOf } from '../../src/language/model/fingerprint.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
-import type { CheckedSystem, CheckReport, DeploymentCard } from '../../src/pipeline/api.ts';
+import { type CheckedSystem, type CheckReport, type DeploymentCard, thorough } from '../../src/pipeline/api.ts';
 import { reportOf } from '../../src/pipeline/check.ts';
 import { AnalysisClient } from '../../src/pipeline/workers/analysis-client.ts';
 import type { AnalysisRequest } from '../../src/pipeline/workers/analysis-worker.ts';
@@ -28,9 +28,8 @@ export interface KnownCards {
   readonly fresh: boolean;
 }
 
-/** Factors on the work limits of searches. */
+/** A factor on the work limits of searches. */
 const cardEffort = 5;
-const thoroughEffort = 50;
 /** The debounce delay after an edit, in ms. */
 const quietMs = 300;
 /** Values are varied only once the user has stopped typing for this many ms. */
@@ -209,7 +208,7 @@ export class BackgroundAnalysis {
       const checked: CheckedSystem[] = [];
       for (const system of report.systems) {
         const answer = isUnfinished(system)
-          ? await this.checkAnalyst.ask({ kind: 'check', code: system.code, files, effort: thoroughEffort, isFixRequested })
+          ? await this.checkAnalyst.ask({ kind: 'check', code: system.code, files, effort: thorough, isFixRequested })
           : null;
         if (answer?.kind === 'stopped' && answer.why === 'cancelled') return null;
         checked.push(answer?.kind === 'done' && answer.check !== null ? { ...system, ...answer.check, lacksFixes: false } : system);

@@ -3,7 +3,7 @@ import { type Finding, movedFinding } from '../../src/base/finding.ts';
 import { sameEnds } from '../../src/base/same-ends.ts';
 import type { Span } from '../../src/base/source.ts';
 import { spanKey } from '../../src/language/model/span-key.ts';
-import { languageFindings } from '../../src/pipeline/check.ts';
+import { type CheckStep, languageFindings } from '../../src/pipeline/check.ts';
 import { type OpenRisk, openRisks } from '../features/risks.ts';
 import { toRange } from '../host/convert.ts';
 import type { Session } from '../runs/session.ts';
@@ -12,9 +12,9 @@ import type { Session } from '../runs/session.ts';
 export interface InterimFindings {
   /** The findings of syntax, names and types, which are already final. */
   readonly settled: readonly Finding[];
-  /** The other findings of the previous text, moved to their new positions. */
-  readonly earlier: readonly Finding[];
-  /** Its risks, moved in the same way. */
+  /** What the check has found so far, and the other findings of the previous text, moved to their new positions. */
+  readonly updating: readonly Finding[];
+  /** The risks of the previous text, moved in the same way. */
   readonly risks: readonly Diagnostic[];
 }
 
@@ -24,8 +24,6 @@ interface Checked {
   /** Without those of syntax, names and types. */
   readonly findings: readonly Finding[];
   readonly risks: readonly OpenRisk[];
-  /** The duration of the last check that wasn't served from caches, in ms. */
-  readonly tookMs: number;
 }
 
 /** A check that takes longer than this many ms doesn't delay the findings of syntax, names and types, which are due within 30 ms. */
@@ -36,40 +34,55 @@ export class InterimChecks {
   private readonly checked = new Map<string, Checked>();
   /** By file: the text whose interim findings were given last. */
   private readonly given = new Map<string, string>();
+  /** By file: the duration of the last check after an edit that wasn't served from caches, in ms. */
+  private readonly tookMs = new Map<string, number>();
 
   constructor(private readonly session: Session) {}
 
   /** Returns the interim findings once per edited text. Null if the full check is cached or was fast the last time. */
   findingsOf(uri: string): InterimFindings | null {
     const before = this.checked.get(uri);
-    if (before === undefined || before.tookMs <= patienceMs) return null;
-    const file = this.session.file(uri);
-    if (file.text === before.text || file.text === this.given.get(uri) || this.session.isReportAtHand(uri)) return null;
-    this.given.set(uri, file.text);
-    const move = following(uri, before.text, file.text);
-    const earlier = before.findings.map((finding) => movedFinding(finding, move));
-    const lines = this.session.linesOf(uri);
-    const risks = lines ? before.risks.map(({ span, diagnostic }) => ({ ...diagnostic, range: toRange(move(span), lines) })) : [];
-    return { settled: languageFindings(file, this.session.severitiesOf(uri)), earlier, risks };
+    // Until a file has been edited, its checks count as slow.
+    if (before === undefined || (this.tookMs.get(uri) ?? Infinity) <= patienceMs) return null;
+    const { text } = this.session.file(uri);
+    if (text === before.text || text === this.given.get(uri) || this.session.isReportAtHand(uri)) return null;
+    this.given.set(uri, text);
+    return this.findingsAt(uri, null);
   }
 
-  /** Fully checks an open file, and keeps the result for the next edit. */
-  check(uri: string): void {
+  /** What the check has found up to a step replaces the earlier findings with the same place or subject. */
+  findingsAt(uri: string, step: CheckStep | null): InterimFindings {
     const { session } = this;
     const file = session.file(uri);
-    const isAtHand = session.isReportAtHand(uri);
-    const started = performance.now();
-    const { findings } = session.report(uri);
-    const risks = openRisks(session, uri);
-    const before = this.checked.get(uri)?.tookMs;
-    // Until a file has been edited, its checks count as slow.
-    const tookMs = before === undefined ? Number.POSITIVE_INFINITY : isAtHand ? before : performance.now() - started;
+    const before = this.checked.get(uri) ?? { text: file.text, findings: [], risks: [] };
+    const move = following(uri, before.text, file.text);
+    const found = step?.listFindings() ?? [];
+    const places = new Set(found.map(keyOf));
+    const judged = new Set(step?.judged);
+    const earlier = before.findings
+      .map((finding) => movedFinding(finding, move))
+      .filter((finding) => !places.has(keyOf(finding)) && !judged.has(finding.service ?? finding.deployment ?? ''));
+    const lines = session.linesOf(uri);
+    const risks = lines ? before.risks.map(({ span, diagnostic }) => ({ ...diagnostic, range: toRange(move(span), lines) })) : [];
+    return { settled: languageFindings(file, session.severitiesOf(uri)), updating: [...found, ...earlier], risks };
+  }
+
+  recordDuration(uri: string, tookMs: number): void {
+    if (this.checked.has(uri)) this.tookMs.set(uri, tookMs);
+  }
+
+  /** Keeps the report of an open file for the next edit. */
+  remember(uri: string): void {
+    const { session } = this;
+    const file = session.file(uri);
     const ofLanguage = new Set(file.findings.map(keyOf));
-    this.checked.set(uri, { text: file.text, findings: findings.filter((finding) => !ofLanguage.has(keyOf(finding))), risks, tookMs });
+    const findings = session.report(uri).findings.filter((finding) => !ofLanguage.has(keyOf(finding)));
+    this.checked.set(uri, { text: file.text, findings, risks: openRisks(session, uri) });
     this.given.delete(uri);
   }
 
   forget(uri: string): void {
+    this.tookMs.delete(uri);
     this.checked.delete(uri);
     this.given.delete(uri);
   }

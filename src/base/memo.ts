@@ -4,9 +4,10 @@
  * There are two kinds of cache: `WeakMemo` is keyed by the identity of an immutable object, and `Memo` by a text that contains all
  * inputs. `BoundedMemo` and `ChargedMemo` adapt a `Memo` to searches with a work limit.
  *
- * A cache must never change a result, except as `BoundedMemo` describes. test/pipeline/caches.test.ts compares results with those of
- * `withoutCaches`, and test/tidy.test.ts rejects module-level state that bypasses this file.
+ * A cache must never change a result. test/pipeline/caches.test.ts compares results with those of `withoutCaches`, and
+ * test/tidy.test.ts rejects module-level state that bypasses this file.
  */
+import { getOrInsert } from './get-or-insert.ts';
 import { OutOfWork, orOutOfWork, type Work } from './work.ts';
 
 let isEnabled = true;
@@ -72,19 +73,9 @@ export class Memo<T> {
   }
 }
 
-interface Attempt<T> {
-  readonly answer: T | OutOfWork;
-  readonly limit: number;
-  /** Whether the work ran out. A search may then still return an answer, such as an estimate from fewer samples. */
-  readonly isCutShort: boolean;
-}
-
-/**
- * For a search with a work limit of its own. Running out of work is cached too, and the search is repeated only with a higher limit.
- * A cached answer also serves callers whose own limit would not have sufficed, so this cache can decide an otherwise open question.
- */
+/** For a search with a work limit of its own. The limit is part of the key, and running out of work is cached too. */
 export class BoundedMemo<T extends object> {
-  private readonly memo: Memo<{ latest?: Attempt<T> }>;
+  private readonly memo: Memo<Map<number, T | OutOfWork>>;
 
   /** @param most see `Memo`. */
   constructor(most?: number) {
@@ -93,14 +84,10 @@ export class BoundedMemo<T extends object> {
 
   /** Throws OutOfWork. */
   get(key: string, work: Work, compute: (work: Work) => T): T {
-    const { limit } = work;
-    const slot = this.memo.get(key, () => ({}));
-    if (slot.latest === undefined || (slot.latest.isCutShort && slot.latest.limit < limit)) {
-      const answer = orOutOfWork(() => compute(work));
-      slot.latest = { answer, limit, isCutShort: answer instanceof OutOfWork || work.spent > limit };
-    }
-    if (slot.latest.answer instanceof OutOfWork) throw slot.latest.answer;
-    return slot.latest.answer;
+    const byLimit = this.memo.get(key, () => new Map());
+    const answer = getOrInsert(byLimit, work.limit, () => orOutOfWork(() => compute(work)));
+    if (answer instanceof OutOfWork) throw answer;
+    return answer;
   }
 }
 

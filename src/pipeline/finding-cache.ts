@@ -38,7 +38,7 @@ export class FindingCache<Code extends { readonly uri: string; readonly name: st
     options: string,
     read: (result: Result) => Found | null,
   ): Found | null {
-    const { latest } = this.slots.get(fingerprintOf([code.uri, code.name]), () => ({}));
+    const { latest } = this.slotOf(code);
     const moves = latest?.options === options ? findMoves(latest, code) : null;
     if (!latest || !moves?.hasAny) return null;
     const found = read(latest.result);
@@ -47,11 +47,18 @@ export class FindingCache<Code extends { readonly uri: string; readonly name: st
   }
 
   /** @param options everything besides the code that the result depends on. */
-  get(code: Code, options: string, compute: () => Result): Result {
-    const slot = this.slots.get(fingerprintOf([code.uri, code.name]), () => ({}));
-    if (slot.latest?.options !== options || findMoves(slot.latest, code)?.hasAny !== false)
-      slot.latest = { code, options, result: compute() };
-    return slot.latest.result;
+  peek(code: Code, options: string): Result | undefined {
+    const { latest } = this.slotOf(code);
+    return latest?.options === options && findMoves(latest, code)?.hasAny === false ? latest.result : undefined;
+  }
+
+  set(code: Code, options: string, result: Result): Result {
+    this.slotOf(code).latest = { code, options, result };
+    return result;
+  }
+
+  private slotOf({ uri, name }: Code): { latest?: Entry<Code, Result> } {
+    return this.slots.get(fingerprintOf([uri, name]), () => ({}));
   }
 }
 

@@ -102,14 +102,15 @@ it('keeps earlier findings in their places while it checks, and says that they m
   const after = await client.change(uri, `\n${slower}`);
   const placed = (diagnostics: readonly Diagnostic[], lines = 0) =>
     diagnostics.map(({ code, range, message }) => [code, range.start.line + lines, range.start.character, range.end.character, message]);
-  expect(pending.map((diagnostics) => placed(diagnostics))).toEqual([placed(before, 1)]);
+  expect(placed(pending[0] ?? [])).toEqual(placed(before, 1));
   expect(pending[0]?.map(({ source }) => source)).toEqual(before.map(() => updatingSource));
   expect(after.map(({ source }) => source)).toEqual(before.map(() => 'dsys'));
   expect(placed(after)).not.toEqual(placed(first, 1));
 
   // What only moves the text is answered in one step.
+  pending.length = 0;
   expect(placed(await client.change(uri, `\n\n${slower}`))).toEqual(placed(after, 1));
-  expect(pending).toHaveLength(1);
+  expect(pending).toEqual([]);
 });
 
 it('tells other editors only what is complete', async () => {

@@ -10,12 +10,7 @@ import { summaryOf } from '../../src/pipeline/summary.ts';
 import { library } from '../support/library.ts';
 import { casesOf, isSoak, someOf } from '../support/tries.ts';
 
-/*
- * No cache may change an answer. The reference is a new workspace with every module-level cache switched off.
- *
- * There is one exception: `BoundedMemo` gives a search the answer that an earlier one found with a higher work limit. Large examples
- * reach these limits, so this file has its own process (see `suites.ts`), and asks for the cards of `dsys analyze` last.
- */
+// No cache may change an answer. The reference is a new workspace with every module-level cache switched off.
 
 const folder = new URL('../../examples/', import.meta.url);
 const examples = readdirSync(folder).filter((name) => name.endsWith('.dsys'));
@@ -54,7 +49,7 @@ it('switches both kinds of cache off, and on again', () => {
   ]);
 });
 
-it('repeats a search that made do with a partial answer, once there is more work for it', () => {
+it('answers a search from its own work limit, whatever was asked before', () => {
   const memo = new BoundedMemo<{ samples: number }>();
   const samplesWithin = (limit: number) =>
     memo.get('key', new Work(limit), (work) => {
@@ -64,7 +59,7 @@ it('repeats a search that made do with a partial answer, once there is more work
       });
       return { samples };
     }).samples;
-  expect([samplesWithin(25), samplesWithin(1_000), samplesWithin(25)]).toEqual([2, 5, 5]);
+  expect([samplesWithin(25), samplesWithin(1_000), samplesWithin(25)]).toEqual([2, 5, 2]);
 });
 
 /** Replaces one match of a pattern outside the comments. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { type Anchor, AnchoredSpan, type Span, spanAfter } from '../../src/base/source.ts';
 import { emptyLibrary } from '../../src/language/frontend/library.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
-import { checkFile, rememberedCheck } from '../../src/pipeline/check.ts';
+import { checkFile, checkInSteps } from '../../src/pipeline/check.ts';
 import { FindingCache } from '../../src/pipeline/finding-cache.ts';
 
 const uri = 'file:///cached.dsys';
@@ -26,7 +26,8 @@ it('reuses a result while the code, its positions and the options are equal', ()
   let computed = 0;
   const check = (anchor: Anchor, start: number, { value = 1, name = 'P', options = '' } = {}) => {
     const span = new AnchoredSpan(anchor, start, start + 4);
-    return cache.get({ uri, name, value, span }, options, () => ({ count: ++computed, span: spanAfter(span) }));
+    const code = { uri, name, value, span };
+    return cache.peek(code, options) ?? cache.set(code, options, { count: ++computed, span: spanAfter(span) });
   };
   const anchor = { uri, movedBy: 0 };
   expect(check(anchor, 0)).toEqual({ count: 1, span: { uri, start: 4, end: 4 } });
@@ -44,10 +45,10 @@ it('checks nothing again after an edit that only moves declarations', () => {
   checkFile(workspace, uri);
   const moved = `// A line.\n${text}`;
   workspace.setText(uri, moved);
-  const cached = rememberedCheck(workspace, uri);
-  expect(cached?.findings).toEqual(checkFile(workspaceWith(moved), uri, { shouldStop: () => false }).findings);
+  const cached = checkInSteps(workspace, uri).next();
+  expect(cached.done && cached.value.findings).toEqual(checkFile(workspaceWith(moved), uri, { shouldStop: () => false }).findings);
   workspace.setText(uri, moved.replace('a[3]', 'a[4]'));
-  expect(rememberedCheck(workspace, uri)).toBeNull();
+  expect(checkInSteps(workspace, uri).next().done).toBe(false);
 });
 
 it('keeps the positions of reported findings when the text is edited later, also in another workspace', () => {

@@ -69,8 +69,6 @@ function needsAll(file: string): boolean {
 const filesOf = { sample: slowFiles.filter((file) => !needsAll(file)), slow: slowFiles };
 
 const isolated = [
-  // It must start with empty caches. `vi.resetModules` doesn't empty them, because Node itself loads the product's modules.
-  'test/pipeline/caches.test.ts',
   // Its mock would stay in the helpers that later files import.
   'test/pipeline/diff/audit-wording.test.ts',
   // These limit their CPU time, which would include collecting the garbage of other files.

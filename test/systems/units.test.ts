@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { writeGrowingSystem } from '../../bench/growing-system.ts';
-import { type ExplainedService, explainService, explainServices } from '../../src/analysis/checks/explain-services.ts';
+import { createServiceExplainer, type ExplainedService, explainService } from '../../src/analysis/checks/explain-services.ts';
 import { Engine } from '../../src/analysis/engine/engine.ts';
 import { CheckFindings } from '../../src/analysis/scorecard/check-findings.ts';
 import { Scorecard } from '../../src/analysis/scorecard/scorecard.ts';
@@ -34,7 +34,11 @@ function expectSameAsWhole(text: string): number {
   const report = start(system);
   const whole = listOwnServices(system).map((service) => explainService(report, service));
   const read = (each: ExplainedService) => (each.remarks.findings.length > 0 ? answersIn(each) : rounded(each));
-  expect(explainServices(start(system)).map(read)).toEqual(whole.map(read));
+  expect(
+    listOwnServices(system)
+      .map(createServiceExplainer(start(system)))
+      .map(read),
+  ).toEqual(whole.map(read));
 
   // `diff` and quick fixes also rely on the units of services that have findings.
   const divided = whole.filter(({ summary }) => findUnit(system, summary.service));

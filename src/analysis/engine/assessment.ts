@@ -408,13 +408,15 @@ export type LoadRisk = {
   /** Empty caches overload it, so they may never refill. */
   | { readonly kind: 'cold'; readonly caches: readonly number[] }
   /** This share of the attempts takes longer than their timeout, and that of the requests fails. */
-  | { readonly kind: 'timeouts'; readonly source: Source; readonly late: number; readonly failures: number }
+  | {
+      readonly kind: 'timeouts';
+      readonly source: Source;
+      readonly late: number;
+      readonly failures: number;
+      /** Whether most attempts time out on a detour, so that their service is down. */
+      readonly failsOnDetour: boolean;
+    }
 );
-
-/** Whether most attempts time out on a detour, so that their service is down. */
-export function failsOnDetour(risk: LoadRisk): boolean {
-  return risk.kind === 'timeouts' && risk.sample.isDetour === true && risk.late >= 0.5;
-}
 
 /** Links lose all attempts of some requests of a source. Without a `miss`, dsys can't tell whether they are most. */
 export interface LostRequests {

@@ -26,16 +26,7 @@ import { sumStatedRates } from '../services/traffic/senders.ts';
 import { findSuccess, isRefined } from '../services/traffic/timeouts.ts';
 import { bottleneckOf, countCalls, keyOfStation, type Visit, visitsOf } from '../services/traffic/visits.ts';
 import { findWorkerDoubts } from '../services/traffic/worker-doubts.ts';
-import {
-  failsOnDetour,
-  type LoadGap,
-  type LoadMiss,
-  type LoadRisk,
-  type LoadSample,
-  type LostRequests,
-  type Recovery,
-  type ServiceLoad,
-} from './assessment.ts';
+import type { LoadGap, LoadMiss, LoadRisk, LoadSample, LostRequests, Recovery, ServiceLoad } from './assessment.ts';
 import { boundLosses } from './busy-components.ts';
 import type { FullLinks } from './full-links.ts';
 import type { LossyLinks } from './lossy-links.ts';
@@ -235,7 +226,7 @@ export class LoadQueries implements ServiceLoad {
 
   private findRisk(source: Source, busiest: LoadSample): LoadRisk | null {
     const rerouted = this.findDetourRisk(source);
-    return rerouted && failsOnDetour(rerouted) ? rerouted : (this.riskOf(source, busiest) ?? rerouted);
+    return rerouted?.kind === 'timeouts' && rerouted.failsOnDetour ? rerouted : (this.riskOf(source, busiest) ?? rerouted);
   }
 
   private findDetourRisk(source: Source): LoadRisk | null {
@@ -303,7 +294,10 @@ export class LoadQueries implements ServiceLoad {
     // The formulas have no figure for workers that a stated rate just saturates, and the pool's doubt says so.
     if (busiest.station.pool.doubt === 'stated' && isAtCapacity(busiest.utilization)) return null;
     const common = { sample, source, station: busiest.station, utilization: busiest.utilization };
-    if (!isMetastable) return { ...common, kind: 'timeouts', ...this.countTimeouts(source, sample, busiest, late) };
+    if (!isMetastable) {
+      const counted = this.countTimeouts(source, sample, busiest, late);
+      return { ...common, kind: 'timeouts', ...counted, failsOnDetour: sample.isDetour === true && counted.late >= mostRequests };
+    }
     const switched = this.playSwitches(stall(sample, busiest.station));
     if (switched && (switched.isBack || !stormsIn(switched.last.retries.arriving()))) return null;
     const later = switched?.last.retries.arriving().afterStall().bottleneckOf(source);

@@ -8,15 +8,7 @@ import type { Service } from '../../../language/model/service.ts';
 import type { LoadGoal } from '../../../language/model/service-goal.ts';
 import { hasLoadGoals, listLoadGoals } from '../../../language/model/service-goal.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
-import {
-  type Assessment,
-  type Engine,
-  failsOnDetour,
-  isWorkLimit,
-  type LoadGap,
-  type LoadMiss,
-  type LoadRisk,
-} from '../../engine/index.ts';
+import { type Assessment, type Engine, isWorkLimit, type LoadGap, type LoadMiss, type LoadRisk } from '../../engine/index.ts';
 import { groupsOf, sizeFixes } from '../../fixes/candidates.ts';
 import { gapReason } from '../../harms/gap-words.ts';
 import { adviseSharing } from '../../harms/shared-load.ts';
@@ -151,7 +143,7 @@ function explainRisks(sheet: Sheet, service: Service): void {
     const cold = faults === null && load?.coldRisk();
     return [...(load?.risks() ?? []), ...(cold ? [cold] : [])].map((risk) => ({ risk, faults }));
   });
-  const rankOf = (risk: LoadRisk): number => Number(risk.mayEnd ?? false) - Number(failsOnDetour(risk));
+  const rankOf = (risk: LoadRisk): number => Number(risk.mayEnd ?? false) - Number(risk.kind === 'timeouts' && risk.failsOnDetour);
   const certainFirst = found.toSorted((a, b) => rankOf(a.risk) - rankOf(b.risk));
   for (const { risk, faults } of uniqueBy(certainFirst, (each) => ('source' in each.risk ? each.risk.source : each.risk.kind))) {
     if (risk.mayEnd) {

@@ -2,7 +2,7 @@ import { formatDuration, listed } from '../../../base/units.ts';
 import type { Service } from '../../../language/model/service.ts';
 import { findDowntimeLimit } from '../../../language/model/service-goal.ts';
 import { phraseFaults } from '../../../words/faults.ts';
-import { type Assessment, failsOnDetour, OutageLengths, type TemporaryStop } from '../../engine/index.ts';
+import { type Assessment, OutageLengths, type TemporaryStop } from '../../engine/index.ts';
 import { serviceDoubt } from '../../harms/gap-words.ts';
 import { explainTrigger } from '../../harms/trigger.ts';
 import { harmReplay } from '../../replay/replays.ts';
@@ -57,7 +57,7 @@ function explainCase(sheet: Sheet, service: Service, { gaps, briefStop, stop, fa
   sheet.remarks.gaps.push(...own.map((gap) => describeStopGap(engine, 'stop', faults, gap)));
   if (briefStop !== null) explainBriefStop(sheet, service, briefStop);
   // The goal for load reports that, with the detour as its cause.
-  if (stop?.cause.kind === 'timeline' && load?.risks().some(failsOnDetour)) return;
+  if (stop?.cause.kind === 'timeline' && load?.risks().some((risk) => risk.kind === 'timeouts' && risk.failsOnDetour)) return;
   if (stop !== null) sheet.report.use(Stops).explain(sheet, service, faults, stop);
 }
 
