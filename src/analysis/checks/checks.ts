@@ -37,7 +37,7 @@ export const faultToleranceChecks: readonly SystemCheck[] = [
   cutLinks,
 ];
 
-const otherChecks: readonly SystemCheck[] = [
+export const untimedChecks: readonly SystemCheck[] = [
   ({ code, system, withFixes }) => structuralFindings(system, !hasLeftOutCalls(code, system), withFixes),
   // Keep one check per line, to avoid merge conflicts.
   nodesOfZones,
@@ -51,11 +51,12 @@ const otherChecks: readonly SystemCheck[] = [
   impossibilityFindings,
   ...networkChecks,
   ...systemLintChecks,
-  timingFindings,
 ];
 
+export const otherChecks: readonly SystemCheck[] = [...untimedChecks, timingFindings];
+
 /** Runs the checks and collects their findings. A check that exceeds its work limit is reported as not checked. */
-export function systemFindings(checked: SystemUnderCheck, checks = otherChecks): Finding[] {
+export function systemFindings(checked: SystemUnderCheck, checks: readonly SystemCheck[]): Finding[] {
   const findings: Finding[] = [];
   for (const check of checks) {
     try {

@@ -12,7 +12,7 @@ import type { FaultSet } from '../../theory/quorums/fault-sets.ts';
 import { findMarginalCost } from './cost/profile.ts';
 import type { MarginalCost } from './cost/profiler.ts';
 import { estimateMargin } from './cost/routing.ts';
-import { type CallLoad, hasLoad, type LineLoad, type NodeLoad, type SystemLoad, systemLoad, workOfFlow } from './load.ts';
+import { type CallLoad, hasLastingLoad, type LineLoad, type NodeLoad, type SystemLoad, systemLoad, workOfFlow } from './load.ts';
 import { listLoadDoubts } from './load-doubts.ts';
 import { mayOverload } from './may-overload.ts';
 import { type Outage, worstOutages } from './outage.ts';
@@ -48,7 +48,7 @@ export type Overload =
 
 /** At most one for each deployment of the system. It costs nothing without workloads. Throws Cancelled. */
 export function overloadsUnder(subject: LoadSubject, model: FaultModel | null): readonly Overload[] {
-  if (!hasLoad(subject.system)) return [];
+  if (!hasLastingLoad(subject.system)) return [];
   const byModel = knownOverloads.get(lastingLoad(subject), () => new Map());
   return getOrInsert(byModel, model, () => subject.system.deployments.flatMap((each) => overloadOf(subject, each, model) ?? []));
 }
