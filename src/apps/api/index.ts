@@ -30,7 +30,7 @@ export interface SimulateOptions extends CheckOptions {
   readonly seed?: number | undefined;
   /** The number of seeds. Default: set by the scenario. */
   readonly runs?: number | undefined;
-  /** Further runs with each adversarial message order, after the seeds have passed. Default: 5. */
+  /** Further runs with each adversarial message order, after the seeds have passed. Default: 5, or fewer for long runs of the library. */
   readonly search?: number | undefined;
   /** The number of workers. Default: one per processor, up to 16. */
   readonly jobs?: number | undefined;

@@ -4,7 +4,6 @@ import { parentPort, workerData } from 'node:worker_threads';
 import * as z from 'zod';
 import { renderJson } from '../../output/report/json.ts';
 import { SourceLocator } from '../../output/report/sources.ts';
-import { searchRunsDefault } from '../../pipeline/search.ts';
 import type { SimulationPool } from '../../pipeline/workers/pool.ts';
 import type { ApiAnswer, ApiCall } from './call.ts';
 import { checkFiles } from './check.ts';
@@ -33,7 +32,7 @@ const simulateOptions = checkOptions.extend({
   scenario: name,
   seed: z.int().min(0).max(maxSeed).optional(),
   runs: z.int().min(1).max(maxSeed).optional(),
-  search: z.int().min(0).max(maxSeed).default(searchRunsDefault),
+  search: z.int().min(0).max(maxSeed).optional(),
   jobs: count,
   program: z
     .union([path, z.record(z.string().regex(/^\w+$/), path)], 'expected a path, or paths by name')
