@@ -135,6 +135,7 @@ const ownCommands: Commands = {
       .argument('[change]', 'change to show (default: all)')
       .option('--simulate', 'also run each step with faults injected, and compare the runs with the check', false)
       .option('--runs <n>', 'number of seeds for each combination of faults (default: 1)', integer(1))
+      .option('--jobs <n>', 'number of workers (default: one per processor)', integer(1))
       .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text'))
       .addHelpText('after', '\nExample: dsys plan bank.dsys Replace --simulate')
       .action(async (file: string, name: string | undefined, options: PlanOptions) =>

@@ -139,6 +139,7 @@ export type WorkerOptions = Pick<ExploreOptions, 'jobs' | 'memory'> & Pick<RunOp
 export interface PlanOptions extends Pick<CommonOptions, 'set' | 'stdinFilename'> {
   readonly format: 'text' | 'json';
   readonly simulate: boolean;
+  readonly jobs?: number;
   readonly runs?: number;
 }
 

@@ -6,6 +6,7 @@ import type { StuckObligations } from './monitors/temporal-monitors.ts';
 import type { Draws } from './random/draws.ts';
 import type { RunResult, Strain, Utilization } from './result.ts';
 import type { RunWatcher } from './run-progress.ts';
+import type { OutageJudge } from './services/early-end.ts';
 import type { Observations } from './summary/observe.ts';
 import type { TraceSink } from './trace/trace.ts';
 import type { CoverageRecorder } from './verdicts/coverage-recorder.ts';
@@ -20,6 +21,8 @@ export interface RunOptions {
   readonly observes?: boolean;
   /** Whether the run ends as soon as no later call could save one of its expectations. */
   readonly endsWhenLost?: boolean;
+  /** Asked from the scenario's `earliestEnd` on. The run ends as soon as it returns true. */
+  readonly isDecided?: OutageJudge;
   readonly limits?: Partial<SimulatorLimits>;
   /** Polled every few thousand events. If it returns true, the run throws `Cancelled`. */
   readonly shouldStop?: () => boolean;

@@ -4,7 +4,7 @@ import type { WorkerMessage, WorkerOrder } from './worker-messages.ts';
 
 /** An order for a worker, and the campaign part that it belongs to. `part` is null for plans, traces and explorations. */
 export interface Assignment {
-  readonly order: Extract<WorkerOrder, { kind: 'plan' | 'run' | 'conclude' | 'trace' | 'record' | 'explore' | 'step' }>;
+  readonly order: Extract<WorkerOrder, { kind: 'plan' | 'run' | 'conclude' | 'trace' | 'record' | 'explore' | 'trial' }>;
   readonly part: CampaignPart | null;
 }
 

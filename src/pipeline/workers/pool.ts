@@ -3,17 +3,17 @@ import { getOrInsert } from '../../base/get-or-insert.ts';
 import type { TraceSink } from '../../execution/simulator/trace/trace.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { RunReport, RunRequest } from '../api.ts';
-import type { SimulatedStep, StepChoice } from '../simulate-change.ts';
+import type { TrialChoice } from '../simulate-change.ts';
 import { type BatchChoice, type BatchResult, BatchTask } from './batch-task.ts';
 import type { CampaignPart, WorkerCapacity } from './campaign-part.ts';
 import { Campaign, type CampaignHooks } from './campaign-task.ts';
+import { ChangeTask, type OnTrial } from './change-task.ts';
 import { ExploreTask, ShardTask } from './exploration/explore-task.ts';
 import type { GroupSeat } from './exploration/group-memory.ts';
 import type { Assignment, PoolTask } from './pool-task.ts';
 import { PoolWorker, type Task, WorkerBug } from './pool-worker.ts';
 import { type Recording, RecordTask } from './record-task.ts';
 import type { RemoteWorkers } from './remote-workers.ts';
-import { StepTask } from './step-task.ts';
 import { type RunChoice, type TraceEnd, TraceTask } from './trace-task.ts';
 import { Halt, type RecordChoice, type WorkerMessage } from './worker-messages.ts';
 
@@ -150,9 +150,9 @@ export class SimulationPool {
     return this.take(new ExploreTask(++this.tasks, request, this.remote, onStates, onUnsaved), hooks);
   }
 
-  /** Simulates one step of a change of the request's system. */
-  step(request: RunRequest, choice: StepChoice, signal?: AbortSignal): Promise<SimulatedStep> {
-    return this.take(new StepTask(++this.tasks, request, choice), { signal });
+  /** Makes the runs that test a change of the request's system. */
+  tryChange(request: RunRequest, choices: readonly TrialChoice[], onTrial: OnTrial, signal?: AbortSignal): Promise<true> {
+    return this.take(new ChangeTask(++this.tasks, request, choices, onTrial), { signal });
   }
 
   /** Takes part in a remote exploration as the worker identified by `seat`. Resolves when the exploration ends. */

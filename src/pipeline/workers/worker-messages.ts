@@ -8,7 +8,7 @@ import type { LostSeed } from '../../execution/simulator/verdicts/lost-seeds.ts'
 import type { StoredBlock } from '../../stored/campaign/campaign-record.ts';
 import type { RunReport, RunRequest } from '../api.ts';
 import type { Plan, PlannedPart } from '../plan.ts';
-import type { SimulatedStep, StepChoice } from '../simulate-change.ts';
+import type { TrialChoice, TrialResult } from '../simulate-change.ts';
 import type { GroupSeat } from './exploration/group-memory.ts';
 import type { SentResult } from './sent-result.ts';
 
@@ -30,8 +30,8 @@ export type WorkerOrder =
     }
   /** Runs a request's explorations. `seat` is the worker's position in a group that may share the search. */
   | { readonly kind: 'explore'; readonly campaign: number; readonly seat: GroupSeat | null }
-  /** Simulates one step of a change. */
-  | { readonly kind: 'step'; readonly campaign: number; readonly choice: StepChoice }
+  /** Makes one of the runs that test a change. */
+  | { readonly kind: 'trial'; readonly campaign: number; readonly choice: TrialChoice }
   /** Repeats one run of a single-scenario request with a trace. */
   | { readonly kind: 'record'; readonly campaign: number; readonly choice: RecordChoice }
   /** Runs one seed of a single-scenario request and streams its complete trace. */
@@ -69,7 +69,8 @@ export type WorkerMessage =
   | { readonly kind: 'ran'; readonly milliseconds: number }
   | { readonly kind: 'planned'; readonly plan: Plan }
   | { readonly kind: 'concluded'; readonly sent: SentResult }
-  | { readonly kind: 'stepped'; readonly step: SimulatedStep }
+  /** `result` is null if the run was stopped. */
+  | { readonly kind: 'tried'; readonly result: TrialResult | null }
   /** The next chunk of a trace. At most `partsAhead` chunks are unacknowledged at a time. */
   | { readonly kind: 'rows'; readonly part: Trace }
   /** The trace has ended. `digest` is the run's digest, or null if the run was stopped. */

@@ -1,5 +1,6 @@
 import { openBlock } from '#open-block';
 import { serveThread } from '#threads';
+import { Cancelled } from '../../execution/simulator/limits.ts';
 import type { RunMoment } from '../../execution/simulator/run-moment.ts';
 import { concludeScenario, SeedRunner } from '../../execution/simulator/scenario.ts';
 import type { LazyTrace } from '../../execution/simulator/trace/lazy-trace.ts';
@@ -15,7 +16,7 @@ import type { RunRequest } from '../api.ts';
 import { withContradictedSpreads } from '../contradicted-spreads.ts';
 import { listPossibleParts, type Plan, type PlannedPart, planOf, setUp, UnpreparedSeed } from '../plan.ts';
 import { type PreparedSystem, PreparedSystems } from '../prepared-system.ts';
-import type { Plan as ChangePlan } from '../simulate-change.ts';
+import type { ChangeTrials } from '../simulate-change.ts';
 import { streamTrace } from '../stream-trace.ts';
 import { addUnmeasured } from '../unmeasured.ts';
 import { addLeftOutValues } from '../unused/left-out-values.ts';
@@ -51,7 +52,7 @@ class SimulationWorker {
   /** An LRU cache keyed by campaign and part, with the most recently used entry last. */
   private readonly runners = new Map<string, SeedRunner>();
   /** The change whose steps were simulated last. */
-  private change: { readonly key: string; readonly plan: ChangePlan } | null = null;
+  private change: { readonly key: string; readonly trials: ChangeTrials } | null = null;
   /** When a watched run may report its next moment. */
   private nextLook = 0;
 
@@ -86,8 +87,8 @@ class SimulationWorker {
       case 'record':
         this.record(order);
         break;
-      case 'step':
-        this.step(order).catch((error) => this.tell(bugMessage(error)));
+      case 'trial':
+        this.tryChange(order).catch((error) => this.tell(bugMessage(error)));
         break;
       case 'explore':
         this.explore(order);
@@ -184,13 +185,18 @@ class SimulationWorker {
     this.nextLook = now + Math.max(watchMs, (performance.now() - now) / maxLookShare);
   }
 
-  private async step({ campaign, choice }: Extract<WorkerOrder, { kind: 'step' }>): Promise<void> {
+  private async tryChange({ campaign, choice }: Extract<WorkerOrder, { kind: 'trial' }>): Promise<void> {
     const { request, code } = this.known(campaign);
     // Other runs don't need the checks, so they are loaded only here.
-    const { planOfChange, simulateStep } = await import('../simulate-change.ts');
+    const { ChangeTrials, planOfChange } = await import('../simulate-change.ts');
     const key = JSON.stringify([code, choice.change, request.constants]);
-    if (this.change?.key !== key) this.change = { key, plan: planOfChange(request, choice.change) };
-    this.tell({ kind: 'stepped', step: simulateStep(this.change.plan, choice.index, request.runs ?? 1) });
+    if (this.change?.key !== key) this.change = { key, trials: new ChangeTrials(planOfChange(request, choice.change)) };
+    try {
+      this.tell({ kind: 'tried', result: this.change.trials.run(choice, () => this.halt !== Halt.none) });
+    } catch (error) {
+      if (!(error instanceof Cancelled)) throw error;
+      this.tell({ kind: 'tried', result: null });
+    }
   }
 
   private explore({ campaign, seat }: Extract<WorkerOrder, { kind: 'explore' }>): void {

@@ -25,14 +25,19 @@ interface Chosen extends CheckedChange {
 
 /** `dsys plan FILE [CHANGE]`: the steps of each change, and with `--simulate` the runs that test them. */
 export async function plan(terminal: Terminal, file: string, name: string | undefined, options: PlanOptions): Promise<void> {
-  if (options.runs !== undefined && !options.simulate) throw new UsageError('--runs works only with --simulate');
+  const misplaced = (['runs', 'jobs'] as const).find((option) => options[option] !== undefined);
+  if (misplaced && !options.simulate) throw new UsageError(`--${misplaced} works only with --simulate`);
   const isJson = options.format === 'json';
   const say = (text: string): void => void (isJson || terminal.print(`${printableLine(text)}\n`));
   const { changes, errors, constants } = chosenChanges(terminal, file, name, options);
   const simulation = options.simulate
-    ? { ...(await import('../../../pipeline/simulate-change.ts')), ...(await import('../../api/simulate.ts')) }
+    ? {
+        ...(await import('../../../pipeline/simulate-change.ts')),
+        ...(await import('../../api/simulate.ts')),
+        ...(await import('../simulated-steps.ts')),
+      }
     : null;
-  const pool = simulation?.simulationPool(1);
+  const pool = simulation?.simulationPool(options.jobs);
   const reported: PlanReport['changes'][number][] = [];
   try {
     for (const { code, verdict, findings, plan } of changes) {
@@ -40,12 +45,13 @@ export async function plan(terminal: Terminal, file: string, name: string | unde
       if (reported.length > 0) say('');
       say(`${headline}.`);
       const steps: PlanReport['changes'][number]['steps'][number][] = [];
+      const request = simulation?.requestOf(code, name, { constants, runs: options.runs ?? 1, trace: false });
+      const simulated = pool && request && plan && simulation?.simulateSteps(terminal, pool, request, name, plan);
       for (const [index, step] of verdict.steps.entries()) {
         const { text, exposure, accepted } = step;
         say(`  ${index + 1}. ${text}${exposure === null ? '' : ' (exposed)'}`);
         if (exposure !== null && exposure !== headline) say(`     ${exposure}.${accepted === null ? '' : ` Accepted: ${accepted}`}`);
-        const request = simulation?.requestOf(code, name, { constants, runs: options.runs ?? 1, trace: false });
-        const ran = request ? await pool?.step(request, { change: name, index }, terminal.signal) : null;
+        const ran = (await simulated?.next())?.value;
         steps.push({ ...step, simulation: ran ? { runs: ran.runs, agreement: ran.agreement, text: runsText(ran) } : null });
         if (ran) say(`     ${counted(ran.runs, 'run')}: ${runsText(ran)}.`);
       }

@@ -1,4 +1,5 @@
 import type { Payload } from '../../../compiler/program.ts';
+import type { Scenario } from '../../../language/model/scenario.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import type { Type } from '../../../language/model/types.ts';
 import type { Generator, WorkloadCall } from '../../../language/model/workload.ts';
@@ -93,8 +94,8 @@ function keyValue(type: Type, key: number): Generator | null {
 }
 
 /** The time between two probes in ns, which is also the precision of the measurement: a thousandth of the run, from 10 to 100 ms. */
-export function probeInterval(duration: number): number {
-  return Math.min(Math.max(Math.floor(duration / 1000), 1e7), 1e8);
+export function probeInterval({ duration, earliestEnd = duration }: Pick<Scenario, 'duration' | 'earliestEnd'>): number {
+  return Math.min(Math.max(Math.floor(earliestEnd / 1000), 1e7), 1e8);
 }
 
 /** One server that calls itself at a fixed interval. It needs no client node, and it shows on which side of a partition calls succeed. */
@@ -106,7 +107,17 @@ export class Probe implements Caller {
   readonly answers: AnswerTimes;
   /** The shortest time that a call took, in ns, even if it reported a failure. */
   quickestReply = Number.POSITIVE_INFINITY;
+  /** The time of the latest answer to one of its own calls. */
+  answeredAt = -1;
+  /** Whether the latest reply reported a failure. */
+  isRefused = false;
+  private quickestAnswer = Number.POSITIVE_INFINITY;
   private sentAt = -1;
+  /** The servers that it calls for. Its answers count as theirs too. */
+  spared: readonly Probe[] = [];
+  private isSpared = false;
+  /** When it began to call for itself again while it was being served, until its first answer. Otherwise -1. */
+  private tookOverAt = -1;
   private readonly next: () => Payload;
 
   constructor(
@@ -118,7 +129,7 @@ export class Probe implements Caller {
   ) {
     this.operation = host.program.operations.findIndex(({ name }) => name === call.operation);
     this.call = { span: host.deployment.nameSpan, timeout: null, retries: 0, arguments: call.arguments };
-    this.answers = new AnswerTimes(probeInterval(calls.kernel.end));
+    this.answers = new AnswerTimes(probeInterval(calls.kernel.scenario));
     const random = calls.kernel.random(`probe ${host.index} ${client}`);
     const source = new ArgumentSource(host.program, this.operation, call, random, calls.unique);
     this.next = () => source.next();
@@ -127,7 +138,16 @@ export class Probe implements Caller {
   send(): void {
     this.state = 'unanswered';
     this.sentAt = this.calls.kernel.now;
+    if (this.isSpared) this.tookOverAt = this.answers.reaches(this.sentAt) ? this.sentAt : -1;
+    this.isSpared = false;
     if (!this.calls.kernel.status.isDown(this.client)) this.calls.probe(this, this.next());
+  }
+
+  /** Skips a call, because another server makes it. */
+  standBy(): void {
+    this.state = 'resting';
+    this.isSpared = true;
+    this.spared = [];
   }
 
   /** Skips a call and counts it as answered. */
@@ -145,9 +165,20 @@ export class Probe implements Caller {
     this.quickestReply = Math.min(this.quickestReply, this.calls.kernel.now - invokedAt);
     const type = this.host.program.operations[this.operation]?.result;
     const hasFailed = result === false || (type?.kind === 'Optional' && result === null);
-    if (answeredAt < 0 || hasFailed) return;
-    this.answers.add(answeredAt);
+    this.isRefused = answeredAt < 0 || hasFailed;
+    if (this.isRefused) return;
+    if (this.isSeamless(answeredAt)) this.answers.extendTo(answeredAt);
+    else this.answers.add(answeredAt);
+    for (const other of this.spared) other.answers.add(answeredAt);
+    this.answeredAt = answeredAt;
+    this.tookOverAt = -1;
+    this.quickestAnswer = Math.min(this.quickestAnswer, answeredAt - invokedAt);
     if (invokedAt === this.sentAt) this.state = 'answered';
     this.onAnswer?.();
+  }
+
+  /** A server that takes over has no calls on their way. Its wait for the first answer is no outage unless it is longer than usual. */
+  private isSeamless(answeredAt: number): boolean {
+    return this.tookOverAt >= 0 && answeredAt - this.tookOverAt <= 1.5 * this.quickestAnswer + this.answers.rhythm;
   }
 }

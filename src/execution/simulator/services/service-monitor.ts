@@ -60,8 +60,8 @@ export class ServiceMonitor {
     private readonly applied: readonly FaultAction[],
   ) {
     const { kernel } = calls;
-    const { system, scenario, hosts, end } = kernel;
-    this.interval = probeInterval(end);
+    const { system, scenario, hosts } = kernel;
+    this.interval = probeInterval(scenario);
     this.operators = new Operators(system, system.faultModels[scenario.faults ?? -1] ?? null);
     this.situations = new Situations(kernel, this.operators, applied);
     this.routes = calls.hasClients && hasSurroundings(system) ? new CallRoutes(kernel, this.operators, this.situations) : null;
@@ -230,8 +230,17 @@ export class ServiceMonitor {
     return new ServiceTimeline(this.operators, this.services, this.situations.all, this.answers(), end, Boolean(recorder), congestion);
   }
 
+  /** The outages of each measured service, if the run ended now. It changes nothing, so the run can go on. */
+  listOutagesSoFar(): (service: number) => readonly Period[] {
+    const { operators, services, situations, applied } = this;
+    const timeline = new ServiceTimeline(operators, services, situations.all, this.collectAnswers(), this.calls.kernel.now, false);
+    return (service) => timeline.downtimeOf(service, applied[0]?.at ?? Infinity, 0).outages ?? [];
+  }
+
   /** Only after the run. */
-  private readonly answers = once((): ProbeAnswers => {
+  private readonly answers = once((): ProbeAnswers => this.collectAnswers());
+
+  private collectAnswers(): ProbeAnswers {
     const { interval, operators } = this;
     const { system, now: end } = this.calls.kernel;
     const answers = [...this.probed].map(([component, each]): [number, Answers | string] => {
@@ -241,5 +250,5 @@ export class ServiceMonitor {
       return [component, each.map((key) => key.answersUntil(end))];
     });
     return new ProbeAnswers(system, operators.scope.graph, new Map(answers), interval);
-  });
+  }
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { notSimulated, simulateStep } from '../../../../src/pipeline/simulate-change.ts';
+import { notSimulated } from '../../../../src/pipeline/simulate-change.ts';
 import { told } from '../../../support/told.ts';
 import { cluster, crash } from './cases.ts';
-import { checked, planned } from './support.ts';
+import { checked, planned, simulateStep } from './support.ts';
 
 const [three, five] = ['a, b, c', 'a, b, c, d, e'];
 const outage = 'down s[2]  restart s[0] accept downtime because "It takes seconds."';

@@ -3,6 +3,7 @@ import type { ChangeVerdict } from '../../../../src/analysis/checks/changes/verd
 import { nodeLibrary } from '../../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import { checkFile } from '../../../../src/pipeline/check.ts';
+import { ChangeTrials, type Plan } from '../../../../src/pipeline/simulate-change.ts';
 import { summaryOf } from '../../../../src/pipeline/summary.ts';
 
 const workspace = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
@@ -25,4 +26,11 @@ export function checked(text: string, effort = 20) {
 export function planned(text: string) {
   const { code, system } = checked(text, 1).report.systems[0]!;
   return checkChange({ code, system: system!, effort: 20, leaveOpen: () => {} }, code.changes![0]!).plan!;
+}
+
+/** Makes the runs of a step in this thread. */
+export function simulateStep(plan: Plan, step: number, seeds: number) {
+  const trials = new ChangeTrials(plan);
+  const results = trials.listRuns(step, seeds).map((run) => trials.run(run));
+  return trials.conclude(step, results);
 }
