@@ -1,6 +1,8 @@
 /** Shows the progress of an operation, and can interrupt it. */
 export interface Monitor {
   readonly progress: {
+    /** Whether anybody sees the updates. */
+    readonly isEnabled?: boolean;
     update(text: string): void;
     /** Returns an `update` for work that takes minutes, which shows in logs too. */
     logging?(): (text: string) => void;

@@ -1,14 +1,15 @@
 import { formatNumber } from '../../base/units.ts';
+import type { RunMoment } from '../../execution/simulator/run-moment.ts';
 import type { RunProgress } from '../../pipeline/api.ts';
 import { describeBounds } from '../../words/load-search.ts';
 
 /** A line like `Bank.Chaos: 312 of 10000 seeds, 2 failing, 104 runs/s, 1 min 33 s left`. Unknown parts are omitted. */
 export function progressText(
-  system: string,
-  { scenario, variant, done, total, failing, shrinking, bounds }: RunProgress,
+  title: string,
+  { variant, done, total, failing, shrinking, bounds }: RunProgress,
   milliseconds: number,
 ): string {
-  const name = `${system}.${scenario}${variant === null ? '' : ` [${variant}]`}`;
+  const name = `${title}${variant === null ? '' : ` [${variant}]`}`;
   if (shrinking !== undefined) return `${name}: shrinking: ${shrinking}`;
   if (bounds) return `${name}: ${describeBounds(bounds)}`;
   const parts = [`${name}: ${done} of ${total} seeds`];
@@ -19,6 +20,11 @@ export function progressText(
     if (done < total) parts.push(`${timeLeft((total - done) / perSecond)} left`);
   }
   return parts.join(', ');
+}
+
+/** How far a long seed has come: `seed 3 at 40%`. */
+export function momentText(seed: number, { now, duration }: RunMoment, isRepeat: boolean): string {
+  return `${isRepeat ? 'repeating ' : ''}seed ${seed} at ${Math.floor((100 * now) / Math.max(1, duration))}%`;
 }
 
 /** Formats seconds with at most two whole units: `45 s`, `2 min 5 s`, `3 h 20 min`. */

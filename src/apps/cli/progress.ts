@@ -5,20 +5,27 @@ const FIRST_LOG_MS = 10_000;
 
 /** A status line on stderr that is overwritten in place. It is disabled unless stderr is an interactive terminal. */
 export class ProgressLine {
-  private readonly enabled: boolean;
+  readonly isEnabled: boolean;
   private since: number | null = null;
   private shownAt = 0;
   private shown = false;
+  /** Draws a text that came too early, because the next one may take long. */
+  private timer: NodeJS.Timeout | undefined;
 
   constructor(private readonly stream: NodeJS.WriteStream) {
-    this.enabled = stream.isTTY === true && process.env.TERM !== 'dumb' && !process.env.CI;
+    this.isEnabled = stream.isTTY === true && process.env.TERM !== 'dumb' && !process.env.CI;
   }
 
   update(text: string): void {
-    if (!this.enabled) return;
+    if (!this.isEnabled) return;
     const now = performance.now();
     this.since ??= now;
-    if (now - this.since < PATIENCE_MS || now - this.shownAt < INTERVAL_MS) return;
+    clearTimeout(this.timer);
+    const waitMs = Math.max(this.since + PATIENCE_MS, this.shownAt + INTERVAL_MS) - now;
+    if (waitMs > 0) {
+      this.timer = setTimeout(() => this.update(text), waitMs).unref();
+      return;
+    }
     const width = Math.max(10, (this.stream.columns || 80) - 1);
     this.stream.write(`\r\u001b[K${text.length > width ? `${text.slice(0, width - 1)}…` : text}`);
     this.shownAt = now;
@@ -32,7 +39,7 @@ export class ProgressLine {
     return (text) => {
       this.update(text);
       const elapsed = performance.now() - begun;
-      if (this.enabled || elapsed < due) return;
+      if (this.isEnabled || elapsed < due) return;
       due = 2 * elapsed;
       this.stream.write(`${text}\n`);
     };
@@ -40,6 +47,7 @@ export class ProgressLine {
 
   /** Erases the line, so that other output can be written. */
   clear(): void {
+    clearTimeout(this.timer);
     if (!this.shown) return;
     this.stream.write('\r\u001b[K');
     this.shown = false;

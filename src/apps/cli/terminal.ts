@@ -12,7 +12,7 @@ export type ColorChoice = 'auto' | 'always' | 'never';
 
 /** Where a command reports to, and how it is interrupted. */
 export interface Terminal extends Omit<ProcessTerminal, 'progress' | 'close'> {
-  readonly progress: Pick<ProgressLine, 'update' | 'clear' | 'logging'>;
+  readonly progress: Pick<ProgressLine, 'isEnabled' | 'update' | 'clear' | 'logging'>;
 }
 
 /**

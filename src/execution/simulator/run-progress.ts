@@ -18,12 +18,16 @@ export interface SentRequests {
 }
 
 /** Called every few thousand events. A moment costs time, so it is only computed if the watcher asks for it. */
-export type RunWatcher = (seed: number, look: () => RunMoment) => void;
+export type RunWatcher = (seed: number, look: (isBrief?: boolean) => RunMoment) => void;
 
 /** These keep a moment under 20 KB of JSON. */
 const maxFaults = 16;
 const maxLabel = 80;
 const maxRows = 16;
+
+export function lookAtClock({ now, end }: Kernel, requests: SentRequests | undefined): RunMoment {
+  return { now: Math.min(end, requests?.now ?? now), duration: end, requests: requests && 'sending', faults: [] };
+}
 
 export function lookAtRun(kernel: Kernel, applied: readonly FaultAction[], requests: SentRequests | undefined): RunMoment {
   const { system, scenario, end, now, calls } = kernel;

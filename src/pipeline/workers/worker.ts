@@ -2,6 +2,7 @@ import { openBlock } from '#open-block';
 import { serveThread } from '#threads';
 import { Cancelled } from '../../execution/simulator/limits.ts';
 import type { RunMoment } from '../../execution/simulator/run-moment.ts';
+import type { RunWatcher } from '../../execution/simulator/run-progress.ts';
 import { concludeScenario, SeedRunner } from '../../execution/simulator/scenario.ts';
 import type { LazyTrace } from '../../execution/simulator/trace/lazy-trace.ts';
 import { buffersOf } from '../../execution/simulator/trace/packed-trace.ts';
@@ -243,7 +244,8 @@ class SimulationWorker {
         this.tell({ kind: 'refused', findings: setup.findings });
         return null;
       }
-      runner = new SeedRunner(setup, () => this.halt === Halt.atOnce, request.isWatched ? this.watch.bind(this) : undefined);
+      const watcher: RunWatcher = (seed, look) => this.watch(seed, () => look(request.isWatched === 'clock'));
+      runner = new SeedRunner(setup, () => this.halt === Halt.atOnce, request.isWatched ? watcher : undefined);
       const oldest = this.runners.size >= maxRunners ? this.runners.keys().next().value : undefined;
       if (oldest !== undefined) this.runners.delete(oldest);
     }

@@ -17,13 +17,19 @@ const choices = trials.listRuns(0, 2).map((run) => ({ ...run, change: 'C' }));
 test('several workers give the results of one thread', async () => {
   const pool = new SimulationPool(worker, defaultLimits.memoryMb, 2);
   const results: (TrialResult | string)[] = [];
-  await pool.tryChange(request, choices, (index, result) => void (results[index] = result)).finally(() => pool.close());
+  await pool
+    .tryChange(request, choices, (index, result) => {
+      results[index] = result;
+    })
+    .finally(() => pool.close());
   expect(results).toEqual(choices.map((choice) => trials.run(choice)));
 });
 
 test('further workers join once the plan turns out to be long, and an interruption leaves the step undecided', () => {
   const results: (TrialResult | string)[] = [];
-  const task = new ChangeTask(1, request, choices, (index, result) => void (results[index] = result));
+  const task = new ChangeTask(1, request, choices, (index, result) => {
+    results[index] = result;
+  });
   const [first, early, second] = [0, 1, 1000].map((now) => task.next(null, now));
   expect([early, second?.order]).toEqual([null, expect.objectContaining({ choice: choices[1] })]);
   task.receive(second!, { kind: 'tried', result: trials.run(choices[1]!) });
