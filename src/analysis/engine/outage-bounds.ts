@@ -48,7 +48,7 @@ export class OutageBounds {
     return this.failoverOf(service) <= limit && this.untimedBehind(service) === undefined;
   }
 
-  /** For cut links, lost relays, and more disasters than the timelines can play. */
+  /** For the faults that timelines don't play, and for more disasters than they can. */
   atOnce(service: number, model: FaultModel, limit: number): OutageVerdict {
     const { system, survivals } = this.engine;
     const survival = survivals.of(service, model);

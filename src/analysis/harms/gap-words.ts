@@ -26,7 +26,7 @@ const loadDoubts = {
 } as const;
 
 const recoveryLimits = {
-  kinds: "dsys doesn't time recoveries after cut links, lost relays, overloads, faults in sequence or so many splits",
+  kinds: "dsys doesn't time recoveries after these cuts or splits, overloads or faults in sequence",
   combinations: 'there are too many combinations of faults',
   plans: 'there are too many ways to combine its standbys and backups',
 } as const;
