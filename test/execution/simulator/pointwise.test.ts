@@ -20,6 +20,7 @@ const pointwise = [
   'invariant Words { forall x, y in members, t in x.words.keys: x == y or x.words[t] != y.words.get(t, 0) }',
   'invariant Lists { forall x in members, t in x.kept: t in x.lists }',
   'invariant Inner { forall x in members, t in x.a: not (3 in x.nested.get(t, {})) }',
+  'invariant Inside { forall x in members, t in x.nested.keys: not (3 in x.nested[t]) }',
   'eventually Leaves within 150ms { forall x in members, t in x.a: t in x.a leads_to not (t in x.a) }',
   'eventually Spreads within 80ms { forall x in correct, t in x.b: t in x.c leads_to (exists y in members: t in y.a) }',
   'eventually Owned within 120ms { forall x, y in members, t in x.owners.keys: x.level > 1 leads_to t in y.names or not (t in x.owners) }',
@@ -108,17 +109,25 @@ describe('properties that ask the same of each key', () => {
     expect(properties.filter((property) => property.pointwise).map(({ name }) => name)).toEqual(pointwise.map(nameOf));
   });
 
-  it.each(system.scenarios)('break at the same step, with the same counterexample, as when all keys are asked: $name', (scenario) => {
-    const plain = changed((property) => ({ ...property, pointwise: undefined }));
-    const broken = new Set<string>();
-    for (const seed of seedsOf(400, 40)) {
-      const run = (of: Program): RunResult => runOnce(system, [of], scenario, seed);
-      const result = run(program);
-      expect(result).toEqual(run(plain));
-      for (const { property } of result.violations) broken.add(property);
-    }
-    expect([...broken].sort()).toEqual([...pointwise, ...whole].map(nameOf).sort());
-  });
+  it.each(system.scenarios)(
+    'break at the same step, with the same counterexample, as when all keys and nodes are asked: $name',
+    (scenario) => {
+      const plain = changed((property) => {
+        if (!('scan' in property)) return { ...property, pointwise: undefined };
+        const scan: typeof property.scan = (instances, members, correct, _, pending) =>
+          property.scan(instances, members, correct, -1, pending);
+        return { ...property, pointwise: undefined, scan };
+      });
+      const broken = new Set<string>();
+      for (const seed of seedsOf(400, 40)) {
+        const run = (of: Program): RunResult => runOnce(system, [of], scenario, seed);
+        const result = run(program);
+        expect(result).toEqual(run(plain));
+        for (const { property } of result.violations) broken.add(property);
+      }
+      expect([...broken].sort()).toEqual([...pointwise, ...whole].map(nameOf).sort());
+    },
+  );
 
   it('are asked about all keys only at the beginning, where collections change by single keys', () => {
     let asked = 0;
