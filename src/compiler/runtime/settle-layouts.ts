@@ -11,7 +11,7 @@ import { ascending, type Primitive } from './sets.ts';
 const sampleSize = 130;
 
 export function settleLayouts(): void {
-  renewNumberings(true);
+  renewNumberings(sampleSize);
   const integers = new IntMap();
   const records = keyedMap([], { compare: (a, b) => ascending(a as Primitive, b as Primitive), key: String });
   for (let at = 0; at < sampleSize; at++) {
@@ -24,5 +24,5 @@ export function settleLayouts(): void {
   integers.delete(0);
   records.delete('0');
   for (const map of [integers, records]) map.keys();
-  renewNumberings(false);
+  renewNumberings(0);
 }
