@@ -22,7 +22,7 @@ const system = systemOf(`protocol P {
   fun total(x: Int): Int = log.sum(i => i * x + i)
   fun nested(x: Int): Int = total(x) + 6 / x
   fun copies(): Int { let own = log  for i in 1..9 { own += i }  return own.size }
-  fun waives(): Int { let own = far  for i in 1..2 { own[i] = i }  return own.size }
+  fun shares(): Int { let own = far  for i in 1..2 { own[i] = i }  return own.size }
   fun common(r: Fixed): Int = r.items.sum(i => i)
   fun mine(): Int = members.count(m => m < self)
   fun mutable(r: Changed): Int = (1..r.size).sum(i => i)
@@ -32,7 +32,7 @@ const system = systemOf(`protocol P {
   operation Read(x: Int): List<Int>
   operation Write(x: Int)
   on op: Read {
-    reply [first, total(op.x), copies(), waives(), common(fixed), mine(), mutable(changed), draws(), writes(), deep(op.x),
+    reply [first, total(op.x), copies(), shares(), common(fixed), mine(), mutable(changed), draws(), writes(), deep(op.x),
       ${many.map((at) => `read${at}()`)}, nested(op.x), total(0)]
   }
   on op: Write {
@@ -52,7 +52,7 @@ test('only pure functions of immutable values are remembered', () => {
   const declarations = new Declarations(system.protocols[0]!, system.adversaries);
   const remembered = listRemembered(declarations, new Effects(declarations), true).slice(many.length);
   expect(remembered.map(({ entry, isCommon }) => entry.code.name + (isCommon ? '*' : '')).join(' ')).toBe(
-    'total nested copies waives common* mine told constant*',
+    'total nested copies shares common* mine told constant*',
   );
 });
 
@@ -60,7 +60,7 @@ const kinds = ['Read', 'Read', 'Read', 'Write', 'Write', 'crash', 'save', 'resto
 type Step = [kind: (typeof kinds)[number], node: number, value: number, fuel: number];
 
 function play(program: Program, steps: readonly Step[]): unknown[] {
-  const host = Object.assign(new RecordingHost(3), { waived: 0, draws: [0.1, 0.5, 0.9] });
+  const host = Object.assign(new RecordingHost(3), { draws: [0.1, 0.5, 0.9] });
   const instances = [program.instantiate(0, host), program.instantiateAdversary(1, host, 0)];
   const saved = instances.map((instance) => instance.save());
   return steps.map(([kind, node, value, fuel]) => {
@@ -75,7 +75,7 @@ function play(program: Program, steps: readonly Step[]): unknown[] {
       if (!(error instanceof RuntimeFailure)) throw error;
       return [error.message, error.span.start];
     }
-    return [host.fuel, host.waived, JSON.stringify(host.replies.pop()?.value)];
+    return [host.fuel, JSON.stringify(host.replies.pop()?.value)];
   });
 }
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { List, Sharing } from '../../src/compiler/runtime/list.ts';
+import { List, lend, Sharing } from '../../src/compiler/runtime/list.ts';
 import { appendable, settledSnapshot, syncedList } from '../../src/compiler/runtime/synced-list.ts';
 import { prepared } from '../analysis/services/runs.ts';
 import { casesOf } from '../support/tries.ts';
@@ -8,7 +8,7 @@ import { casesOf } from '../support/tries.ts';
 type Step = 'append' | 'overwrite' | 'sync' | 'send' | 'power cut';
 
 /** The steps as generated code takes them, with lazy snapshots or with a copy after each `sync`. */
-function play(steps: readonly Step[], isLazy: boolean) {
+function play(steps: readonly Step[], isLazy: boolean, isWatched = false) {
   const host = { fuel: 0 };
   let log = new List(Array.from({ length: 40 }, () => -1));
   let disk: readonly unknown[] | null = null;
@@ -25,14 +25,20 @@ function play(steps: readonly Step[], isLazy: boolean) {
       log = disk![0] as List;
     }
     if (step === 'send' || (step === 'sync' && !isLazy) || (step === 'power cut' && disk)) log.shared = Sharing.shared;
+    if (isWatched) lend(log, Sharing.watched);
   }
   return { fuel: host.fuel, lists: [log, ...sent, ...((settledSnapshot(disk) ?? []) as List[])].map(({ items }) => items) };
 }
 
-test('a lazy snapshot gives the same lists as a copy, for the same fuel', () => {
+test('a lazy snapshot gives the same lists as a copy, and takes the same fuel with and without a trace', () => {
   const steps = fc.array(fc.constantFrom<Step>('append', 'overwrite', 'sync', 'send', 'power cut'), { maxLength: 40, size: 'max' });
   fc.assert(
-    fc.property(steps, (each) => void expect(play(each, true)).toEqual(play(each, false))),
+    fc.property(steps, (each) => {
+      const [lazy, copying] = [play(each, true), play(each, false)];
+      expect(lazy.lists).toEqual(copying.lists);
+      expect(lazy.fuel).toBeGreaterThanOrEqual(copying.fuel);
+      expect(play(each, true, true)).toEqual(lazy);
+    }),
     casesOf(3000),
   );
 });

@@ -17,7 +17,7 @@ export function emitRemembering(name: string, inner: string, remembered: Remembe
   const isKnown = ['m.steps>=0', 'h.fuel>=m.steps', ...names.map((each) => `m.${each}===${each}`)].join('&&');
   const kept = names.map((each) => `m.${each}=${each};`).join('');
   return `${name}(${names}){const h=this.h,m=${memoryOf(remembered)};if(${isKnown}){h.fuel-=m.steps;return m.result;}
-const fuel=h.fuel,waived=h.waived;m.result=this.${inner}(${names});${kept}m.steps=h.waived===waived?fuel-h.fuel:-1;return m.result;}`;
+const fuel=h.fuel;m.result=this.${inner}(${names});${kept}m.steps=fuel-h.fuel;return m.result;}`;
 }
 
 /** The statements that must follow a write to these state variables. */

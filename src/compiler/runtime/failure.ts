@@ -10,13 +10,6 @@ export class OutOfFuel {
 /** Holds the remaining step budget. Handlers use the host, and properties use a counter in the generated module. */
 export interface Fuel {
   fuel: number;
-  /** Fuel for copies that were avoided. A run keeps it apart, because it is part of the digest but mustn't count toward the limit. */
-  waived?: number;
-}
-
-export function waive(fuel: Fuel, amount: number): void {
-  if (fuel.waived === undefined) fuel.fuel -= amount;
-  else fuel.waived += amount;
 }
 
 export function fail(message: string, span: Span): never {

@@ -6,9 +6,9 @@ import { charge, emptyFailure, indexFailure } from './failure.ts';
 /**
  * The values of the `shared` flag. Generated code contains these numbers as literals. `watched` means that only a trace
  * holds a second reference, to detect changes. Copying a watched collection costs no fuel, so tracing doesn't affect a
- * run. `synced` and `pinned` mean that only the snapshot of a `sync` holds the list (see synced-list.ts).
+ * run. `synced` means that only the snapshot of a `sync` holds the list (see synced-list.ts).
  */
-export const Sharing = { pinned: -2, synced: -1, alone: 0, watched: 1, shared: 2 } as const;
+export const Sharing = { synced: -1, alone: 0, watched: 1, shared: 2 } as const;
 
 /**
  * A copy-on-write list. Compiled code sets `shared` when the value gets a second owner, and copies a shared value
@@ -20,12 +20,8 @@ export class List {
   constructor(readonly items: unknown[]) {}
 
   copy(fuel: Fuel): List {
-    if (this.shared === Sharing.shared || this.shared === Sharing.synced) fuel.fuel -= this.copyCost;
+    if (this.shared === Sharing.shared) fuel.fuel -= this.items.length >> 3;
     return new List(this.items.slice());
-  }
-
-  get copyCost(): number {
-    return this.items.length >> 3;
   }
 
   /** Copies a list whose elements have their own `shared` flag. */

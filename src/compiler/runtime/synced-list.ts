@@ -1,10 +1,10 @@
-import { type Fuel, waive } from './failure.ts';
+import type { Fuel } from './failure.ts';
 import { List, Sharing } from './list.ts';
 
 /*
  * A log that is copied after every `sync` takes quadratic time. Appending leaves the old elements alone, so the snapshot only remembers
- * the list and its length, and every other write copies as usual. The fuel of the saved copy is waived rather than dropped,
- * because fuel is part of a run's digest.
+ * the list and its length, and every other write copies as usual. A copy that only the snapshot needs costs no fuel, so that it
+ * makes no difference whether a trace watches the list.
  */
 
 class ListPrefix {
@@ -25,20 +25,14 @@ class ListPrefix {
 /** What `sync` keeps of a list whose elements never change in place. */
 export function syncedList(list: List | null): List | ListPrefix | null {
   if (list === null) return null;
-  if (list.shared > Sharing.alone) {
-    list.shared = Sharing.shared;
-    return list;
-  }
+  if (list.shared > Sharing.alone) return list;
   list.shared = Sharing.synced;
   return new ListPrefix(list);
 }
 
 /** The list to append to in place of one whose `shared` flag is set. */
 export function appendable(list: List, fuel: Fuel): List {
-  if (list.shared > Sharing.alone) return list.copy(fuel);
-  if (list.shared === Sharing.synced) waive(fuel, list.copyCost);
-  list.shared = Sharing.pinned;
-  return list;
+  return list.shared === Sharing.synced ? list : list.copy(fuel);
 }
 
 /** A snapshot with plain values. */
