@@ -25,6 +25,8 @@ export class Module {
   readonly freeFunctions = new Set<string>();
   /** The name of each top-level `const`, by its source text. */
   readonly topNames = new Map<string, string>();
+  /** The field of a node that keeps each set of its neighbors, by the set's source text. */
+  readonly neighborhoods = new Map<string, string>();
   /** The value of each `in_flight(…)`, by the name of its local. The explorer sets it before it evaluates a condition. */
   readonly inFlight = new Map<string, { list: unknown }>();
   private readonly constantNames = new Map<unknown, string>();

@@ -2,7 +2,7 @@ import type { Span } from '../../base/source.ts';
 import type { Expression } from '../../language/model/code.ts';
 import type { Type } from '../../language/model/types.ts';
 import type { Context } from '../context.ts';
-import { hasDirectKeys } from '../layout.ts';
+import { hasDirectKeys, isPlain } from '../layout.ts';
 import { isMarkable, marked } from '../ownership.ts';
 import { addTo, arrayOf } from './collections.ts';
 import { emit, emitOperand, store } from './expression.ts';
@@ -63,10 +63,11 @@ export const loops = {
   min_by: over((loop, call) => best(loop, call, '<')),
   max_by: over((loop, call) => best(loop, call, '>')),
   sorted_by: over((loop, { type, span, c }) => {
-    const compare = comparison('a', 'b', loop.lambda.body.type, c);
+    const key = loop.lambda.body.type;
+    const compare = isPlain(key) ? 'null' : `(a,b)=>${comparison('a', 'b', key, c)}`;
     const of = elementType(type);
     const items = loop.emit((value, element) => `k.push(${value()});v.push(${sharedElement(element, of, c)});`);
-    return `const k=[],v=[];${items}return new List(sortedBy(v,k,(a,b)=>${compare},${c.host},${c.module.span(span)}));`;
+    return `const k=[],v=[];${items}return new List(sortedBy(v,k,${compare},${c.host},${c.module.span(span)}));`;
   }),
   associate: over((loop, { type, c }) => associate(loop, type, c)),
   map_values: over((loop, { type, c }) => mapValues(loop, type, c)),

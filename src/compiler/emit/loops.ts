@@ -36,12 +36,13 @@ export interface LoopOptions {
  * element and returns statements. `name` is the source name to bind to the element, or null if there is none.
  */
 export function emitLoop(
-  domain: Expression,
+  collection: Expression,
   name: string | null,
   c: Context,
   options: LoopOptions,
   body: (element: string) => string,
 ): string {
+  const domain = asSequence(collection, c);
   return c.block(() => {
     const step = chargedStep(options.span, c);
     const property = c.mode === 'property' ? propertyDomain(domain, c) : null;
@@ -80,6 +81,12 @@ export function emitLoop(
         throw new Error(`no loop over a ${type.kind}`);
     }
   });
+}
+
+/** A filtered set keeps its order, so a loop takes it as a list, which needs no hashing or sorting. */
+function asSequence(e: Expression, c: Context): Expression {
+  if (e.kind !== 'method' || e.method !== 'filter' || e.type.kind !== 'Set' || c.module.layout(e.type) === 'mask') return e;
+  return { ...e, type: { kind: 'List', of: e.type.of } };
 }
 
 /** The elements of `map.keys` as a sorted array, which saves building the set. Null for any other expression. */

@@ -79,13 +79,13 @@ function peerAt(members: readonly number[], place: number, position: number): nu
   return members[place < 0 || position < place ? position : position + 1] as number;
 }
 
-/** Up to this many draws, the shuffle tracks its swaps in a short list rather than in an array of all positions. */
+/** Up to this many draws from a longer list, the shuffle tracks its swaps in a short list rather than in an array of all positions. */
 const maxSparseDraws = 40;
 
 /** A partial Fisher–Yates shuffle: the first `count` entries of a random permutation of 0 to `length` - 1. */
 function positions(length: number, count: number, host: Host, node: number): number[] {
   const taken = Math.max(0, Math.min(count, length));
-  if (taken > maxSparseDraws) return shuffled(length, taken, host, node);
+  if (taken > maxSparseDraws || length <= maxSparseDraws) return shuffled(length, taken, host, node);
   const result: number[] = [];
   // Position `moved[i]` currently holds `now[i]`. All other positions still hold their own index.
   const moved: number[] = [];
@@ -106,7 +106,8 @@ function positions(length: number, count: number, host: Host, node: number): num
 }
 
 function shuffled(length: number, taken: number, host: Host, node: number): number[] {
-  const pool = Array.from({ length }, (_, position) => position);
+  const pool: number[] = [];
+  for (let position = 0; position < length; position++) pool.push(position);
   for (let i = 0; i < taken; i++) {
     const other = i + host.pick(node, length - i);
     const position = pool[i] as number;

@@ -1,6 +1,7 @@
 import type { Span } from '../../base/source.ts';
 import type { Type } from '../../language/model/types.ts';
 import { fail } from './failure.ts';
+import { type Measure, measureOf } from './measure.ts';
 import type { CoreOperations, TypeOperations } from './operations.ts';
 
 /** The type of the value inside a `Data`, with that type's operations in the program that created the value. */
@@ -21,6 +22,7 @@ export const maxCachedTextLength: number = 256;
  * programs can compare, format and measure it without knowing the type.
  */
 export class Data {
+  measure: Measure | null = null;
   private text: string | null = null;
 
   constructor(
@@ -61,8 +63,8 @@ export const dataOperations: CoreOperations = {
     out.takeParts();
     (value as Data).carried.operations.write((value as Data).value, out);
   },
-  size: (value) => (value as Data).carried.operations.size((value as Data).value),
-  addCargo: (value, cargo) => (value as Data).carried.operations.addCargo?.((value as Data).value, cargo),
+  size: (value) => measureOf(value as Data, (value as Data).carried.operations).sizeOf((value as Data).value),
+  addCargo: (value, cargo) => measureOf(value as Data, (value as Data).carried.operations).addCargoOf((value as Data).value, cargo),
 };
 
 /** Unwraps a `Data` value. It is a run-time error if the content has another type. */

@@ -11,6 +11,7 @@ export interface Obligation {
 }
 
 const noKeys: readonly Id[] = [];
+const noObligations: ReadonlyMap<Id, Obligation> = new Map();
 
 /**
  * The open obligations by binding, oldest first. So that a backlog doesn't slow each step, those of a pointwise property are indexed by
@@ -23,8 +24,14 @@ export class Obligations extends Map<Id, Obligation> {
     super();
   }
 
-  about(keys: readonly unknown[]): Map<Id, Obligation> {
-    return new Map(keys.flatMap((key) => [...(this.byKey.get(this.property.pointwise?.idOf(key) as Id) ?? [])]));
+  /** The caller may delete each obligation when it gets to it. */
+  about(keys: readonly unknown[]): ReadonlyMap<Id, Obligation> {
+    let found = noObligations;
+    for (const key of keys) {
+      const more = this.byKey.get(this.property.pointwise?.idOf(key) as Id);
+      if (more !== undefined && more !== found) found = found === noObligations ? more : new Map([...found, ...more]);
+    }
+    return found;
   }
 
   /** Includes all that a step of the node can fulfill. -1 stands for any node. */

@@ -17,18 +17,16 @@ enum Figure {
   count = 3,
 }
 
-/** The figures of a node, which are adjacent because a large network rarely has them in the processor's cache. */
+/** The figures of a node's uplink, which are adjacent because a large network rarely has them in the processor's cache. */
 enum Line {
   upPerByte = 0,
   upFreeAt = 1,
   /** When its latest message starts to leave. */
   startsAt = 2,
   uploaded = 3,
-  downPerByte = 4,
-  downFreeAt = 5,
   /** The share of the measured time for which its uplink is busy. */
-  used = 6,
-  count = 7,
+  used = 4,
+  count = 5,
 }
 
 /**
@@ -38,6 +36,9 @@ enum Line {
 export class AccessLines {
   /** By node and `Line`. */
   private readonly lines: Float64Array;
+  /** By node. They are apart from `lines`, because each message reads them for another node. */
+  private readonly downPerByte: Float64Array;
+  private readonly downFreeAt: Float64Array;
   private readonly sentBytes: PairTable;
   /** A search decides arrivals by itself. */
   private readonly isTimed: boolean;
@@ -48,10 +49,9 @@ export class AccessLines {
     const { system, scenario } = kernel;
     const { uplink, downlink } = accessOf(system);
     this.lines = new Float64Array(uplink.length * Line.count);
-    for (let node = 0; node < uplink.length; node += 1) {
-      this.lines[node * Line.count + Line.upPerByte] = 8e9 / (uplink[node] as number);
-      this.lines[node * Line.count + Line.downPerByte] = 8e9 / (downlink[node] as number);
-    }
+    for (let node = 0; node < uplink.length; node += 1) this.lines[node * Line.count + Line.upPerByte] = 8e9 / (uplink[node] as number);
+    this.downPerByte = Float64Array.from(downlink, (bandwidth) => 8e9 / bandwidth);
+    this.downFreeAt = new Float64Array(downlink.length);
     this.sentBytes = new PairTable(system.network.classes.some(({ slowStart }) => slowStart) ? uplink.length : 0);
     this.isTimed = !isChosen(scenario.schedule);
   }
@@ -103,7 +103,7 @@ export class AccessLines {
   /** Lets the latest message of `from` pass the downlink of `to`, which its first byte reaches `lead` before its last. */
   track(slot: number, from: number, to: number, bytes: number, lead: number): void {
     const { store, status } = this.kernel;
-    const perByte = this.lines[to * Line.count + Line.downPerByte] as number;
+    const perByte = this.downPerByte[to] as number;
     if (!this.isTimed || (perByte === 0 && this.lines[from * Line.count + Line.upPerByte] === 0)) return;
     const at = slot * Figure.count;
     if (at >= this.figures.length) this.figures = grown(this.figures, 2 * at);
@@ -137,8 +137,8 @@ export class AccessLines {
     }
     const node = store.cells[cell + Cell.node] as number;
     const receiving = figures[at + Figure.receiving] as number;
-    const received = receiving < 0 ? now : Math.max(now, this.lines[node * Line.count + Line.downFreeAt] as number) + receiving;
-    if (receiving >= 0) this.lines[node * Line.count + Line.downFreeAt] = received;
+    const received = receiving < 0 ? now : Math.max(now, this.downFreeAt[node] as number) + receiving;
+    if (receiving >= 0) this.downFreeAt[node] = received;
     const arrival = Math.max(received, now + (figures[at + Figure.lead] as number));
     kernel.hops?.heldByLine(slot, arrival - now - (figures[at + Figure.lead] as number));
     figures[at + Figure.lead] = 0;
