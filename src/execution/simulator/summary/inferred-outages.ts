@@ -12,7 +12,7 @@ import { ifDecided } from '../../../base/work.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import { separateSides } from '../../../theory/paths/sides.ts';
 import type { Kernel } from '../kernel.ts';
-import { isOneSide, type NodeStates, nodeStatesOf } from '../services/node-states.ts';
+import { type NodeStates, nodeStatesOf } from '../services/node-states.ts';
 import { placeOnSide } from '../services/side-facts.ts';
 import { faultsBehind } from './bystanders.ts';
 import type { InjectedFault } from './fault-periods.ts';
@@ -54,7 +54,7 @@ export class OutageLog {
     if (graph === null || this.knownUntil < Infinity) return;
     if (states.at(-1)?.time === kernel.now) states.pop();
     const { length } = graph.nodes;
-    this.work += 100 * (length + graph.components.length) + (isOneSide(kernel) ? 0 : 4 * length ** 2);
+    this.work += 100 * (length + graph.components.length) + (kernel.links.complete && !kernel.cut.active ? 0 : 4 * length ** 2);
     if (this.work > maxWork) this.knownUntil = kernel.now;
     else states.push(nodeStatesOf(kernel, graph));
   }
