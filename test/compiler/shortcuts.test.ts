@@ -54,3 +54,23 @@ test.each([6, 40, 600])('each of %i nodes keeps its own neighbors, whatever it d
   const { error, violations, metrics } = runOnce(system, [compileDeployment(system, 0)], system.scenarios[0]!, 1);
   expect([error, violations, metrics.counts.Checked]).toEqual([null, [], 2 * count]);
 });
+
+test('constant numbers are kept, but fail only where they are reached, and never include what differs by node', () => {
+  const system = systemOf(
+    `protocol P(bits: Int = 40) {
+      timer tick every 1ms
+      event Checked
+      on timeout tick {
+        let forty = 40
+        let three = 3
+        assert 2 ^ bits == 2 ^ forty and log2(n + 1) == log2(three + 1) and weight(members) == members.sum(m => weight({m}))
+        assert members.all(m => (hash(m) == hash(self)) == (m == self))
+        if now > 2ms { assert 2 ^ (2 * bits) > 0 }
+        emit Checked
+      }
+    }`,
+    { system: 'system S { node m[3] (stake: [1, 2, 4])  run P on m  scenario X (duration: 1s) { } }' },
+  );
+  const { error, violations, metrics, end } = runOnce(system, [compileDeployment(system, 0)], system.scenarios[0]!, 1);
+  expect([error === null, violations, metrics.counts.Checked, end]).toEqual([false, [], 6, 3e6]);
+});

@@ -14,9 +14,9 @@ import { inOrder } from './evaluation-order.ts';
 import { freeFunction } from './functions.ts';
 import { emitGiven, emitNodeSet, emitRole } from './given.ts';
 import { emitIntrinsic } from './intrinsics.ts';
+import { keepIfFixed } from './kept-values.ts';
 import { emitQuantifier } from './loops.ts';
 import { emitMethod } from './methods.ts';
-import { keepNeighborhood } from './neighborhoods.ts';
 import { emitBinary } from './operators.ts';
 import { declaredQuorum } from './quorums.ts';
 import { valueText } from './values.ts';
@@ -46,7 +46,7 @@ export function emit(e: Expression, c: Context, type: Type = e.type): string {
     case 'constant':
       return emitConstant(e, c);
     case 'given':
-      return keepNeighborhood(e, emitGiven(e.name, e.type, c), c);
+      return keepIfFixed(e, emitGiven(e.name, e.type, c), c);
     case 'role':
       return emitRole(e.name, e.type, c);
     case 'group':
@@ -65,7 +65,7 @@ export function emit(e: Expression, c: Context, type: Type = e.type): string {
     case 'unary':
       return e.operator === 'not' ? `!${emit(e.operand, c)}` : `(0-${emit(e.operand, c)})`;
     case 'binary':
-      return inOrder(e, c, (held) => keepNeighborhood(held, emitBinary(held, c), c));
+      return inOrder(e, c, (held) => keepIfFixed(held, emitBinary(held, c), c));
     case 'conditional':
       return `(${emit(e.condition, c)}?${emit(e.then, c, type)}:${emit(e.otherwise, c, type)})`;
     case 'quantifier':
@@ -73,7 +73,7 @@ export function emit(e: Expression, c: Context, type: Type = e.type): string {
     case 'call':
       return emitCall(e, c);
     case 'intrinsic':
-      return inOrder(e, c, (held) => emitIntrinsic(held, c));
+      return inOrder(e, c, (held) => keepIfFixed(held, emitIntrinsic(held, c), c));
     case 'method':
       return inOrder(e, c, (held) => emitMethod(held, isOpen(e.type) ? type : e.type, c));
     case 'field':

@@ -34,3 +34,13 @@ export function rememberingHash(operations: TypeOperations): (value: object) => 
     return hash;
   };
 }
+
+/** The hash function of nodes, which gives their places in a hash table's ring or tree. It remembers each. */
+export function hashOfNodes(operations: TypeOperations): (node: number) => number {
+  const known: (number | undefined)[] = [];
+  return (node) => {
+    while (known.length <= node) known.push(undefined);
+    known[node] ??= hashText(operations.canonical(node));
+    return known[node];
+  };
+}
