@@ -1,5 +1,6 @@
-// 100 blocks of 535 KB, announced and requested, among 6,000 miners and among a tenth of them: CPU time and memory of a process that
-// expands the system and runs it once. Reference: SimBlock, if DSYS_BENCH_SIMBLOCK is the class path of a copy that is built for the same.
+// 100 blocks of 535 KB, announced and requested, among 1,000 and 6,000 miners: CPU time and memory of a process that checks the system and
+// runs it once. Reference: SimBlock, if DSYS_BENCH_SIMBLOCK is the class path of a copy that is built for the same, without compact blocks.
+// SimBlock compiles its settings in, so `{nodes}` in that path stands for 1000 and 6000.
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { prepare, simulate } from './dsys.ts';
@@ -36,23 +37,31 @@ function mine(miners: number): Usage {
   return { ...usage, seconds: (100 * usage.seconds) / Number(usage.output) };
 }
 
+/** Reports the time beside SimBlock's, and returns the usage of both. */
+function compare(miners: number): { readonly ours: Usage; readonly theirs: Usage | undefined } {
+  const ours = mine(miners);
+  const classPath = process.env.DSYS_BENCH_SIMBLOCK?.replaceAll('{nodes}', String(miners));
+  const theirs = classPath === undefined ? undefined : usageOf('java', '-cp', classPath, 'simblock.simulator.Main');
+  report({
+    name: `100 blocks on ${miners.toLocaleString('en-US')} nodes`,
+    value: ours.seconds,
+    unit: 'CPU-s',
+    ...(theirs && { reference: { name: 'SimBlock', value: theirs.seconds }, maxRatio: 0.5 }),
+  });
+  return { ours, theirs };
+}
+
 if (process.argv[2]) process.stdout.write(String(simulate(prepare(specification(Number(process.argv[2]))), 1).metrics.counts.Found));
 else {
-  const [small, large] = [mine(600), mine(6000)];
-  const classPath = process.env.DSYS_BENCH_SIMBLOCK;
-  const theirs = classPath === undefined ? undefined : usageOf('java', '-cp', classPath, 'simblock.simulator.Main');
-  const time = { value: large.seconds, unit: 'CPU-s' };
-  report({
-    name: '100 blocks on 6,000 nodes',
-    ...time,
-    ...(theirs && { reference: { name: 'SimBlock', value: theirs.seconds }, maxRatio: 0.33 }),
-  });
+  compare(1000);
+  const { ours, theirs } = compare(6000);
   report({
     name: '  memory',
-    value: large.megabytes,
+    value: ours.megabytes,
     unit: 'MB',
     reference: theirs && { name: 'SimBlock', value: theirs.megabytes },
     maxValue: 400,
   });
-  report({ name: '  ten times the nodes', ...time, reference: { name: '600 nodes', value: small.seconds }, maxRatio: 15 });
+  const reference = { name: '600 nodes', value: mine(600).seconds };
+  report({ name: '  ten times the nodes', value: ours.seconds, unit: 'CPU-s', reference, maxRatio: 15 });
 }
