@@ -192,28 +192,27 @@ function testFunction(prefix: QuantifierPrefix, module: Module, sink: string[]):
 export function loops(quantifiers: readonly Forall[], position: number, test: TupleLoopBody, c: Context, firsts?: string): string {
   const nodes: string[] = [];
   const instances: string[] = [];
+  const domainAt = (depth: number): string => (depth === 0 && firsts) || (propertyDomain(quantifiers[depth]!.domain, c) as string);
   const nest = (depth: number): string => {
-    const quantifier = quantifiers[depth];
-    if (quantifier === undefined) return test.call(nodes, instances);
-    const domain = (depth === 0 && firsts) || (propertyDomain(quantifier.domain, c) as string);
+    if (depth === quantifiers.length) return test.call(nodes, instances);
     const node = c.module.fresh('l');
     const instance = c.module.fresh('n');
     nodes.push(node);
     instances.push(instance);
     let text: string;
     if (depth === position) {
-      text = `if(${hasChanged(domain, c)}){const ${node}=changed,${instance}=instances[changed];${nest(depth + 1)}}`;
+      text = `{const ${node}=changed,${instance}=instances[changed];${nest(depth + 1)}}`;
     } else {
       const i = c.module.fresh('i');
       const array = c.module.fresh('d');
       const skip = depth < position ? `if(${node}===changed)continue;` : '';
-      text = `for(let ${i}=0,${array}=${domain};${i}<${array}.length;${i}++){const ${node}=${array}[${i}];${skip}const ${instance}=instances[${node}];${nest(depth + 1)}}`;
+      text = `for(let ${i}=0,${array}=${domainAt(depth)};${i}<${array}.length;${i}++){const ${node}=${array}[${i}];${skip}const ${instance}=instances[${node}];${nest(depth + 1)}}`;
     }
     nodes.pop();
     instances.pop();
     return text;
   };
-  return nest(0);
+  return position < 0 ? nest(0) : `if(${hasChanged(domainAt(position), c)}){${nest(0)}}`;
 }
 
 /** Whether the changed node is in a domain. */
