@@ -267,6 +267,8 @@ describe('module-level caches have one owner', () => {
     'src/compiler/runtime/list.ts': ['raisedFlags'],
     // Each run renews it, and none can observe it.
     'src/compiler/runtime/numbered-table.ts': ['numberings'],
+    // Nothing reads them. They only keep V8's layouts alive.
+    'src/compiler/runtime/settle-layouts.ts': ['samples'],
     'src/language/frontend/elaborate/functions.ts': ['demandedDepth'],
     'src/apps/cli/': ['running'],
     'src/apps/api/files.ts': ['piped', 'given'],
