@@ -218,11 +218,8 @@ function emitSend(statement: Extract<Statement, { kind: 'send' }>, c: Context): 
   const index = message(statement.message, c);
   const made = payload(statement.message, statement.fields, c);
   const { target, span } = statement;
-  const send = (node: string, sent: string): string => `this.h.send(this.node,${node},${index},${sent});`;
-  const isSingle = target.type.kind === 'Node';
-  // Without side effects, the order only decides which part gets which random number, and the digests of runs depend on that.
-  if (isSingle && !expressionsOf(statement).some((each) => c.module.effects.hasEffects(each))) return send(emit(target, c), made);
   const held = c.module.fresh('p');
-  const sends = isSingle ? send(emit(target, c), held) : emitLoop(target, null, c, { span }, (node) => send(node, held));
+  const send = (node: string): string => `this.h.send(this.node,${node},${index},${held});`;
+  const sends = target.type.kind === 'Node' ? send(emit(target, c)) : emitLoop(target, null, c, { span }, send);
   return `{const ${held}=${made};${sends}}`;
 }
