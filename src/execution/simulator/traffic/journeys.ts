@@ -276,19 +276,16 @@ export class Journeys {
   private queueOf(node: number): NodeQueue | null {
     const figures: GraphNode | undefined = this.graph.nodes[node];
     if (!figures?.capacity) return null;
-    return getOrInsert(
-      this.queues,
-      node,
-      () =>
-        new NodeQueue(
-          figures,
-          this.random,
-          this.end,
-          (start, work) => this.slowdowns.endOf(node, start, work),
-          figures.heldWorkers ? new HeldWorkers(figures.heldWorkers, this.clock, this.end) : null,
-          this.protocolRates.get(node) ?? 0,
-        ),
-    );
+    return this.queues.get(node) ?? this.addQueue(node, figures);
+  }
+
+  /** Apart from `queueOf`, which would otherwise allocate the context of a closure for each visit. */
+  private addQueue(node: number, figures: GraphNode): NodeQueue {
+    const endOf = (start: number, work: number): number => this.slowdowns.endOf(node, start, work);
+    const held = figures.heldWorkers ? new HeldWorkers(figures.heldWorkers, this.clock, this.end) : null;
+    const queue = new NodeQueue(figures, this.random, this.end, endOf, held, this.protocolRates.get(node) ?? 0);
+    this.queues.set(node, queue);
+    return queue;
   }
 
   private choose(attempt: Attempt): number {
