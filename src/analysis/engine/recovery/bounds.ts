@@ -1,12 +1,13 @@
 import { isLoss } from '../../../base/outcomes.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
+import { mayChangeRoutes, nodesBehind } from '../../needs/needed-nodes.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
 import { componentAt, hasGrace } from '../../services/graph.ts';
 import { copiesOf, linesOf, primaryOf, reliedOnBy, storeNeeds, storeOf } from '../../services/stores.ts';
 import type { Assessment, Course, Pause } from '../assessment.ts';
 import type { Survivals } from '../needs/survival.ts';
-import type { RulesOf } from './damage.ts';
+import { isLackOfMembers, type RulesOf } from './damage.ts';
 import { isStopBudget } from './disasters.ts';
 import type { Loss } from './outcome.ts';
 
@@ -15,6 +16,8 @@ export interface Searched extends Pick<Assessment, 'stop' | 'briefStop' | 'gaps'
   /** Whether the pause includes what broken routes add, which timelines leave out. */
   readonly isRerouted: boolean;
   pause(): Pause;
+  /** Whether requests that pile up during a pause may lengthen it. */
+  mayHaveBacklog(): boolean;
 }
 
 export type Bound = Omit<Course, 'losses'> & { readonly losses: readonly Loss[] };
@@ -37,14 +40,16 @@ export function boundOf(
     graph,
     reached.flatMap((component) => linesOf(graph, component)),
   );
-  if (needs.some((need) => isSpecial(storeOf(graph, need)) && survivals.canFail(need, model))) return null;
+  const copied = needs.filter((need) => isSpecial(storeOf(graph, need)));
+  const mayBeCutOff = stop !== null && mayChangeRoutes(system, nodesBehind(graph, service), model);
+  if (copied.some((need) => mayBeCutOff || survivals.canFail(need, model))) return null;
   if (stop !== null && reached.some((component) => hasGrace(componentAt(graph, component)))) return null;
   const rules = reached.flatMap((component) => deploymentAt(system, component) ?? []).map((each) => rulesOf(each, model));
   const harms = rules.flatMap(({ harms, risks }) => [...harms, ...risks]).filter(({ outcomes }) => outcomes.some(isLoss));
   const common = { faults: noFaults, steps: [], details: null, losses: harms.map((harm) => ({ store: harm.origin, amount: harm })) };
   if (stop !== null && stop.cause.kind !== 'disruption') {
-    const mayBeRepaired =
-      rto !== null && stop.cause.kind === 'needs' && model.budgets.some((budget) => isStopBudget(budget) && budget.recovers);
+    const lacksNodes = stop.cause.kind === 'needs' || (stop.cause.kind === 'requirement' && isLackOfMembers(stop));
+    const mayBeRepaired = rto !== null && lacksNodes && model.budgets.some((budget) => isStopBudget(budget) && budget.recovers);
     return mayBeRepaired ? null : { ...common, time: Infinity, stops: true };
   }
   const pause = searched.pause();
@@ -52,8 +57,8 @@ export function boundOf(
   const longest = Math.max(length, briefStop?.disruption.length ?? 0);
   const time = length + pause.least;
   // The pause is only an upper bound, and so is a disruption that a copy can cut short.
-  const hasCopy = needs.some((need) => isSpecial(storeOf(graph, need)));
-  const isOpen = rto !== null && (longest <= rto || hasCopy) && (pause.time === 'unknown' || time > rto);
+  const mayBeLate = (limit: number): boolean => pause.time === 'unknown' || time > limit || (time > 0 && searched.mayHaveBacklog());
+  const isOpen = rto !== null && (longest <= rto || copied.length > 0) && mayBeLate(rto);
   return isOpen ? null : { ...common, ...splitBehind(searched), time, stops: stop !== null };
 }
 

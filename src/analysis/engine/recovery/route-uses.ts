@@ -9,6 +9,7 @@ import { listRequestPairs } from '../../needs/conversations.ts';
 import { ownerAt } from '../../needs/goal-owners.ts';
 import { mayChangeRoutes, mayLoseRelays, needsRelays } from '../../needs/needed-nodes.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
+import { componentAt } from '../../services/graph.ts';
 import { type Scope, scopeOf } from '../../services/timeline/scope.ts';
 import { isLayered } from '../../services/traffic/pools.ts';
 import { mayTimeOutOnDetours } from '../../services/traffic/timeouts.ts';
@@ -76,6 +77,7 @@ export class RouteUses {
     if (system.network.complete) return model.cuts !== undefined;
     const isOwn = (component: number): boolean => this.scopeOf(service).components.includes(component);
     if (all.some(({ trials }) => trials.some(({ disaster }) => disaster.routing?.inexact.some(isOwn)))) return true;
+    if (all.some(mayStrandRestart)) return true;
     const nodes = this.listNodes(service);
     if (!mayChangeRoutes(system, nodes, model)) return false;
     if ('unreachable' in model) return true;
@@ -103,4 +105,10 @@ export class RouteUses {
   private scopeOf(service: number): Scope {
     return getOrInsert(this.scopes, service, () => scopeOf(this.around.survivals.graph, [], [service]));
   }
+}
+
+/** To a timeline, what is only cut off keeps running. If it stops instead, a restart cycle keeps it down. */
+function mayStrandRestart({ cluster: { scope }, trials }: Trials): boolean {
+  const hasCycle = scope.cycles.inPlace.size > 0 || scope.components.some((each) => componentAt(scope.graph, each).startsAfter.length > 0);
+  return hasCycle && trials.some(({ disaster }) => disaster.routing?.beyond.some(({ size }) => size > 0));
 }

@@ -65,8 +65,8 @@ export class RouteEffects {
     this.twins = [...groupBy([...keys.keys()], (node) => keys.get(node)).values()];
   }
 
-  /** Unless a link is one-way, an answer takes the links of its call. */
-  private readonly listWays = ([a, b]: Pair): Pair[] => [[a, b], ...(this.isDirected ? [[b, a] as const] : [])];
+  /** Unless a link is one-way, the route of a call shows that its answer has one too. */
+  private readonly listWays = (pair: Pair): Pair[] => (this.isDirected ? listBothWays(pair) : [pair]);
 
   private areInContact(situation: Situation, network: Network, pair: Pair): boolean {
     return this.listWays(pair).every((way) => situation.pathsOn(network).reaches(...way));
@@ -91,7 +91,7 @@ export class RouteEffects {
       pairs: listPairs(each.from, each.to, partners),
     });
     const needed = this.needed.map(withPairs);
-    const timed = this.timed.flatMap((each) => withPairs(each).pairs);
+    const timed = this.timed.flatMap((each) => withPairs(each).pairs.flatMap(listBothWays));
     const lost = needed.flatMap(({ pairs, network }) => pairs.filter((pair) => !this.areInContact(situation, network, pair)));
     const sides = lost.length === 0 ? null : this.findSides(situation, classes, needed, new Set(lost));
     const sideOf = new Map(sides?.flatMap((side, at) => side.map((node) => [node, at] as const)));
@@ -161,25 +161,32 @@ export class RouteEffects {
   /** A pair without a route keeps its usual trip, because the sides judge that. */
   private findDetours(situation: Situation, pairs: readonly Pair[], touched: ReadonlySet<number>): { detours?: Detours; changes: string } {
     const { graph } = this;
-    const changed = pairs.flatMap(this.listWays).flatMap(([from, to]) => {
+    const changed = pairs.flatMap(([from, to]) => {
       const trip = followRoute(situation.pathsOn(), from, to);
       return trip && measureTrip(trip) !== measureTrip(findTrip(graph, from, to)) ? { from, to, trip } : [];
     });
     if (changed.length === 0) return { changes: '' };
-    const changes = `|${changed.map(({ from, to, trip }) => `${from}>${to}:${measureTrip(trip)}`)}`;
+    const usual = graph.traffic!.kinds;
+    const moved = new Set(changed.flatMap(({ from, to }) => [usual[from], usual[to]]));
+    // A node at a cut link no longer stands for its twins, nor they for it.
+    const apart = [...touched].filter((node) => moved.has(usual[node])).sort((a, b) => a - b);
+    const changes = `|${apart}|${changed.map(({ from, to, trip }) => `${from}>${to}:${measureTrip(trip)}`)}`;
     const build = (): Detours => {
-      const kinds = graph.traffic!.kinds.map((kind, node, { length }) => (touched.has(node) ? length + node : kind));
+      const kinds = usual.map((kind, node) => (apart.includes(node) ? usual.length + node : kind));
       const trips = new Map<number, Map<number, Trip>>();
-      const setTrip = (from: number, to: number, trip: Trip): unknown =>
-        getOrInsert(trips, kinds[from]!, () => new Map()).set(kinds[to]!, trip);
-      for (const { from, to, trip } of changed) {
-        setTrip(from, to, trip);
-        if (!this.isDirected) setTrip(to, from, trip.toReversed());
-      }
+      for (const { from, to, trip } of changed) getOrInsert(trips, kinds[from]!, () => new Map()).set(kinds[to]!, trip);
       return { kinds, trips };
     };
     return { detours: getOrInsert(this.detours, changes, build), changes };
   }
+}
+
+/** A hop takes a direct link even if it is slower, so an answer can take another route than its call. */
+function listBothWays([a, b]: Pair): Pair[] {
+  return [
+    [a, b],
+    [b, a],
+  ];
 }
 
 /** The parts into which some nodes fall, the largest first. Twins stay together, unless they are apart from everybody. */

@@ -1,6 +1,6 @@
 import { harmsOf, type Verdict, verdictOn } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
-import type { Gap, Harm } from '../../engine/index.ts';
+import { type Gap, type Harm, isWorkLimit } from '../../engine/index.ts';
 import { harmFinding } from '../../harms/harm-finding.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Score } from '../../scorecard/scorecard.ts';
@@ -19,7 +19,8 @@ export const rightAnswersGoal: GoalKind<Service, AnswerScore> = {
     const models = system.faultModels.filter(({ budgets }) => budgets.some(({ kind }) => kind === 'byzantine'));
     return models.map((faults) => {
       const assessment = engine.assess(service.index, faults);
-      return { faults, part: '', verdict: verdictOn(assessment, assessment.deceptions, []) };
+      const gaps = engine.liedTo.of(service.index, faults).gaps.filter(isWorkLimit);
+      return { faults, part: '', verdict: verdictOn(assessment, assessment.deceptions, gaps) };
     });
   },
 
