@@ -16,8 +16,8 @@ export interface Searched extends Pick<Assessment, 'stop' | 'briefStop' | 'gaps'
   /** Whether the pause includes what broken routes add, which timelines leave out. */
   readonly isRerouted: boolean;
   pause(): Pause;
-  /** Whether requests that pile up during a pause may lengthen it. */
-  mayHaveBacklog(): boolean;
+  /** An upper bound on the factor by which the requests that pile up during a pause lengthen it. */
+  boundBacklog(): number;
 }
 
 export type Bound = Omit<Course, 'losses'> & { readonly losses: readonly Loss[] };
@@ -57,7 +57,7 @@ export function boundOf(
   const longest = Math.max(length, briefStop?.disruption.length ?? 0);
   const time = length + pause.least;
   // The pause is only an upper bound, and so is a disruption that a copy can cut short.
-  const mayBeLate = (limit: number): boolean => pause.time === 'unknown' || time > limit || (time > 0 && searched.mayHaveBacklog());
+  const mayBeLate = (limit: number): boolean => pause.time === 'unknown' || (time > 0 && time * searched.boundBacklog() > limit);
   const isOpen = rto !== null && (longest <= rto || copied.length > 0) && mayBeLate(rto);
   return isOpen ? null : { ...common, ...splitBehind(searched), time, stops: stop !== null };
 }
