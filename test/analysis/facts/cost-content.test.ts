@@ -63,13 +63,13 @@ describe('what a flow depends on', () => {
   it('is another after a change of what only one deployment reads', () => {
     expect(changed('pause: 1s', 'pause: 2s')).toEqual([false, true]);
     expect(changed('broadcast Ping(i)', 'broadcast Ping(i + 1)')).toEqual([true, false]);
+    expect(changed('cpu: 3ms', 'cpu: 9ms')).toEqual([true, false]);
+    expect(changed('latency: 4ms', 'latency: 9ms')).toEqual([true, false]);
   });
 
   it('is another after a change of the nodes or the network', () => {
     for (const [from, to] of [
       ['cpu: 1ms', 'cpu: 9ms'],
-      ['cpu: 3ms', 'cpu: 9ms'],
-      ['latency: 4ms', 'latency: 9ms'],
       ['latency: 6ms', 'latency: 9ms'],
       ['a[3]', 'a[40]'],
       ['user[2]', 'user[3]'],
