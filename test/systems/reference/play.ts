@@ -337,7 +337,8 @@ export class Play {
       const { name, keys } = through.at(-1)!;
       if (this.holderOf(name) !== holder) return sum;
       const hottest = keys && 1 / Array.from({ length: keys.count }, (_, at) => (keys.isSkewed ? 1 / (at + 1) : 1)).reduce((a, b) => a + b);
-      const skew = hottest ? hottest * up + 1 - hottest : 1;
+      // The keys of a lost shard don't move to the others.
+      const skew = hottest ? hottest * up + ((1 - hottest) * up) / this.nodesOf(holder).length : 1;
       return sum + through.reduce((product, leaf) => product * passes(leaf), rate * skew);
     }, 0);
   }
