@@ -16,6 +16,8 @@ export interface Design {
   readonly accepts: readonly Accept[];
   readonly traffic: readonly Traffic[];
   readonly scenery: readonly Scenery[];
+  /** All links of a whole design, in which each node group says whether it forwards. */
+  readonly cables?: readonly Cable[] | undefined;
   /** Chooses among equivalent spellings and orders. 0 is the plainest. */
   readonly spelling: number;
 }
@@ -45,6 +47,16 @@ export interface Group extends Fallible {
   readonly capacity: number;
   /** The weight of the first node. The others weigh 1. */
   readonly weight: number | null;
+}
+
+/** A link in both directions. Domains and cuts name it. */
+export interface Cable {
+  readonly from: string;
+  readonly to: string;
+  readonly ms: number;
+  readonly name: string | null;
+  /** The number of parallel links. */
+  readonly count: number;
 }
 
 export interface External extends Fallible {
@@ -263,6 +275,8 @@ export function innermostZones({ zones }: Pick<Design, 'zones'>, zone: string | 
 export const labelOf = (domain: string) => (domain === 'pipe' ? 'duct' : 'provider');
 
 export const nodesOf = ({ name, size }: Group) => Array.from({ length: size }, (_, at) => (size === 1 ? name : `${name}[${at}]`));
+
+export const isRouter = ({ extras }: Group) => extras.includes('forwards: true');
 
 /** The node groups on which no deployment runs. */
 export const plainGroupsOf = ({ groups, deployments }: Design) =>

@@ -31,7 +31,7 @@ import { addSlowness } from './slowness.ts';
 const isPause = ({ kind, extras }: Budget) => kind === 'timing' && extras.length === 0;
 const isPauseOrSkew = ({ kind, extras }: Budget) => kind === 'timing' && !extras.includes('factor: 2');
 
-const empty: Design = {
+export const empty: Design = {
   zones: [],
   domains: [],
   groups: [],
@@ -110,7 +110,7 @@ class Drawing {
     this.design = { ...this.design, scenery: sceneryOf(dice, this.design), spelling: dice.between(0, 999) };
   }
 
-  private add<Key extends Exclude<keyof Design, 'spelling'>>(key: Key, items: Design[Key]): void {
+  private add<Key extends Exclude<keyof Design, 'spelling' | 'cables'>>(key: Key, items: Design[Key]): void {
     this.design = { ...this.design, [key]: [...this.design[key], ...items] };
   }
 

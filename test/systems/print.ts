@@ -84,7 +84,18 @@ class Printer {
       ),
       ...deployments.map((deployment) => this.deployment(deployment)),
       ...scenery.map(({ text }) => text),
+      ...this.cables(),
     ];
+  }
+
+  /** Equal links to one node share a line, as those of twins do. */
+  private cables(): string[] {
+    const starts = new Map<string, string[]>();
+    for (const { from, to, ms, name, count } of this.design.cables ?? []) {
+      const line = words('link', name && `${name} =`, '$ --', to, withAttributes(`latency: ${ms}ms`, count > 1 && `count: ${count}`));
+      starts.set(line, [...(starts.get(line) ?? []), from]);
+    }
+    return [...starts].map(([line, nodes]) => line.replace('$', nodes.join(' + ')));
   }
 
   private recoveries(): string[] {

@@ -3,6 +3,8 @@ import fc from 'fast-check';
 import { allLines, type Design, partsOf } from './design.ts';
 import { Dice } from './dice.ts';
 import { draw } from './draw.ts';
+import { drawTiered, type Purpose } from './draw-tiered.ts';
+import { drawWhole } from './draw-whole.ts';
 import type { Feature } from './features.ts';
 import { textOf } from './print.ts';
 import { answersOf } from './verdicts.ts';
@@ -52,12 +54,12 @@ const hasAlternatives = (design: Design) =>
   allLines(design).every(({ need }) => partsOf(need).every((part) => !('of' in part) || part.kind === 'grace' || part.of.length > 1));
 
 class Systems extends fc.Arbitrary<Design> {
-  constructor(private readonly without: readonly Feature[]) {
+  constructor(private readonly drawDesign: (dice: Dice) => Design) {
     super();
   }
 
   generate(random: fc.Random): fc.Value<Design> {
-    return this.printable(draw(new Dice(random), this.without));
+    return this.printable(this.drawDesign(new Dice(random)));
   }
 
   canShrinkWithoutContext(_: unknown): _ is Design {
@@ -78,13 +80,19 @@ class Systems extends fc.Arbitrary<Design> {
 }
 
 /** Whatever the generator writes. One test shows that the language accepts all of it, so tests that edit it needn't check it first. */
-export const draftsWithout = (...features: Feature[]): fc.Arbitrary<Design> => new Systems(features);
+export const draftsWithout = (...features: Feature[]): fc.Arbitrary<Design> => new Systems((dice) => draw(dice, features));
 
 export const drafts = draftsWithout();
 
 export const systemsWithout = (...features: Feature[]): fc.Arbitrary<Design> => draftsWithout(...features).filter(isValid);
 
 export const systems = systemsWithout();
+
+/** Systems with any constructs, whose nodes are hosts on a network of routers. */
+export const wholeDesigns: fc.Arbitrary<Design> = new Systems(drawWhole);
+
+/** Whole designs with more nodes and faults, but only the constructs that `reference/situations.ts` knows. */
+export const tieredDesigns = (purpose: Purpose): fc.Arbitrary<Design> => new Systems((dice) => drawTiered(dice, purpose));
 
 const timedRun = /run (Vote|Pair)\(takes: \d+s\)/;
 

@@ -24,6 +24,7 @@ export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): s
       (hitsPlaces && groups.some(({ zones }) => zones.length === 0)) ||
       scenery.some(({ text }) => /\bnode /.test(text) && has('partition')),
     'cut links': has('cut'),
+    routes: design.cables !== undefined,
     lies: has('byzantine') && (runsProtocols || dependencies.length > 0 || mayBeMisled(design, budgets)),
     'elections without a crash': runsProtocols && (delaysNodes || has('partition', 'omission', 'loss', 'duplicate')),
     'members that lose their disks': runsProtocols && budgets.some(({ loses }) => loses !== null),
