@@ -33,11 +33,14 @@ const forwarding = `
   on op: Put { if serves() { stored = max(stored, op.key)  for p in log.members { call log.Put(op.key) to p as c  waiting[c] = op } } }
   on r: log.Put { if r.call in waiting { reply to waiting[r.call]  waiting -= r.call } }`;
 
+/** Without it, members that send each other messages must stay connected. */
+const worksAlone = 'requires liveness connected_share > 0%';
+
 const handlers: Partial<Record<ProtocolName, string>> = {
   Vote: `${watching('takes')}  ${answering}`,
-  Pair: `${watching('takes')}  ${answering}`,
-  Opaque: `${watching('1s')}  ${answering}`,
-  Front: `${watching('takes')}  ${forwarding}`,
+  Pair: `${worksAlone}  ${watching('takes')}  ${answering}`,
+  Opaque: `${worksAlone}  ${watching('1s')}  ${answering}`,
+  Front: `${worksAlone}  ${watching('takes')}  ${forwarding}`,
   Steady: 'operation Put(key: Int)  on op: Put { reply }',
 };
 

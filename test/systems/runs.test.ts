@@ -12,7 +12,7 @@ import { isProduct } from './protocols.ts';
 import { checkRequests, runRecorded } from './recorded-requests.ts';
 import { type Disaster, disastersOf, type Fault, long, nodesIn } from './reference/disasters.ts';
 import { runnableTextOf } from './runnable.ts';
-import { drafts } from './systems.ts';
+import { drafts, tieredDesigns, wholeDesigns } from './systems.ts';
 
 /** Goals and declared times are whole seconds, and probes measure less exactly. */
 const precision = 0.7e9;
@@ -63,9 +63,22 @@ const isBrief = (design: Design) => !isExact(design) || design.deployments.some(
 
 const isHarm = ({ severity, outcomes }: Finding) => severity === 'error' && outcomes !== undefined;
 
-test('the findings of generated systems replay', { timeout: 3_600_000 }, async ({ annotate }) => {
+/** Products would take most of the time. */
+const hasNoProduct = ({ deployments }: Design) => !deployments.some(isProduct);
+
+/** With the share of the cases that each gets. */
+const families = [
+  { name: 'generated systems', designs: drafts, share: 1 },
+  {
+    name: 'whole designs',
+    designs: fc.oneof(wholeDesigns.filter(hasNoProduct), tieredDesigns('downtime'), tieredDesigns('latency')),
+    share: 0.2,
+  },
+];
+
+test.for(families)('the findings of $name replay', { timeout: 3_600_000 }, async ({ designs, share }, { annotate }) => {
   const counts = { harm: 0, 'no-harm': 0, 'not-checked': 0 };
-  const replays = fc.property(drafts, (design) => {
+  const replays = fc.property(designs, (design) => {
     const { shown, findings, run } = replaysOf(runnableTextOf(design), isBrief(design) ? briefLimits : defaultLimits);
     expect(shown.filter((finding) => isHarm(finding) && !finding.replay).map(({ message }) => message)).toEqual([]);
     for (const { message, replay } of findings.filter(({ replay }) => replay.measure.kind !== 'none')) {
@@ -77,7 +90,7 @@ test('the findings of generated systems replay', { timeout: 3_600_000 }, async (
       if (disagreement) throw new Error(`${message}\n${result.scenario}\n${disagreement}: ${result.detail}`);
     }
   });
-  const cases = casesOf(scaleToSample(3000));
+  const cases = casesOf(scaleToSample(3000 * share), 10);
   const measureShare = () => counts.harm / (counts.harm + counts['no-harm'] + counts['not-checked']);
   fc.assert(replays, cases);
   if (measureShare() < 0.95) fc.assert(replays, moreCasesThan(cases));
@@ -122,10 +135,21 @@ function claimsUnder(design: Design, checked: ReturnType<typeof replaysOf>['chec
   });
 }
 
-test('no allowed disaster breaks a goal that `check` calls met', { timeout: 3_600_000 }, async ({ annotate }) => {
+/** Spends each budget for cuts on the named links of a whole design. */
+function listCuts({ cables = [] }: Design, { budgets }: Model, pick: number): string[] {
+  return budgets.flatMap(({ kind, count, targets }) => {
+    const allowed = cables.filter(
+      (cable) => kind === 'cut' && cable.count === 1 && (targets.length === 0 || targets.includes(cable.name!)),
+    );
+    const chosen = allowed.filter((_, at) => (at + pick) % allowed.length < count);
+    return chosen.map(({ from, to }) => `cut(${from}, ${to})`);
+  });
+}
+
+test.for(families)('no allowed disaster breaks a met goal of $name', { timeout: 3_600_000 }, async ({ designs, share }, { annotate }) => {
   let claims = 0;
   let requests = 0;
-  const holds = fc.property(drafts, fc.noShrink(fc.array(fc.nat(), { minLength: 2, maxLength: 2 })), (design, picks) => {
+  const holds = fc.property(designs, fc.noShrink(fc.array(fc.nat(), { minLength: 2, maxLength: 2 })), (design, picks) => {
     const text = runnableTextOf(design);
     const { checked } = replaysOf(text);
     const scenarios = design.models.flatMap((model) => {
@@ -133,7 +157,7 @@ test('no allowed disaster breaks a goal that `check` calls met', { timeout: 3_60
       const { disasters } = disastersOf(design, model);
       const all = expected.length === 0 ? [] : new Set(picks.map((pick) => disasters[pick % disasters.length]!));
       return [...all].map((disaster, at) => {
-        const actions = actionsOf(design, disaster).map((action) => `at 30s ${action}`);
+        const actions = [...actionsOf(design, disaster), ...listCuts(design, model, picks[at]!)].map((action) => `at 30s ${action}`);
         const head = `scenario ${model.name}${at} under ${model.name} (duration: 270s, seeds: 1, ${hasRequests(design) ? '' : 'workloads: none, '}deployments: affected)`;
         return `${head} { ${[...actions, ...expected].join('  ')} }`;
       });
@@ -153,10 +177,10 @@ test('no allowed disaster breaks a goal that `check` calls met', { timeout: 3_60
       if (broken) throw new Error(`${scenarios[at]}\n${broken.detail}`);
     });
   });
-  fc.assert(holds, casesOf(scaleToSample(1500)));
+  fc.assert(holds, casesOf(scaleToSample(1500 * share), 10));
   await annotate(`Goals that were tried: ${claims}`);
-  expect(claims).toBeGreaterThan(scaleToSample(100));
-  expect(requests).toBeGreaterThan(0);
+  expect(claims).toBeGreaterThan(scaleToSample(100 * share));
+  if (designs === drafts) expect(requests).toBeGreaterThan(0);
 });
 
 test("a lie of the only member is no harm that a run's invariants could show", () => {

@@ -5,10 +5,10 @@ import { predictsHarm } from '../../src/base/replay.ts';
 import { worstCases } from '../../src/pipeline/replay/replays.ts';
 import { predictionText } from '../../src/words/replays.ts';
 import { replaysOf } from '../support/replays.ts';
-import { casesOf } from '../support/tries.ts';
+import { casesOf, scaleToSample } from '../support/tries.ts';
 import type { Design } from './design.ts';
 import { runnableTextOf } from './runnable.ts';
-import { drafts, isValid } from './systems.ts';
+import { drafts, isValid, wholeDesigns } from './systems.ts';
 
 /** Adds a fault model for each kind of budget that takes no node down, because few generated models have nothing else. */
 function withQuietModels(design: Design): Design {
@@ -20,7 +20,7 @@ function withQuietModels(design: Design): Design {
 
 test('a worst case has faults, and leaves open what `check` leaves open', { timeout: 3_600_000 }, () => {
   const seen = { cuts: 0, open: 0 };
-  const agrees = fc.property(drafts.map(withQuietModels).filter(isValid), (design) => {
+  const agrees = (design: Design) => {
     const { system, checked, run } = replaysOf(runnableTextOf(design));
     for (const replay of worstCases(system).filter(({ measure }) => !predictsHarm(measure))) {
       const { faults, linkFaults = [], measure, faultModel } = replay;
@@ -38,8 +38,9 @@ test('a worst case has faults, and leaves open what `check` leaves open', { time
       expect(predictionText(replay), `${faultModel}`).toMatch(/leave open|don't rule out/);
       seen.open++;
     }
-  });
-  fc.assert(agrees, casesOf(200));
+  };
+  fc.assert(fc.property(drafts.map(withQuietModels).filter(isValid), agrees), casesOf(200));
+  fc.assert(fc.property(wholeDesigns.map(withQuietModels), agrees), casesOf(scaleToSample(200), 5));
   expect(Math.min(seen.cuts, seen.open)).toBeGreaterThan(0);
 });
 
