@@ -1,0 +1,45 @@
+/* Small whole designs whose answers generated ones meet only rarely. */
+import { expect, test } from 'vitest';
+import { check } from './commands.ts';
+
+const listErrors = (body: string, head = '') => check(`${head} system Routed { ${body} }`).errors.map(({ code }) => code);
+
+const server = '(capacity: 1000/s, cpu: 1ms, forwards: false)';
+
+test('a cut link of a near twin slows the calls of all twins that call it', () => {
+  const withGoal = (ms: number) => `
+    node web[2] ${server}  node api[2] ${server}  node user (forwards: false)  node core[2] (forwards: true)
+    link core[0] -- core[1] with (latency: 7ms)
+    link web + api[0] + user -- core[0] with (latency: 1ms)
+    link web + api + user -- core[1] with (latency: 1ms)
+    link api[1] -- core[0] with (latency: 90ms)
+    workload visits on user { call Shop with (rate: 5/s) }
+    faults Bad { cut 1 of nodes }
+    service Shop { needs serving(web), serving(api)  requires mean(latency) <= ${ms}ms }`;
+  expect([70, 140].map(withGoal).map((body) => listErrors(body))).toEqual([['DS3907'], []]);
+});
+
+test('a detour counts if only the answer takes it', () => {
+  const withGoal = (ms: number) => `
+    node web ${server}  node api ${server}  node user (forwards: false)  node core[2] (forwards: true)
+    link core[0] -- core[1] with (latency: 5ms)
+    link web + user -- core[0] with (latency: 1ms)
+    link api -- core[1] with (latency: 1ms)
+    link api -- core[0] with (latency: 90ms)
+    workload visits on user { call Shop with (rate: 5/s) }
+    faults Bad { crash 1 of core[1] }
+    service Shop { needs serving(web), serving(api)  requires mean(latency) <= ${ms}ms }`;
+  expect([140, 250].map(withGoal).map((body) => listErrors(body))).toEqual([['DS3907'], []]);
+});
+
+test('members that lose each other are down, although their caller reaches both', () => {
+  const vote = 'protocol Vote { quorum Enough = majority(members)  requires liveness available(Enough)  pauses never }';
+  const withGoal = (rto: number) => `
+    node web (forwards: false)  node db[2] (forwards: false)  node leaf[2] (forwards: true)  node spine (forwards: true)
+    link db -- own(leaf)
+    link web + spine -- leaf
+    run Vote as store on db
+    faults Bad { crash 1 of spine with (for: 20s) }
+    service Shop { needs web, store  survives Bad with (rto: ${rto}s) }`;
+  expect([8, 30].map(withGoal).map((body) => listErrors(body, vote))).toEqual([['DS3906'], []]);
+});
