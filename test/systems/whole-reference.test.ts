@@ -186,7 +186,7 @@ function measureLatency(design: Design, failures: readonly Failure[]): number | 
 test.each([
   { clients: 'work', losesClients: false, cases: 5000 },
   { clients: 'can fail', losesClients: true, cases: 2000 },
-])('the worst latency is that of the worst set of faults, if the clients $clients', ({ losesClients, cases }) => {
+])('a goal for latency follows the worst set of faults, if the clients $clients', ({ losesClients, cases }) => {
   const tally = new Tally();
   const law = fc.property(tieredDesigns('latency'), (drawn) => {
     const hitsClient = (set: readonly Failure[]) => nodesIn(drawn, 'user').some((node) => set.some(({ lost }) => lost.includes(node)));
@@ -207,7 +207,8 @@ test.each([
       const message = `${key}: ${worst} ms after ${describeSet(sets[times.indexOf(worst)])}`;
       const limit = Number(/\d+/.exec(service.loadGoals[0]!));
       tally.compare(cells[key], judge(isExact && worst < 0.8 * limit, worst > 1.2 * limit), message);
-      if (cells[key] === 'open') continue;
+      // The figure counts all clients, so only the verdict reflects those that fail.
+      if (cells[key] === 'open' || losesClients) continue;
       const said = findWorstLatency(card, service.name, model.name)!.value / 1e6;
       expect(said, message).toBeGreaterThan(worst - 0.1);
       if (isExact) expect(said, message).toBeLessThan(worst + 0.1);

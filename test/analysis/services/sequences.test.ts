@@ -143,7 +143,7 @@ test('stops, their shortest sequences, restart cycles and downtime goals agree w
     const model = system?.faultModels[0];
     if (!system || !model) throw new Error(text);
     const checked = analyzeSystem(code, system, () => null);
-    const sequences = new FaultSequences(new Engine(system).survivals, {});
+    const sequences = new FaultSequences(new Engine(system).survivals);
     const { services, inTurn } = bruteForce(architecture);
     const states = inTurn(recovering);
     const [repaired, later] = [states.map(({ upBefore }) => upBefore([])), states.map(({ upBefore }) => upBefore(slow))];
