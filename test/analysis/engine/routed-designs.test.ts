@@ -43,3 +43,26 @@ test('members that lose each other are down, although their caller reaches both'
     service Shop { needs web, store  survives Bad with (rto: ${rto}s) }`;
   expect([8, 30].map(withGoal).map((body) => listErrors(body, vote))).toEqual([['DS3906'], []]);
 });
+
+test('a detour that uses up the workers of a node stops its service, and enough workers leave the year decided', () => {
+  const withWorkers = (workers: number) => `system Routed {
+    node web (capacity: 1000/s, cpu: 1ms, workers: ${workers}, forwards: false, availability: 100%)
+    node api (capacity: 1000/s, cpu: 1ms, forwards: false, availability: 100%)
+    node near (forwards: true, mtbf: 100d, mttr: 1h)
+    node far (forwards: true, availability: 100%)
+    link web + api -- near with (latency: 1ms)
+    link web + api -- far with (latency: 50ms, metric: 10)
+    workload visits { call Shop with (rate: 100/s, timeout: 5s) }
+    faults Bad { crash 1 of near }
+    service Shop { needs serving(web), serving(api)  requires availability >= 99.9% }
+  }`;
+  const judge = (workers: number) => {
+    const [shop] = check(withWorkers(workers)).checked.services;
+    return { survives: shop!.faultModels[0]!.survives === true, isAvailable: shop!.availability!.holds === true };
+  };
+  // By Little's law, the detour keeps 100/s × 200 ms = 20 workers waiting.
+  expect([10, 10_000].map(judge)).toEqual([
+    { survives: false, isAvailable: false },
+    { survives: true, isAvailable: true },
+  ]);
+});

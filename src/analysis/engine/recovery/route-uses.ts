@@ -11,8 +11,8 @@ import { mayChangeRoutes, mayLoseRelays, needsRelays } from '../../needs/needed-
 import { deploymentAt } from '../../needs/service-graph.ts';
 import { componentAt } from '../../services/graph.ts';
 import { type Scope, scopeOf } from '../../services/timeline/scope.ts';
-import { isLayered } from '../../services/traffic/pools.ts';
-import { mayTimeOutOnDetours } from '../../services/traffic/timeouts.ts';
+import { hasCallLimits, isLayered } from '../../services/traffic/pools.ts';
+import { mayHoldWorkers, mayTimeOutOnDetours } from '../../services/traffic/timeouts.ts';
 import { isLackOfMembers } from './damage.ts';
 import type { RouteUse, Trials } from './search.ts';
 import type { Surroundings } from './surroundings.ts';
@@ -60,14 +60,16 @@ export class RouteUses {
     return getOrInsert(known, service, () => {
       const sources = graph.traffic?.sources.filter(({ component, timeout }) => component === service && timeout !== null) ?? [];
       const members = sources.length > 0 || isLayered(graph) ? this.listMovable(service, model) : [];
-      if (members.length === 0 || isLayered(graph)) return members.length > 0;
+      if (members.length === 0 || hasCallLimits(graph)) return members.length > 0;
       const question = { topology: system, model, members };
       const bounds = [
         () => boundRouteDelays(question).high,
         () => boundAfterCuts(question),
         () => boundRouteDelays(question, new Work(secondLook, this.around.options.shouldStop)).high,
       ];
-      return bounds.every((findBound) => sources.some((source) => mayTimeOutOnDetours(graph, source, findBound())));
+      const mayBeSlow = (trip: number): boolean =>
+        sources.some((source) => mayTimeOutOnDetours(graph, source, trip)) || mayHoldWorkers(graph, service, trip);
+      return bounds.every((findBound) => mayBeSlow(findBound()));
     });
   }
 

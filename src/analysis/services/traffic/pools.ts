@@ -164,15 +164,15 @@ const layered = new WeakMemo<ServiceGraph, boolean>();
 /** Whether rates and capacities alone don't tell the load, because workers wait, or calls have limits or costs of their own. */
 export function isLayered(graph: ServiceGraph): boolean {
   if (!graph.traffic) return false;
-  if (graph.traffic.isWholeLayered) return true;
+  return layered.get(graph, ({ nodes }) => nodes.some(({ heldWorkers }) => heldWorkers) || hasCallLimits(graph));
+}
+
+/** Whether it may be layered for another reason than workers. */
+export function hasCallLimits({ traffic, nodes, components }: ServiceGraph): boolean {
+  if (traffic?.isWholeLayered || nodes.some(({ queue }) => queue)) return true;
   const isSpecial = (need: Condition): boolean =>
     need.kind === 'atleast' && (need.calls?.limits ?? need.pool?.work ?? need.pool?.choices) !== undefined;
-  return layered.get(
-    graph,
-    ({ nodes, components }) =>
-      nodes.some(({ heldWorkers, queue }) => heldWorkers ?? queue) ||
-      components.some(({ needs, prefers }) => ownConditions([...needs, ...prefers]).some(isSpecial)),
-  );
+  return components.some(({ needs, prefers }) => ownConditions([...needs, ...prefers]).some(isSpecial));
 }
 
 /** Above this, queues alone can take a service down. */

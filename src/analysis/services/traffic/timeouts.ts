@@ -7,7 +7,7 @@ import { type Condition, componentAt, componentsIn, type Detours, type GraphNode
 import { linesOf, servingNodesOf, standbysOf, storeOf } from '../stores.ts';
 import type { Hop } from './hops.ts';
 import { findDetours, latencyOf } from './latency.ts';
-import { busyUtilization, isAtCapacity, isLayered } from './pools.ts';
+import { busyUtilization, isAtCapacity, isLayered, type PoolCondition, poolsBehind } from './pools.ts';
 import { bottleneckOf, visitsOf } from './visits.ts';
 
 /*
@@ -57,8 +57,32 @@ export function mayTimeOut(graph: ServiceGraph, { component, timeout }: Source, 
 
 /** Whether it may if each way of a call takes this many ns, while its nodes are busy. */
 export function mayTimeOutOnDetours(graph: ServiceGraph, { component, timeout }: Source, trip: number): boolean {
-  const work = boundTimes(graph, 0)[component] ?? Infinity;
-  return timeout !== null && !(boundTimes(graph, 2 * trip)[component]! + (2 * work) / (1 - busyUtilization) <= timeout);
+  return timeout !== null && !(boundOnDetours(graph, component, trip) <= timeout);
+}
+
+/**
+ * Whether such calls may keep more than a tenth of a node's workers waiting. By Little's law, their number is at most the rate times the
+ * time of a request, even if one node gets all of them. The calls of other components have routes of their own.
+ */
+export function mayHoldWorkers(graph: ServiceGraph, component: number, trip: number): boolean {
+  const listHolding = (each: number): PoolCondition[] =>
+    poolsBehind(graph, each).filter(({ pool }) => pool.nodes.some((node) => graph.nodes[node]!.heldWorkers));
+  const holding = listHolding(component);
+  if (holding.length === 0) return false;
+  const sources = graph.traffic!.sources.filter((source) => listHolding(source.component).length > 0);
+  if (sources.some((source) => source.component !== component)) return true;
+  const rate = sources.reduce((sum, { rate, retries }) => sum + rate * (1 + retries), 0);
+  const fewest = Math.min(...holding.flatMap(({ pool }) => pool.nodes.map((node) => graph.nodes[node]!.heldWorkers ?? Infinity)));
+  const waiting = (holding.length * rate * boundOnDetours(graph, component, trip)) / 1e9;
+  return !(waiting <= fewest * (1 - busyUtilization));
+}
+
+/** Waiting for one of mostly idle workers adds at most a ninth. */
+function boundOnDetours(graph: ServiceGraph, component: number, trip: number): number {
+  // Only nodes have queues.
+  const queued = boundTimes(graph, 0, 1 / (1 - busyUtilization))[component] ?? Infinity;
+  const time = boundTimes(graph, 2 * trip)[component]! + 2 * queued;
+  return isLayered(graph) ? time / busyUtilization : time;
 }
 
 /** The mean, in ns. */
@@ -76,14 +100,14 @@ function measureSlowestTrip(graph: ServiceGraph, detours?: Detours): number {
 
 const bounds = new WeakMemo<ServiceGraph | Detours, readonly number[]>();
 
-/** For each component, the time of a request that uses all alternatives and standbys, without queues. */
-function boundTimes(graph: ServiceGraph, roundTrip: number): number[] {
+/** For each component, the time of a request that uses all alternatives and standbys, if nodes take `stretch` times their work. */
+function boundTimes(graph: ServiceGraph, roundTrip: number, stretch: number = 1): number[] {
   const times = graph.components.map(() => Infinity);
   const boundNode = (node: number): number => {
     const { cpu, capacity = Infinity, component } = graph.nodes[node] as GraphNode;
     const { mean, secondMoment } = cpu ? serviceOf(cpu) : { mean: 0, secondMoment: 0 };
     // A heavy tail lengthens the waits.
-    return Math.max(mean, 1e9 / capacity) * Math.max(1, secondMoment / (2 * mean ** 2) || 1) + (times[component] ?? 0);
+    return stretch * Math.max(mean, 1e9 / capacity) * Math.max(1, secondMoment / (2 * mean ** 2) || 1) + (times[component] ?? 0);
   };
   const boundAll = (lines: readonly Condition[]): number => lines.reduce((sum, line) => sum + bound(line), 0);
   const bound = (need: Condition): number => {
