@@ -12,6 +12,7 @@ import { type CheckOptions, type CheckStep, checkFile, checkInSteps } from '../.
 import type { ExplorationOutcome } from '../../src/pipeline/exploration-outcome.ts';
 import type { LinesOf } from '../host/convert.ts';
 import { toDiagnostic, touches } from '../host/convert.ts';
+import { StepwiseChecks } from '../state/stepwise-check.ts';
 
 /** The result of a scenario's last run. It is shown in the code lens and as diagnostics until the file changes. */
 export interface LastRun {
@@ -29,6 +30,7 @@ export interface LastRun {
 export class Session {
   /** Numbers the edited copies of files that runs use. */
   copies = 0;
+  readonly stepwise: StepwiseChecks = new StepwiseChecks((uri) => this.advance(uri));
   private reports = new WeakMap<CheckedFile, CheckReport>();
   /** The checks that have begun, but not ended. */
   private paused = new WeakMap<CheckedFile, Steps<CheckStep, CheckReport>>();

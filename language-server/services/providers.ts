@@ -28,7 +28,6 @@ import { signatureHelp } from '../features/signature-help.ts';
 import { documentSymbols, workspaceSymbols } from '../features/symbols.ts';
 import { actionsFor, itemsFor } from '../host/client.ts';
 import type { Session } from '../runs/session.ts';
-import { checkStepwise } from '../state/stepwise-check.ts';
 import { tools } from '../tools.ts';
 import { answer, offsetAt } from './answer.ts';
 import type { LanguageServices, SharedServices } from './server-services.ts';
@@ -55,7 +54,7 @@ function afterCheck<Params extends InFile, Result>(
   return async (document, params, token) => {
     const { Session: session, Manifests: manifests } = shared.dsys;
     const { uri } = params.textDocument;
-    if (!manifests.has(uri)) await checkStepwise(session, uri, token);
+    if (!manifests.has(uri)) await session.stepwise.complete(uri, token);
     return ofFile(shared, feature)(document, params, token);
   };
 }

@@ -6,7 +6,6 @@ import { forEditor } from '../../src/output/report/brief-findings.ts';
 import { openRisks } from '../features/risks.ts';
 import { withProgress } from '../runs/progress.ts';
 import { InterimChecks, type InterimFindings } from '../state/interim.ts';
-import { checkStepwise } from '../state/stepwise-check.ts';
 import { isKnown, type Publisher, type SharedServices } from './server-services.ts';
 
 /** A check that ends within this many ms shows its findings all at once. */
@@ -42,7 +41,7 @@ export class DefaultPublisher implements Publisher {
     const interim = this.versionOf(uri) === undefined ? null : this.interim();
     const begun = performance.now();
     await withProgress(connection, editor.client.showsProgress, `dsys: checking ${uri.split('/').at(-1)}`, (say) =>
-      checkStepwise(session, uri, token, (step) => {
+      session.stepwise.complete(uri, token, (step) => {
         say(step.subject);
         if (interim && performance.now() - begun > flickerMs) void this.sendInterim(uri, interim.findingsAt(uri, step));
       }),

@@ -149,7 +149,13 @@ export class BackgroundAnalysis {
     return !this.thorough.has(report) && report.systems.some(isUnfinished);
   }
 
+  /** It never waits for the check of a newer text. */
+  private isCurrent(uri: string, report: CheckReport): boolean {
+    return this.session.isReportAtHand(uri) && this.session.report(uri) === report;
+  }
+
   private async computeCards(uri: string): Promise<void> {
+    await this.session.stepwise.complete(uri);
     const report = this.session.report(uri);
     this.reportInProgress = report;
     const before = this.known.get(uri)?.cards ?? [];
@@ -164,7 +170,7 @@ export class BackgroundAnalysis {
       if (own === null) return;
       cards.push(...own);
     }
-    if (this.session.report(uri) !== report) return;
+    if (!this.isCurrent(uri, report)) return;
     this.known.set(uri, { report, cards });
     if (JSON.stringify(before) !== JSON.stringify(cards)) this.client.refresh();
     // Explorations take longer, so release the requests that wait for cards first.
@@ -200,6 +206,8 @@ export class BackgroundAnalysis {
 
   /** Repeats the undecided checks with higher work limits, and publishes the result unless the file has changed. */
   private async checkThoroughly(uri: string): Promise<void> {
+    // The check of a newer text asks again when it is published.
+    if (!this.session.isReportAtHand(uri)) return;
     const report = this.session.report(uri);
     const file = this.session.file(uri);
     const isFixRequested = this.requested.has(file);
@@ -226,10 +234,11 @@ export class BackgroundAnalysis {
   }
 
   private async varyValues(uri: string): Promise<void> {
+    if (!this.session.isReportAtHand(uri)) return;
     const report = this.session.report(uri);
     if (!report.systems.some((system) => needsVariation(system))) return;
     const varied = await addUnusedValues(report, this.valueAnalyst, { severities: this.session.severitiesOf(uri) });
-    if (varied === null || this.session.report(uri) !== report) return;
+    if (varied === null || !this.isCurrent(uri, report)) return;
     this.thorough.add(varied);
     this.session.improve(uri, varied);
     if (varied.findings.length !== report.findings.length) this.client.publish(uri);

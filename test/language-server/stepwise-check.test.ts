@@ -1,8 +1,9 @@
 // A check pauses between its subjects, shows what it has found so far, and gives way to an edit.
-import { expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
+import { CancellationTokenSource } from 'vscode-languageserver';
 import { Session } from '../../language-server/runs/session.ts';
 import { InterimChecks } from '../../language-server/state/interim.ts';
-import { checkStepwise } from '../../language-server/state/stepwise-check.ts';
+import { StepwiseChecks } from '../../language-server/state/stepwise-check.ts';
 import { withoutCaches } from '../../src/base/memo.ts';
 import { emptyLibrary } from '../../src/language/frontend/library.ts';
 import type { Pages } from '../../src/language/frontend/pages.ts';
@@ -62,8 +63,33 @@ it('ends with the findings of a fresh check, after an edit at any step', async (
     const { uri, workspace, session } = open(write(2, 3));
     for (let step = 0; step < steps; step++) session.advance(uri);
     workspace.setText(uri, write(3, 2));
-    await checkStepwise(session, uri, undefined);
+    await session.stepwise.complete(uri);
     expect(session.isReportAtHand(uri)).toBe(true);
     expect(session.report(uri).findings).toEqual(withoutCaches(() => checkFile(workspace, uri, { fixes: false })).findings);
   }
+});
+
+afterEach(() => vi.restoreAllMocks());
+
+it('pauses for all who wait, tells each of them, and stops for one that cancels', async () => {
+  let now = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => now);
+  const subjects = ['First', 'Second', 'Third'];
+  const checks = new StepwiseChecks(() => {
+    now += 50;
+    const subject = subjects.shift();
+    return subject ? { subject, judged: [], listFindings: () => [] } : null;
+  });
+  const source = new CancellationTokenSource();
+  const [patient, hasty]: [string[], string[]] = [[], []];
+  const waiting = [
+    checks.complete('file', undefined, ({ subject }) => patient.push(subject)),
+    checks.complete('file', source.token, ({ subject }) => {
+      hasty.push(subject);
+      source.cancel();
+    }),
+  ];
+  expect(subjects).toEqual(['Second', 'Third']);
+  await Promise.all(waiting);
+  expect([patient, hasty]).toEqual([['First', 'Second', 'Third'], ['Second']]);
 });
