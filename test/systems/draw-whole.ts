@@ -20,7 +20,7 @@ function drawShape(dice: Dice, routers: readonly string[]): { pairs: Pair[]; edg
 
 export const cableOf = (from: string, to: string, ms = 1): Cable => ({ from, to, ms, name: null, count: 1 });
 
-/** The nodes that hang on the same routers are twins, unless one gets another link or latency. */
+/** The nodes that link to the same routers are twins, unless one gets another link or latency. */
 function attach(dice: Dice, nodes: readonly string[], edge: readonly string[]): Cable[] {
   const homes = dice.times(1, 3, () => dice.several(edge, dice.pick([1, 2, 2])));
   const cables = nodes.flatMap((node, at) => homes[at % homes.length]!.map((router) => cableOf(node, router)));
@@ -37,7 +37,7 @@ function attach(dice: Dice, nodes: readonly string[], edge: readonly string[]): 
 
 export interface Fabric {
   readonly mostRouters: number;
-  /** How likely it is that each node of one group hangs on a `gate` of its own. */
+  /** How likely it is that each node of one group links to a `gate` of its own. */
   readonly percentWithGates: number;
   /** Those of routers and ducts. */
   ratesOf(): Group['rates'];

@@ -19,7 +19,7 @@ export function repeatDelivery({ best, first, retry }: Delivery, times: number):
 
 type Choices = readonly (readonly [share: number, delivery: Delivery])[];
 
-/** Each attempt draws anew. */
+/** Each attempt draws again. */
 export function drawDelivery(choices: Choices): Delivery {
   // Averaging the losses keeps a certain delivery exact.
   const average = (bound: keyof Delivery): number =>

@@ -356,8 +356,9 @@ describe('edits', () => {
     const protocol = 'protocol P { message M operation Do() on op: Do { broadcast M() reply } on m: M { } }';
     const one = librarySystem(`${protocol} system S { node r[3] node c run P on r }`);
     const two = librarySystem(`// a line more\n${protocol} system S { node r[3] node c run P on r }`);
-    const flow = operationFlow(one, one.deployments[0] as System['deployments'][number], 'Do');
-    // Without any work to spend, only what is remembered can be told.
-    expect(operationFlow(two, two.deployments[0] as System['deployments'][number], 'Do', { work: new Work(0) })).toEqual(flow);
+    const [work, again] = [new Work(1_234_567), new Work(1_234_567)];
+    const flow = operationFlow(one, one.deployments[0] as System['deployments'][number], 'Do', { work });
+    expect(operationFlow(two, two.deployments[0] as System['deployments'][number], 'Do', { work: again })).toEqual(flow);
+    expect([work.spent > 0, again.spent]).toEqual([true, 0]);
   });
 });

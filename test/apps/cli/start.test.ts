@@ -106,7 +106,8 @@ it('the report of a bug names functions and source lines', async () => {
 
 it('a worker leaves what it has compiled, however short its task is', async () => {
   rmSync(folder, { recursive: true, force: true });
-  const explore = () => dsys.run(['explore', 'explored.dsys'], { cwd, env });
+  // With more jobs, V8's figure for the compiled code varies by a sixth between runs, which causes one more rewrite.
+  const explore = () => dsys.run(['explore', 'explored.dsys', '--jobs', '1'], { cwd, env });
   expect((await explore()).code).toBe(0);
   const [name = '', ...more] = readdirSync(folder).filter((each) => each.includes('-worker-'));
   expect(more).toEqual([]);
