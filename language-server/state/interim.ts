@@ -61,7 +61,7 @@ export class InterimChecks {
     const judged = new Set(step?.judged);
     const earlier = before.findings
       .map((finding) => movedFinding(finding, move))
-      .filter((finding) => !places.has(keyOf(finding)) && !judged.has(finding.service ?? finding.deployment ?? ''));
+      .filter((finding) => !places.has(keyOf(finding)) && !judged.has(finding.service ?? ''));
     const lines = session.linesOf(uri);
     const risks = lines ? before.risks.map(({ span, diagnostic }) => ({ ...diagnostic, range: toRange(move(span), lines) })) : [];
     return { settled: languageFindings(file, session.severitiesOf(uri)), updating: [...found, ...earlier], risks };

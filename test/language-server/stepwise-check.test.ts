@@ -58,6 +58,12 @@ it.each(['accept stops of First because "known"', 'expect finding DS3901 because
   expect(session.report(uri).findings.filter(({ severity }) => severity === 'error')).toEqual([]);
 });
 
+it('shows no error of a deployment that the error of its service then replaces', () => {
+  const vote = 'protocol Vote { quorum Most = majority(members)  requires liveness available(Most) }';
+  const { listShown } = open(`${vote} ${write(3, 3, 'run Vote on c  service Fourth { needs Vote }')}`);
+  expect(listShown()).toMatchObject({ First: [], Fourth: [], Shop: ['Fourth'] });
+});
+
 it('ends with the findings of a fresh check, after an edit at any step', async () => {
   for (let steps = 0; steps < 7; steps++) {
     const { uri, workspace, session } = open(write(2, 3));

@@ -2,6 +2,7 @@
 
 import { strict as assert } from 'node:assert';
 import * as vscode from 'vscode';
+import { updatingSource } from '../../../src/output/editor-api/messages.ts';
 import { withTimeout } from './harness.ts';
 
 /** Longest wait for the server to say something, in milliseconds: for what never comes, since a busy machine takes its time. */
@@ -23,7 +24,7 @@ export function diagnosticsWhen(
 ): Promise<readonly vscode.Diagnostic[]> {
   return eventually(
     () => vscode.languages.getDiagnostics(uri),
-    wanted,
+    (diagnostics) => diagnostics.every(({ source }) => source !== updatingSource) && wanted(diagnostics),
     (look) => vscode.languages.onDidChangeDiagnostics(look),
     (diagnostics) => `the diagnostics of ${uri.path} stayed: ${listed(diagnostics)}`,
   );
