@@ -10,8 +10,8 @@ import { fileWith } from '../support/replays.ts';
 import type { Design } from './design.ts';
 import { textOf } from './print.ts';
 
-export function cardOf(design: Design, options: FactsOptions = { effort: 5 }): Scorecard {
-  const { systems, findings } = fileWith(textOf(design));
+export function cardOf(design: Design | string, options: FactsOptions = { effort: 5 }): Scorecard {
+  const { systems, findings } = fileWith(typeof design === 'string' ? design : textOf(design));
   const expansion = systems[0] && expand(systems[0]);
   if (!expansion?.system) throw new Error([...findings, ...(expansion?.findings ?? [])].map(({ message }) => message).join('\n'));
   return new Scorecard(new Engine(expansion.system, options), systems[0]!.acceptances);

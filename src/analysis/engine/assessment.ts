@@ -375,7 +375,7 @@ export interface LoadMiss extends LoadFigure {
 }
 
 export type LoadGap =
-  | { readonly kind: 'untimed'; readonly part: Untimed }
+  | { readonly kind: 'untimed'; readonly parts: readonly Untimed[] }
   /** An estimate is too close to the limit, or is above it only if calls arrive at random, or with calls that may not arrive. */
   | ({ readonly kind: 'close' | 'arrivals' | 'absent-calls' } & LoadMiss)
   /** So many requests may fail that a latency is missed. */

@@ -1,7 +1,7 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import { numbered } from '../../base/numbered.ts';
 import { once } from '../../base/once.ts';
-import { isClose } from '../../base/traffic.ts';
+import { isClose, type Pool } from '../../base/traffic.ts';
 import { breaksWith, leaveOpen, type Verdict, verdictOn } from '../../base/verdict.ts';
 import { isSlowdown } from '../../language/model/budget.ts';
 import type { Goal, LoadGoal } from '../../language/model/service-goal.ts';
@@ -128,10 +128,6 @@ export class LoadQueries implements ServiceLoad {
     const pools = [...visitsOf(this.graph, worst.sample.hops).values()].map(({ station }) => station.pool);
     const failures = this.findUnpaidFailures(goal);
     const isBound = failures > 0 || pools.some(({ doubt }) => doubt);
-    const doubted = pools.flatMap((pool) => {
-      const doubt = pool.doubt ?? findWorkerDoubts(this.graph).get(pool.nodes[0] ?? -1);
-      return doubt ? { doubt, nodes: pool.nodes } : [];
-    });
     const margin = this.findMargin(worst, measure, limit);
     const least = worst.value > limit && !margin ? this.findWorst(this.arriving(), measure) : null;
     if (least && least.value > limit && !this.findMargin(least, measure, limit))
@@ -140,24 +136,36 @@ export class LoadQueries implements ServiceLoad {
     if (dropped && dropped.value > limit) return breaksWith(dropped);
     const lost = this.losses?.findMiss(goal, this.isPaid(goal));
     if (lost) return breaksWith(lost);
-    const limited = this.recovery()?.limit;
     return verdictOn<LoadMiss, LoadGap>(
       worst,
       [],
       [
-        ...worst.untimed.map((part) => ({ kind: 'untimed', part }) as const),
+        ...(worst.untimed.length > 0 ? [{ kind: 'untimed', parts: worst.untimed } as const] : []),
         ...(margin || least ? [{ kind: margin ?? 'absent-calls', ...worst } as const] : []),
         ...(failures > 0 ? [{ kind: 'failures', share: failures } as const] : []),
-        ...(measure === 'utilization' && worst.value === 0 ? [{ kind: 'no-capacity' } as const] : []),
-        ...(this.isDegraded() ? [{ kind: 'degraded' } as const] : []),
-        ...(this.losses?.mayMiss(goal, this.isPaid(goal)) ? [{ kind: 'losses' } as const] : []),
-        ...(measure !== 'utilization' && this.fullLinks().mayCross ? [{ kind: 'full-link' } as const] : []),
-        ...doubted.map(({ doubt, nodes }) => ({ kind: 'other', gap: { kind: 'traffic', doubt, nodes } }) as const),
-        ...(this.samples().some(({ mayGoUnnoticed }) => mayGoUnnoticed) ? [{ kind: 'other', gap: { kind: 'onset' } } as const] : []),
-        ...(this.mayMissWithoutClients(worst.sample, goal) ? [{ kind: 'distant-clients' } as const] : []),
-        ...(limited ? [{ kind: 'other', gap: limited } as const] : []),
+        ...this.listModelGaps(goal, worst, pools),
       ],
     );
+  }
+
+  /** What the figures leave out, however far they are from the goal. */
+  private listModelGaps(goal: LoadGoal, worst: LoadMiss, pools: readonly Pool[]): LoadGap[] {
+    const { measure } = goal;
+    const doubted = pools.flatMap((pool) => {
+      const doubt = pool.doubt ?? findWorkerDoubts(this.graph).get(pool.nodes[0] ?? -1);
+      return doubt ? { doubt, nodes: pool.nodes } : [];
+    });
+    const limited = this.recovery()?.limit;
+    return [
+      ...(measure === 'utilization' && worst.value === 0 ? [{ kind: 'no-capacity' } as const] : []),
+      ...(this.isDegraded() ? [{ kind: 'degraded' } as const] : []),
+      ...(this.losses?.mayMiss(goal, this.isPaid(goal)) ? [{ kind: 'losses' } as const] : []),
+      ...(measure !== 'utilization' && this.fullLinks().mayCross ? [{ kind: 'full-link' } as const] : []),
+      ...doubted.map(({ doubt, nodes }) => ({ kind: 'other', gap: { kind: 'traffic', doubt, nodes } }) as const),
+      ...(this.samples().some(({ mayGoUnnoticed }) => mayGoUnnoticed) ? [{ kind: 'other', gap: { kind: 'onset' } } as const] : []),
+      ...(this.mayMissWithoutClients(worst.sample, goal) ? [{ kind: 'distant-clients' } as const] : []),
+      ...(limited ? [{ kind: 'other', gap: limited } as const] : []),
+    ];
   }
 
   /** A client that is down makes no calls, so the nearest ones may no longer make up for the others. */

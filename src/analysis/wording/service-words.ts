@@ -7,16 +7,25 @@ export function nameOf(graph: ServiceGraph, component: number): string {
   return `\`${componentAt(graph, component).name}\``;
 }
 
-/** Why a part of a request's time is unknown, as a clause. */
-export function untimedText(graph: ServiceGraph, part: Untimed): string {
-  if (part.kind === 'cpu') {
-    const groups = new Set(part.nodes.map((node) => graph.nodes[node]?.group));
-    return `${nodesText(graph, part.nodes)} ${groups.size > 1 ? 'have' : 'has'} no \`cpu\``;
-  }
-  if (part.kind === 'link') return `some calls have no route to ${nodesText(graph, part.nodes)}`;
-  const name = 'component' in part ? nameOf(graph, part.component) : '';
-  if (part.kind === 'external') return `${name} has no \`latency\``;
-  return `the messages among the members of ${name} aren't counted; need its nodes with \`serving(…)\`, and include them in their \`cpu\``;
+/** Why parts of a request's time are unknown, with all the lines that it takes to know them. */
+export function untimedText(graph: ServiceGraph, parts: readonly Untimed[]): string {
+  const visits = parts.filter((part) => part.kind !== 'external');
+  const nodesOf = (kind: Untimed['kind']): number[] => [...new Set(visits.flatMap((part) => (part.kind === kind ? part.nodes : [])))];
+  const namesOf = (components: readonly number[]): string[] => [...new Set(components)].map((each) => componentAt(graph, each).name);
+  const [uncosted, unrouted, members] = [nodesOf('cpu'), nodesOf('link'), nodesOf('protocol')];
+  const groups = new Set(uncosted.map((node) => graph.nodes[node]?.group));
+  const externals = namesOf(parts.flatMap((part) => (part.kind === 'external' ? part.component : [])));
+  const called = namesOf(visits.flatMap(({ deployment }) => deployment ?? []));
+  const clauses = [
+    uncosted.length > 0 && `${nodesText(graph, uncosted)} ${groups.size > 1 ? 'have' : 'has'} no \`cpu\``,
+    externals.length > 0 && `${listed(externals)} ${externals.length > 1 ? 'have' : 'has'} no \`latency\``,
+    unrouted.length > 0 && `some calls have no route to ${nodesText(graph, unrouted)}`,
+    members.length > 0 &&
+      `the messages among ${nodesText(graph, members)} aren't counted, so also need those nodes with \`serving(…)\`, and include that time in their \`cpu\``,
+    called.length > 0 &&
+      `if requests don't call ${listed(called)}, write ${listed(called.map((name) => `serving(${name}, calls: 0)`))} instead`,
+  ];
+  return clauses.filter(Boolean).join('; ');
 }
 
 /** "`etcd`", "`pg[0]` and `witness`" */

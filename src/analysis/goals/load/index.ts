@@ -225,7 +225,7 @@ function describeGaps(engine: Engine, { goal, cases }: LoadScore): GapItem[] {
 }
 
 function loadGapText({ graph }: Engine, { measure, limit }: LoadGoal, model: FaultModel | null, gap: LoadGap): string {
-  if (gap.kind === 'untimed') return untimedText(graph, gap.part);
+  if (gap.kind === 'untimed') return untimedText(graph, gap.parts);
   if (gap.kind === 'no-capacity') return 'no requests reach a node of it that has a `capacity` or a `cpu`';
   if (gap.kind === 'unserved') return `no request gets through${model ? ` under \`${model.name}\`` : ''}`;
   if (gap.kind === 'lost-caller') return `some of its callers can't reach it${model ? ` under \`${model.name}\`` : ''}`;

@@ -26,10 +26,10 @@ import { countCalls, hitShareOf, keyOfStation, sharesOf, splitRates, visitsOf } 
 
 /** A part of a request's time that is unknown, and counts as 0. */
 export type Untimed =
-  /** These nodes have no `cpu`, or no route leads to them. */
-  | { readonly kind: 'cpu' | 'link'; readonly nodes: readonly number[] }
-  /** An external service without a `latency`, or a deployment whose members exchange messages over links with a declared latency. */
-  | { readonly kind: 'external' | 'protocol'; readonly component: number };
+  /** These nodes have no `cpu`, no route leads to them, or they exchange the messages of a protocol over links with a declared latency. */
+  | { readonly kind: 'cpu' | 'link' | 'protocol'; readonly nodes: readonly number[]; readonly deployment?: number | undefined }
+  /** An external service without a `latency`. */
+  | { readonly kind: 'external'; readonly component: number };
 
 /** Nodes that are interchangeable for the latency, with their share of the calls. */
 type Callers = readonly (readonly [share: number, node: number])[];
@@ -132,8 +132,9 @@ class Latency {
     const { pool, nodes, places, behind, deployment } = station;
     const shares = sharesOf(graph, station);
     const rates = splitRates(graph, station, { shared: this.factor * station.shared, pinned: this.factor * station.pinned });
-    if (pool.routing !== 'cache' && nodes.some((node) => !graph.nodes[node]?.cpu)) this.untimed.push({ kind: 'cpu', nodes: pool.nodes });
-    if (deployment !== undefined && this.hasSlowLinks(nodes)) this.untimed.push({ kind: 'protocol', component: deployment });
+    const lacksCpu = pool.routing !== 'cache' && nodes.some((node) => !graph.nodes[node]?.cpu);
+    if (lacksCpu) this.untimed.push({ kind: 'cpu', nodes: pool.nodes, deployment });
+    if (deployment !== undefined && this.hasSlowLinks(nodes)) this.untimed.push({ kind: 'protocol', nodes: pool.nodes, deployment });
     const classes = [
       ...groupBy(
         nodes.keys(),
