@@ -185,7 +185,7 @@ function measureLatency(design: Design, failures: readonly Failure[]): number | 
 
 test.each([
   { clients: 'work', losesClients: false, cases: 5000 },
-  { clients: 'can fail', losesClients: true, cases: 2000 },
+  { clients: 'can fail', losesClients: true, cases: 10_000 },
 ])('a goal for latency follows the worst set of faults, if the clients $clients', ({ losesClients, cases }) => {
   const tally = new Tally();
   const law = fc.property(tieredDesigns('latency'), (drawn) => {

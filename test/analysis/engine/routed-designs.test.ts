@@ -66,3 +66,23 @@ test('a detour that uses up the workers of a node stops its service, and enough 
     { survives: true, isAvailable: true },
   ]);
 });
+
+test('a cut link of the only node of one need counts, although a node of another need has the same links', () => {
+  const body = `
+    node web (forwards: false)  node api (forwards: false)  node db[2] (forwards: false)  node core[2] (forwards: true)
+    link core[0] -- core[1]
+    link web + api + db[0] -- core[0]
+    link web + db[1] -- core[1]
+    faults Bad { cut 1 of nodes }
+    service Shop { needs web, api, atleast(1, db)  survives Bad with (rto: 1s) }`;
+  expect(listErrors(body)).toEqual(['DS3901']);
+});
+
+test('a paused router keeps its hosts apart for as long as the pause lasts', () => {
+  const withGoal = (rto: number) => `
+    node web (forwards: false)  node api (forwards: false)  node core (forwards: true)
+    link web + api -- core
+    faults Bad { pause 1 of core with (for: 2s) }
+    service Shop { needs web, api  survives Bad with (rto: ${rto}s) }`;
+  expect([1, 3].map(withGoal).map((body) => listErrors(body))).toEqual([['DS3906'], []]);
+});

@@ -9,6 +9,7 @@ import { listRequestPairs } from '../../needs/conversations.ts';
 import { ownerAt } from '../../needs/goal-owners.ts';
 import { mayChangeRoutes, mayLoseRelays, needsRelays } from '../../needs/needed-nodes.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
+import { freezesAsOmissions } from '../../rules/fault-models.ts';
 import { componentAt } from '../../services/graph.ts';
 import { type Scope, scopeOf } from '../../services/timeline/scope.ts';
 import { hasCallLimits, isLayered } from '../../services/traffic/pools.ts';
@@ -44,9 +45,10 @@ export class RouteUses {
     if (system.network.complete || 'unreachable' in model) return 'none';
     const hasGoals = hasLoadGoals(ownerAt(system, service)) && this.listMovable(service, model).length > 0;
     if (hasGoals || this.mayTimeOut(service, model)) return 'trips';
+    const frozen = freezesAsOmissions(model);
     const mayStrand = (deployment: Deployment): boolean =>
-      deployment.carriers !== undefined && mayLoseRelays(asCarried(system, deployment), deployment.members, model, model.cuts);
-    return mayLoseRelays(system, this.listNodes(service), model, model.cuts) || this.listDeployments(service).some(mayStrand)
+      deployment.carriers !== undefined && mayLoseRelays(asCarried(system, deployment), deployment.members, frozen, model.cuts);
+    return mayLoseRelays(system, this.listNodes(service), frozen, model.cuts) || this.listDeployments(service).some(mayStrand)
       ? 'reach'
       : 'none';
   }

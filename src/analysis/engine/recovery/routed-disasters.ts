@@ -47,7 +47,7 @@ export class RoutedDisasters {
     const relays = system.nodes.map(({ index }) => networks.some(({ hosts }) => !hosts?.[index]) && canRelay(system, index));
     this.isRelay = (node) => relays[node]!;
     this.index = new FailureIndex(system, { ...model, budgets: budgets.filter(takesAway) });
-    this.effects = new RouteEffects(system, graph, this.index, needed, timed, this.isRelay);
+    this.effects = new RouteEffects(system, graph, this.index, needed, timed, this.isRelay, classOf);
   }
 
   *list(work: Work): Generator<Disaster> {

@@ -47,6 +47,7 @@ export class RouteEffects {
   /**
    * @param needed the conversations of needs.
    * @param timed those of requests, if their latency matters.
+   * @param classOf equal for nodes with the same place in each need. Only one of some twins loses its links, so it must stand for all.
    */
   constructor(
     private readonly system: System,
@@ -55,10 +56,13 @@ export class RouteEffects {
     private readonly needed: readonly Conversation[],
     private readonly timed: readonly Conversation[],
     isRelay: (node: number) => boolean,
+    classOf: (node: number) => number,
   ) {
     this.isDirected = system.network.directed.includes(1);
     const keys = new Map<number, string>();
-    const describe = (node: number): string => (isRelay(node) ? `${node}` : `${graph.traffic?.kinds[node]} ${index.describeAround(node)}`);
+    const hasCuts = index.all.some(({ kind }) => kind === 'cut');
+    const describe = (node: number): string =>
+      isRelay(node) ? `${node}` : `${hasCuts && classOf(node)} ${graph.traffic?.kinds[node]} ${index.describeAround(node)}`;
     for (const [at, nodes] of [...needed, ...timed].flatMap(({ from, to }) => [from, to]).entries()) {
       for (const node of nodes) keys.set(node, `${keys.get(node) ?? describe(node)} ${at}`);
     }
