@@ -223,7 +223,7 @@ describe('one engine decides what faults do', () => {
 
   it('and nobody else evaluates a requirement', () => {
     const allowed = /^src.analysis.(engine|rules)\b/;
-    const files = matching(['src', 'language-server'], /evaluateRequirement|mostTolerated/);
+    const files = matching(['src', 'language-server'], /evaluateRequirement/);
     expect(files.filter((file) => !allowed.test(file))).toEqual([]);
   });
 

@@ -5,6 +5,8 @@ import { zoneNames } from '../../language/model/text/node-names.ts';
 import { isAvailable } from '../../theory/quorums/availability.ts';
 import { FaultFamily } from '../../theory/quorums/fault-sets.ts';
 import type { Formula } from '../../theory/quorums/formula.ts';
+import { modelOf, nodeBudget, outageBudget } from '../rules/fault-models.ts';
+import { reaches } from '../rules/gaps/fault-coverage.ts';
 import { DesignError, type DesignRequest } from './request.ts';
 
 /** The faults that the quorums must survive. */
@@ -28,12 +30,12 @@ export function toleratedFaultsOf(system: System, nodes: readonly number[], { su
     parts.push(listed(byFile.map(({ name }) => name)));
   }
   if (asked?.nodes) {
-    models.push(synthetic(system, 'crash', asked.nodes, nodes));
+    models.push(modelOf(system, [nodeBudget(system, 'crash', nodes, asked.nodes)]));
     parts.push(`any ${counted(asked.nodes, 'node')} failing`);
   }
   if (asked?.zones) {
     if (zones.length === 0) throw new DesignError(`the nodes of \`${system.name}\` are in no zone`);
-    models.push(synthetic(system, 'outage', asked.zones, zones));
+    models.push(modelOf(system, [outageBudget(system, zones, asked.zones)]));
     // With nested zones, name the innermost ones, because the quorums may not survive the loss of an enclosing zone.
     const isNested = zones.some((zone) => (system.zones[zone]?.parent ?? -1) >= 0);
     parts.push(`any ${isNested ? `${asked.zones} of ${listed(zoneNames(system, zones))}` : counted(asked.zones, 'zone')} failing`);
@@ -63,18 +65,5 @@ export function toleratedFaultsOf(system: System, nodes: readonly number[], { su
 
 /** Whether a budget takes any of these nodes down. */
 function affects(system: System, budget: Budget, nodes: readonly number[]): boolean {
-  if (budget.kind === 'outage') {
-    return budget.count > 0 && budget.zones.some((zone) => system.zones[zone]?.nodes.some((node) => nodes.includes(node)));
-  }
-  return 'countSpan' in budget && budget.kind !== 'timing' && budget.count > 0 && budget.nodes.some((node) => nodes.includes(node));
-}
-
-function synthetic(system: System, kind: 'crash' | 'outage', count: number, targets: readonly number[]): FaultModel {
-  const { span } = system;
-  const places = { span, countSpan: span, countIsLiteral: false, targetsSpan: span, recovers: false, count };
-  const budget: Budget =
-    kind === 'outage'
-      ? { kind, zones: targets, ...places }
-      : { kind, nodes: targets, loses: 'unsynced', side: 'both', factor: 1, ...places };
-  return { name: '', span, nameSpan: span, budgets: [budget] };
+  return 'count' in budget && budget.kind !== 'timing' && reaches(system, budget, new Set(nodes));
 }

@@ -55,7 +55,7 @@ export class CallerOutages {
     for (let least = beyond; least < Infinity; ) {
       const found = this.findLonger(caller, model, least);
       if (found === null) break;
-      least = Math.min(found.time, ...faultLengths(system, model, found.faults).map(({ length }) => length));
+      least = Math.min(found.time, ...faultLengths(system, model, found.faults));
       longest = { ...found, time: least };
     }
     return longest;

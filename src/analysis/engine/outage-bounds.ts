@@ -3,6 +3,7 @@ import { once } from '../../base/once.ts';
 import { breaksWith, holdsOn, leaveOpen, type Verdict } from '../../base/verdict.ts';
 import { OutOfWork, orOutOfWork } from '../../base/work.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
+import { longestPartition } from '../facts/longest-partition.ts';
 import { unknownPauses } from '../facts/pause-times.ts';
 import { boundRetries } from '../facts/pauses.ts';
 import { pauseBound } from '../facts/worst-pause.ts';
@@ -156,8 +157,8 @@ export function hasOtherWaits({ system, graph }: Engine): boolean {
 
 /** The time until the first of the faults ends. */
 function lengthOf(system: System, model: FaultModel, { faults, how }: Breach): number {
-  const split = Math.max(0, ...model.budgets.map((budget) => (budget.kind === 'partition' ? (budget.for ?? Infinity) : 0)));
-  return Math.min(...faultLengths(system, model, faults).map(({ length }) => length), how === 'partition' ? split : Infinity);
+  const split = how === 'partition' ? longestPartition({ model }) : null;
+  return Math.min(...faultLengths(system, model, faults), split ?? Infinity);
 }
 
 /** Why an outage under one fault model may outlast a downtime goal. Numbers are components of the service graph. */

@@ -8,6 +8,7 @@ import { Facts } from '../facts/facts.ts';
 import { longestPartition } from '../facts/longest-partition.ts';
 import { pauseBound } from '../facts/worst-pause.ts';
 import { requirementEnvironment } from '../rules/evaluate.ts';
+import { withBudget } from '../rules/fault-models.ts';
 import { valueIfAny } from '../wording/expression-text.ts';
 import { anyFaults } from './any-faults.ts';
 import { withAttack } from './attacks.ts';
@@ -198,9 +199,7 @@ export class Trials {
     const allowed = longestPartition({ model }) ?? 3 * pace;
     if (this.countCauses(model, isOfStop) > 1) return 0;
     if (isOfStop || allowed >= 3 * pace) return Math.min(allowed, longestDeadline);
-    const { span } = deployment;
-    const base = model ?? { name: '', span, nameSpan: span, budgets: [] };
-    const split: FaultModel = { ...base, budgets: [...base.budgets, { kind: 'partition', for: 3 * pace, span }] };
+    const split = withBudget(model, deployment, { kind: 'partition', for: 3 * pace, span: deployment.span });
     return this.countCauses(split, false) <= 1 ? 3 * pace : allowed;
   }
 

@@ -20,23 +20,16 @@ export function outlasting(system: System | null, model: FaultModel, limit: numb
   return { ...model, budgets };
 }
 
-/** The nodes that each fault takes down, and how long it can last, in ns. */
-export function faultLengths(
-  system: System,
-  { budgets }: FaultModel,
-  faults: FaultSet,
-): { readonly nodes: readonly number[]; readonly length: number }[] {
+/** How long each fault can last, in ns. */
+export function faultLengths(system: System, { budgets }: FaultModel, faults: FaultSet): number[] {
   const silence = (budget: Budget, node: number): number => {
     if ((budget.kind !== 'omission' && budget.kind !== 'timing') || !budget.nodes.includes(node)) return 0;
     return budget.kind === 'omission' ? Infinity : (budget.pause ?? 0);
   };
   return [
-    ...faults.outages.map((zone) => ({
-      nodes: system.zones[zone]?.nodes ?? [],
-      length: longestTimeToRepair(system, budgets, 'outage', zone),
-    })),
-    ...faults.crashed.map((node) => ({ nodes: [node], length: longestTimeToRepair(system, budgets, 'crash', node) })),
-    ...faults.omitting.map((node) => ({ nodes: [node], length: Math.max(0, ...budgets.map((budget) => silence(budget, node))) })),
-    ...faults.byzantine.map((node) => ({ nodes: [node], length: Infinity })),
+    ...faults.outages.map((zone) => longestTimeToRepair(system, budgets, 'outage', zone)),
+    ...faults.crashed.map((node) => longestTimeToRepair(system, budgets, 'crash', node)),
+    ...faults.omitting.map((node) => Math.max(0, ...budgets.map((budget) => silence(budget, node)))),
+    ...faults.byzantine.map(() => Infinity),
   ];
 }

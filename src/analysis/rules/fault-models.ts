@@ -1,5 +1,5 @@
 import type { Budget, NodeFault } from '../../language/model/budget.ts';
-import type { FaultModel, System } from '../../language/model/system.ts';
+import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 
 /* The fault models that questions are asked with, besides the declared ones. */
 
@@ -26,9 +26,19 @@ export function modelOf({ span }: Placed, budgets: readonly Budget[], name: stri
   return { name, span, nameSpan: span, budgets };
 }
 
+/** The fault model with an additional budget. If `model` is null, the result has only that budget. */
+export function withBudget(model: FaultModel | null, place: Placed, budget: Budget): FaultModel {
+  return modelOf(place, [...(model?.budgets ?? []), budget], model?.name);
+}
+
 /** Any `count` of these nodes, which must be ascending. */
 export function nodeBudget({ span }: Placed, kind: NodeFault, nodes: readonly number[], count: number, recovers: boolean = false): Budget {
   return { kind, count, nodes, recovers, side: 'both', factor: 1, span, countSpan: span, countIsLiteral: false, targetsSpan: span };
+}
+
+/** A budget for `count` faults of one kind among the members. */
+export function memberBudget(deployment: Deployment, kind: NodeFault, count: number): Budget {
+  return nodeBudget(deployment, kind, deployment.members, count);
 }
 
 export function outageBudget({ span }: Placed, zones: readonly number[], count: number): Budget {

@@ -1,3 +1,4 @@
+import { combinations } from '../../base/combinations.ts';
 import { listed, pluralOf } from '../../base/units.ts';
 import type { Budget, NodeFault } from './budget.ts';
 import type { System, Zone } from './system.ts';
@@ -94,13 +95,6 @@ export function* domainChoices(zones: readonly Zone[], budgets: readonly Budget[
 
 /** Searches through `domainChoices` stop after this many. */
 export const maxDomainChoices = 5_000;
-
-function* combinations(items: readonly number[], size: number, from = 0): Generator<readonly number[]> {
-  if (size === 0) yield [];
-  for (let at = from; size > 0 && at + size <= items.length; at++) {
-    for (const rest of combinations(items, size - 1, at + 1)) yield [items[at] as number, ...rest];
-  }
-}
 
 /** The fault action that fails a zone or domain. */
 export function outageAction({ name, fault }: Pick<Zone, 'name' | 'fault'>): string {

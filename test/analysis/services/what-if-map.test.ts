@@ -7,7 +7,7 @@ import { Engine } from '../../../src/analysis/engine/engine.ts';
 import { Facts } from '../../../src/analysis/facts/facts.ts';
 import { whatIf } from '../../../src/analysis/needs/what-if.ts';
 import { evaluateRequirement } from '../../../src/analysis/rules/evaluate.ts';
-import { memberBudget, withBudget } from '../../../src/analysis/rules/tolerance.ts';
+import { memberBudget, withBudget } from '../../../src/analysis/rules/fault-models.ts';
 import { answersTo, failedNodesOf, resultOf, type Selection } from '../../../src/analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../../src/analysis/services/what-if-map.ts';
 import type { Budget, Deployment, System } from '../../../src/language/model/system.ts';

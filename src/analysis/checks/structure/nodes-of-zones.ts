@@ -2,6 +2,7 @@ import type { Finding, Fix } from '../../../base/finding.ts';
 import { spanAfter, spanNear } from '../../../base/source.ts';
 import { counted, listed } from '../../../base/units.ts';
 import type { Expression } from '../../../language/model/code.ts';
+import { listStopBudgets } from '../../../language/model/crash-lengths.ts';
 import { isDomain, type NodeBudget } from '../../../language/model/domains.ts';
 import type { FaultModel, Zone } from '../../../language/model/system.ts';
 import { nameBudget } from '../../../language/model/text/fault-verbs.ts';
@@ -19,7 +20,7 @@ export const nodesOfZones = ({ code, system }: Pick<SystemUnderCheck, 'code' | '
       const sizes = zones.map(({ nodes }) => nodes.length).sort((a, b) => b - a);
       const whole = sizes.slice(0, budget.count).reduce((sum, size) => sum + size, 0);
       if (zones.length < 2 || budget.count >= zones.length || whole <= budget.count) return [];
-      if (budget.kind === 'crash' && zones.every((zone) => hasOutage(model, zone))) return [];
+      if (budget.kind === 'crash' && zones.every((zone) => listStopBudgets(model.budgets, 'outage', zone.index).length > 0)) return [];
       return [finding(model, budget, zones)];
     }),
   );
@@ -32,10 +33,6 @@ export function namesListed(targets: Expression, kind: 'zone' | 'group'): string
   if (targets.kind !== 'binary' || (targets.operator !== '|' && targets.operator !== '+')) return null;
   const [left, right] = [namesListed(targets.left, kind), namesListed(targets.right, kind)];
   return left && right && [...left, ...right];
-}
-
-function hasOutage({ budgets }: FaultModel, { index }: Zone): boolean {
-  return budgets.some((budget) => budget.kind === 'outage' && budget.count > 0 && budget.zones.includes(index));
 }
 
 function finding(model: FaultModel, budget: NodeBudget, zones: readonly Zone[]): Finding {

@@ -9,6 +9,7 @@ import { walkExpression, walkStatements } from '../../../language/model/walk.ts'
 import { Facts } from '../../facts/facts.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import type { Intersection } from '../../facts/quorum-facts.ts';
+import { modelsOf } from '../../rules/fault-models.ts';
 import { asWritten } from '../../wording/expression-text.ts';
 import { quorumsWitness } from '../../wording/witnesses.ts';
 import { deploymentName, faultPhrase } from '../../wording/words.ts';
@@ -28,8 +29,7 @@ export function reachedThresholds({ system, effort, shouldStop }: SystemUnderChe
   return system.deployments.flatMap((deployment) => {
     const protocol = system.protocols[deployment.protocol];
     if (protocol === undefined) return [];
-    const models = system.faultModels.length > 0 ? system.faultModels : [null];
-    const facts = models.map((model) => new Facts(system, deployment, model, { effort, shouldStop }));
+    const facts = modelsOf(system).map((model) => new Facts(system, deployment, model, { effort, shouldStop }));
     return thresholdsOf(protocol).flatMap((threshold) => check(threshold, protocol, deployment, facts));
   });
 }

@@ -1,3 +1,4 @@
+import { combinations } from '../../../base/combinations.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { OutOfWork, orOutOfWork, type Work } from '../../../base/work.ts';
 import type { CutBudget } from '../../../language/model/budget.ts';
@@ -10,7 +11,7 @@ import { callingNodes, nodesBehind } from '../../needs/needed-nodes.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
 import { nodeBudget } from '../../rules/fault-models.ts';
 import { FaultTree } from '../../services/fault-tree.ts';
-import { componentAt, neededBy, type ServiceGraph } from '../../services/graph.ts';
+import { componentAt, deploymentsNeededBy, neededBy, type ServiceGraph } from '../../services/graph.ts';
 import { Outage } from '../../services/what-if.ts';
 import type { Survival } from '../assessment.ts';
 import { mayCutMessages } from './dead-routes.ts';
@@ -56,7 +57,7 @@ export class CutSearch {
     const { graph, system } = this;
     const nodes = this.nodesOf(component);
     if (!canCutBetween(system, this.model, nodes)) return { kind: 'holds' };
-    const deployments = neededBy(graph, component).filter((each) => componentAt(graph, each).kind === 'deployment');
+    const deployments = deploymentsNeededBy(graph, component);
     const affected = deployments.filter((each) =>
       system.network.complete
         ? canCutBetween(system, this.model, this.nodesOf(each))
@@ -131,16 +132,9 @@ export class CutSearch {
 function* cutSets([budget, ...others]: readonly CutBudget[], links: readonly LinkId[]): Generator<LinkId[]> {
   if (budget === undefined) return yield [];
   const own = links.filter(canCut(budget));
-  for (const chosen of subsets(own, Math.min(budget.count, own.length), 0)) {
+  for (const chosen of combinations(own, Math.min(budget.count, own.length))) {
     const left = links.filter((link) => !chosen.includes(link));
     for (const rest of cutSets(others, left)) yield [...chosen, ...rest];
-  }
-}
-
-function* subsets(links: readonly LinkId[], size: number, from: number): Generator<LinkId[]> {
-  if (size === 0) return yield [];
-  for (let at = from; at + size <= links.length; at++) {
-    for (const rest of subsets(links, size - 1, at + 1)) yield [links[at] as LinkId, ...rest];
   }
 }
 

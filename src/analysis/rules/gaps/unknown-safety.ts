@@ -1,10 +1,12 @@
+import { lastWhere } from '../../../base/bisect.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import type { GivenName } from '../../../language/model/builtins/names.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
-import type { Facts } from '../../facts/facts.ts';
+import { Facts } from '../../facts/facts.ts';
 import { diskLosses } from '../../facts/lost-disks.ts';
 import { mentioned } from '../../facts/mentions.ts';
-import { memberBudget, mostTolerated, withBudget } from '../tolerance.ts';
+import { evaluateRequirement } from '../evaluate.ts';
+import { memberBudget, withBudget } from '../fault-models.ts';
 
 /**
  * Whether members can recover without their durable state while no requirement of the protocol covers that. It is then
@@ -34,9 +36,12 @@ function isCovered(system: System, deployment: Deployment): boolean {
   const named = mentioned([requirements, protocol?.constants, protocol?.functions], 'given');
   if (requirements.length > 0 && names.some((name) => named.has(name))) return true;
   const most = deployment.members.length;
-  const modelWith = (count: number) => withBudget(null, deployment, memberBudget(deployment, 'byzantine', count));
-  const tolerance = mostTolerated({ system, deployment, requirements, most, modelWith, options: { limit: 200_000 } });
-  return tolerance === null || tolerance.tolerated < most;
+  const survives = (count: number): boolean => {
+    const model = withBudget(null, deployment, memberBudget(deployment, 'byzantine', count));
+    const facts = new Facts(system, deployment, model, { limit: 200_000 });
+    return requirements.every((requirement) => evaluateRequirement(requirement, facts).holds === true);
+  };
+  return !survives(0) || lastWhere(0, most + 1, survives) < most;
 }
 
 /** Whether members can be Byzantine under a fault model while no safety requirement is about that. */
