@@ -17,6 +17,13 @@ export class RestartRules {
     return new Uint8Array(this.graph.nodes.length + this.graph.components.length);
   }
 
+  allStopped(): Stopped {
+    const stopped = this.nothingStopped();
+    for (const node of this.nodes) stopped[node] = 1;
+    for (const component of this.components) stopped[this.graph.nodes.length + component] = 1;
+    return stopped;
+  }
+
   isUp(stopped: Stopped, component: number): boolean {
     return component < 0 || stopped[this.graph.nodes.length + component] === 0;
   }

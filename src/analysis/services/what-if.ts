@@ -1,6 +1,7 @@
 import { WeakMemo } from '../../base/memo.ts';
 import { strongComponents } from '../../base/strong-components.ts';
 import { anyRate } from '../../base/traffic.ts';
+import { marked } from '../../theory/node-marks.ts';
 import type { DuctedGraph } from '../../theory/paths/ducted-graph.ts';
 import { markLive } from '../../theory/paths/ducted-graph.ts';
 import { listSides } from '../../theory/paths/sides.ts';
@@ -20,6 +21,7 @@ import {
   switchesOf,
   type Threshold,
 } from './graph.ts';
+import { RestartRules } from './restarts.ts';
 import { listStranded } from './stranded.ts';
 import { findShift, isPool, type PoolCondition, ratesOf, type Shift, utilizationOf } from './traffic/pools.ts';
 
@@ -130,12 +132,13 @@ export function statesAcross(
 }
 
 /**
- * What can't start when everything is down. `stuck` lists the components that wait for a cycle or whose needs can never be met.
- * `stuckGroups` lists the node groups whose nodes can't start.
+ * Whether a component can't start when everything is down: it waits for a cycle, or its needs can never be met. A node group is also
+ * stuck if its nodes can't start.
  */
-export function stuckAtColdStart(graph: ServiceGraph): { stuck: number[]; stuckGroups: number[] } {
+export function isStuckAtColdStart(graph: ServiceGraph, component: number): boolean {
   const outage = coldStartOf(graph);
-  return { stuck: [...graph.components.keys()].filter((component) => !outage.comesBack(component)), stuckGroups: outage.stuckGroups() };
+  const { kind, startsAfter } = componentAt(graph, component);
+  return !outage.comesBack(component) || (kind === 'group' && startsAfter.some((item) => !outage.holdsAfterRepair(item)));
 }
 
 /** The order in which components can start when everything is down, as stages whose members can start together. */
@@ -219,8 +222,7 @@ export class Outage {
   private readonly downAt: number[];
   /** Chains share their ends, so each component is explained once. */
   private readonly links: (Link | undefined)[];
-  /** For each component, whether it is up again after the repair. */
-  private back: Uint8Array | undefined;
+  private isBack: ((condition: Condition) => boolean) | undefined;
 
   constructor(
     private readonly graph: ServiceGraph,
@@ -404,54 +406,18 @@ export class Outage {
   }
 
   comesBack(component: number): boolean {
-    return this.isUp(component) || (this.back ?? this.recover())[component] === 1;
+    return this.isUp(component) || this.holdsAfterRepair({ kind: 'component', component });
   }
 
-  private recover(): Uint8Array {
-    const { components } = this.graph;
-    const back = Uint8Array.from(components.keys(), (index) => Number(this.isUp(index)));
-    this.back = back;
-    let waiting = neededFirst(this.graph).filter((index) => back[index] === 0);
-    for (let before = -1; before !== waiting.length; ) {
-      before = waiting.length;
-      const isBack = this.backTest(this.restartedGroups());
-      for (const index of waiting) if (this.awaited(index).every(isBack)) back[index] = 1;
-      waiting = waiting.filter((index) => back[index] === 0);
-    }
-    return back;
+  holdsAfterRepair(condition: Condition): boolean {
+    this.isBack ??= this.repair();
+    return this.isBack(condition);
   }
 
-  /** The node groups whose failed nodes never start again. */
-  stuckGroups(): number[] {
-    const restarted = this.restartedGroups();
-    return this.graph.components.flatMap(({ kind }, index) => (kind === 'group' && !restarted.has(index) ? index : []));
-  }
-
-  /** The start dependencies of a group concern only those of its nodes that have failed. */
-  private awaited(component: number): readonly Condition[] {
-    const { kind, needs, startsAfter } = componentAt(this.graph, component);
-    return kind === 'group' || startsAfter.length === 0 ? needs : [...needs, ...startsAfter];
-  }
-
-  /** The groups whose failed nodes can start, given the components that are back. */
-  private restartedGroups(): Set<number> {
-    const restarted = new Set([-1]);
-    const isBack = this.backTest(restarted);
-    for (let before = 0; before !== restarted.size; ) {
-      before = restarted.size;
-      this.graph.components.forEach(({ kind, startsAfter }, index) => {
-        if (kind === 'group' && startsAfter.every(isBack)) restarted.add(index);
-      });
-    }
-    return restarted;
-  }
-
-  /** Tests whether a condition is met by what has come back so far. */
-  private backTest(restarted: ReadonlySet<number>): (condition: Condition) => boolean {
-    const isNodeBack = (node: number): boolean =>
-      this.comesBack(this.groupOf(node)) && (this.failedNodes[node] === 0 || restarted.has(this.groupOf(node)));
-    const comesBack = (component: number): boolean => this.comesBack(component);
-    return (condition) => isMet(condition, isNodeBack, comesBack);
+  private repair(): (condition: Condition) => boolean {
+    const down = neededFirst(this.graph).filter((component) => !this.isUp(component));
+    const rules = new RestartRules(this.graph, marked(this.failedNodes), down);
+    return rules.holdsIn(rules.afterRepair(rules.allStopped(), new Set()));
   }
 
   /** The cycle for which a component waits after the repair. Empty if it comes back, or if its needs can never be met. */
@@ -463,9 +429,8 @@ export class Outage {
   /** From a component to its cycle and once around it, so that the last entry repeats an earlier one. Empty without a cycle. */
   waitsOf(first: number): number[] {
     if (this.comesBack(first)) return [];
-    const isBack = this.backTest(this.restartedGroups());
     const blockers = (condition: Condition): number[] => {
-      if (isBack(condition)) return [];
+      if (this.holdsAfterRepair(condition)) return [];
       if (condition.kind === 'atleast') return condition.of.flatMap(blockers);
       return [condition.kind === 'node' ? this.groupOf(condition.node) : condition.component];
     };

@@ -7,7 +7,7 @@ import { whatIf } from '../../../src/analysis/needs/what-if.ts';
 import { type CutSetGroup, CutSetSearch, groupCutSets } from '../../../src/analysis/services/cut-sets.ts';
 import type { Failures, ServiceGraph } from '../../../src/analysis/services/graph.ts';
 import { Unavailability } from '../../../src/analysis/services/unavailability.ts';
-import { stuckAtColdStart } from '../../../src/analysis/services/what-if.ts';
+import { isStuckAtColdStart } from '../../../src/analysis/services/what-if.ts';
 import { Work } from '../../../src/base/work.ts';
 import { expand } from '../../../src/language/model/expand/expand.ts';
 import { thorough } from '../../../src/pipeline/api.ts';
@@ -72,7 +72,7 @@ test('verdicts, cut sets, availability and restart cycles agree with brute force
       const cycles = checked.findings.filter((finding) => finding.code === 'DS3905' && finding.service === name);
       // Without any failure, a cycle can also keep a service from starting for the first time.
       if (isStuck) expect(cycles.map((finding) => finding.severity)).toEqual([severity]);
-      else expect(cycles.length).toBe(Number(stuckAtColdStart(graph).stuck.includes(service)));
+      else expect(cycles.length).toBe(Number(isStuckAtColdStart(graph, service)));
       seen.add(`${survives} ${isStuck && severity}`);
 
       const { state: found, comesBack, chain, cycle } = after[service] as (typeof after)[number];
