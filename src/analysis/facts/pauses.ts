@@ -1,5 +1,6 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
+import { findReachable } from '../../base/reachable.ts';
 import { contains, type Span } from '../../base/source.ts';
 import { listed } from '../../base/units.ts';
 import { OutOfWork, Work } from '../../base/work.ts';
@@ -98,9 +99,7 @@ export function pauseLength({ lengths }: Pause, kind: FailureKind, crashed = 1):
 
 /** These deployments and all that they use, directly or not, each once. */
 export function withUsedDeployments(system: System, deployments: readonly Deployment[]): Deployment[] {
-  const all = new Set(deployments);
-  for (const deployment of all) for (const used of pausesOf(system, deployment).dependencies) all.add(used.deployment);
-  return [...all];
+  return [...findReachable(deployments, (each) => pausesOf(system, each).dependencies.map(({ deployment }) => deployment))];
 }
 
 /**

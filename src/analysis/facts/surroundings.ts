@@ -1,4 +1,5 @@
 import { WeakMemo } from '../../base/memo.ts';
+import { findReachable } from '../../base/reachable.ts';
 import type { ProtocolCode } from '../../language/model/code.ts';
 import { zonesAround } from '../../language/model/placement.ts';
 import type { Need } from '../../language/model/service.ts';
@@ -86,14 +87,9 @@ type Choices = readonly (readonly number[])[];
 const alternatives = new WeakMemo<System, readonly Choices[]>();
 
 function listAlternatives({ services }: System): Choices[] {
-  const within = (needs: readonly Need[]): Need[] => {
-    const all = new Set(needs);
-    for (const need of all) {
-      const parts = need.kind === 'atleast' ? need.of : need.kind === 'service' ? services[need.service]?.needs : [];
-      for (const part of parts ?? []) all.add(part);
-    }
-    return [...all];
-  };
+  const listParts = (need: Need): readonly Need[] =>
+    need.kind === 'atleast' ? need.of : need.kind === 'service' ? (services[need.service]?.needs ?? []) : [];
+  const within = (needs: readonly Need[]): Need[] => [...findReachable(needs, listParts)];
   return within(services.flatMap(({ needs }) => needs)).flatMap((need) => {
     if (need.kind !== 'atleast' || need.count >= need.of.length) return [];
     const choices = need.of.map((choice) => within([choice]).flatMap((each) => (each.kind === 'deployment' ? each.deployment : [])));

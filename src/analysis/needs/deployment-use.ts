@@ -1,3 +1,4 @@
+import { findReachable } from '../../base/reachable.ts';
 import type { System } from '../../language/model/system.ts';
 import { componentAt, componentsIn, type ServiceGraph } from '../services/graph.ts';
 import { linesOf, standbysOf } from '../services/stores.ts';
@@ -21,7 +22,6 @@ export function findUse(system: System, graph: ServiceGraph, component: number):
 
 /** What the lines of services name, with its standbys and what its protocols use. A `dependencies` line speaks for no service. */
 function listChoices(graph: ServiceGraph): Set<number> {
-  const found = new Set(graph.components.flatMap(({ kind }, at) => (kind === 'service' ? componentsIn(graph, linesOf(graph, at)) : [])));
-  for (const each of found) for (const next of [...componentAt(graph, each).uses, ...standbysOf(graph, each)]) found.add(next);
-  return found;
+  const named = graph.components.flatMap(({ kind }, at) => (kind === 'service' ? componentsIn(graph, linesOf(graph, at)) : []));
+  return findReachable(named, (each) => [...componentAt(graph, each).uses, ...standbysOf(graph, each)]);
 }

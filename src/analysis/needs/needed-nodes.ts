@@ -17,7 +17,7 @@ import {
   type Component,
   type Condition,
   componentAt,
-  componentsIn,
+  followLines,
   leaderNeedsOf,
   leavesOf,
   neededBy,
@@ -39,15 +39,8 @@ export function nodesBehind(graph: ServiceGraph, component: number): number[] {
 
 /** The nodes on which a component depends, and those that it or they wait for in order to restart or to lead. */
 export function listAwaitedNodes(graph: ServiceGraph, component: number): number[] {
-  const nodes = new Set<number>();
-  const reached = new Set([component]);
-  for (const each of reached) {
-    const part = componentAt(graph, each);
-    const all = [...part.needs, ...part.startsAfter, ...leaderNeedsOf(part)];
-    for (const node of leavesOf(all).nodes) nodes.add(node);
-    for (const next of componentsIn(graph, all)) reached.add(next);
-  }
-  return [...nodes];
+  const listLines = (part: Component): Condition[] => [...part.needs, ...part.startsAfter, ...leaderNeedsOf(part)];
+  return leavesOf(followLines(graph, component, listLines).flatMap((each) => listLines(componentAt(graph, each)))).nodes;
 }
 
 /** Whether a component depends on nodes that the outages of a fault model may or may not take down. */

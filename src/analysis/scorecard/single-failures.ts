@@ -4,7 +4,7 @@ import type { System } from '../../language/model/system.ts';
 import type { Engine } from '../engine/index.ts';
 import { pauseSignatures } from '../facts/pause-times.ts';
 import { whatIf } from '../needs/what-if.ts';
-import { componentAt, componentsIn, type Failures, leavesOf } from '../services/graph.ts';
+import { type Component, type Condition, componentAt, type Failures, followLines, leavesOf } from '../services/graph.ts';
 import type { ComponentState } from '../services/what-if.ts';
 import type { MeasuredComponent } from './scorecard.ts';
 
@@ -20,13 +20,9 @@ export class SingleFailures {
   /** Leaves out the nodes that have nothing to do with the component. */
   listFor({ component, nodes }: MeasuredComponent): Failures[] {
     const { graph } = this.engine;
-    const relevant = new Set(nodes);
-    const reached = new Set([component]);
-    for (const each of reached) {
-      const { needs, prefers, members } = componentAt(graph, each);
-      for (const node of [...members, ...leavesOf([...needs, ...prefers]).nodes]) relevant.add(node);
-      for (const next of componentsIn(graph, [...needs, ...prefers])) reached.add(next);
-    }
+    const listLines = ({ needs, prefers }: Component): Condition[] => [...needs, ...prefers];
+    const parts = followLines(graph, component, listLines).map((each) => componentAt(graph, each));
+    const relevant = new Set([...nodes, ...parts.flatMap(({ members }) => members), ...leavesOf(parts.flatMap(listLines)).nodes]);
     return this.all.filter((failures) => failures.nodes?.some((node) => relevant.has(node)) ?? true);
   }
 

@@ -1,7 +1,7 @@
 import type { ShareRule } from '../../base/exact-weights.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
-
+import { findReachable } from '../../base/reachable.ts';
 import type { Caller, Calls, Pool, Servers } from '../../base/traffic.ts';
 import type { Distribution } from '../../theory/probability/delays.ts';
 import type { Chance } from '../../theory/probability/uptimes.ts';
@@ -370,12 +370,12 @@ export function rewritten(condition: Condition, replace: (condition: Condition) 
 
 /** A component and everything that it needs to stay up or to start, directly or not. */
 export function awaitedBy(graph: ServiceGraph, component: number): number[] {
-  const awaited = new Set([component]);
-  for (const index of awaited) {
-    const { needs, startsAfter } = componentAt(graph, index);
-    for (const next of componentsIn(graph, [...needs, ...startsAfter])) awaited.add(next);
-  }
-  return [...awaited];
+  return followLines(graph, component, ({ needs, startsAfter }) => [...needs, ...startsAfter]);
+}
+
+/** A component and everything that these lines of each lead to, the nearest first. */
+export function followLines(graph: ServiceGraph, component: number, listLines: (of: Component) => readonly Condition[]): number[] {
+  return [...findReachable([component], (each) => componentsIn(graph, listLines(componentAt(graph, each))))];
 }
 
 /** Whether a deployment uses one that needs it in turn, so that its failover may never end. */

@@ -3,7 +3,7 @@ import type { Expression, ProtocolCode, Statement } from '../../../language/mode
 import { blocksOf } from '../../../language/model/walk.ts';
 import { subexpressions } from '../../facts/expressions.ts';
 import { contentsOf } from './contents.ts';
-import { statementsReached } from './reached.ts';
+import { bodiesReached, statementsReached } from './reached.ts';
 
 type SetTimer = Statement & { readonly kind: 'set-timer' };
 
@@ -34,18 +34,6 @@ export function postponedTimers(protocol: ProtocolCode): Finding[] {
       ];
     });
   });
-}
-
-/** The handler's own body, and those of the functions that it calls. */
-function bodiesReached({ functions }: ProtocolCode, body: readonly Statement[]): readonly (readonly Statement[])[] {
-  const found = new Set([body]);
-  for (const each of found) {
-    for (const call of contentsOf(each).calls) {
-      const called = functions.find(({ name }) => name === call.function);
-      if (called) found.add(called.body);
-    }
-  }
-  return [...found];
 }
 
 /** The list or map that a statement adds an entry to, if any. */

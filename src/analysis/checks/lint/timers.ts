@@ -4,6 +4,7 @@ import type { Expression, Handler, ProtocolCode, Statement } from '../../../lang
 import { childrenOf, walkStatements } from '../../../language/model/walk.ts';
 import { joined } from '../../../words/grammar.ts';
 import { asWritten } from '../../wording/expression-text.ts';
+import { contentsOf } from './contents.ts';
 import { emptyHandler, removal } from './fixes.ts';
 import { statementsReached } from './reached.ts';
 import { mayReturn } from './unreachable.ts';
@@ -160,7 +161,7 @@ function repeatByItself(protocol: ProtocolCode, name: string): Fix[] {
     const emptied = !isOwn && sets.length === body.length;
     edits.push(...(emptied ? [span] : sets.map((set) => set.span)).map((each) => ({ span: each, text: '' })));
   }
-  const all = [...protocol.handlers, ...protocol.functions].flatMap(({ body }) => statementsReached({ ...protocol, functions: [] }, body));
+  const all = [...protocol.handlers, ...protocol.functions].flatMap(({ body }) => contentsOf(body).statements);
   const isAll = all.filter((statement) => statement.kind === 'set-timer' && statement.timer === name).length === edits.length;
   const [delay] = delays;
   if (!timer || !isAll || delays.size !== 1 || delay === undefined || delay.includes('…')) return [];

@@ -1,11 +1,11 @@
 import type { Finding } from '../../../base/finding.ts';
 import type { Expression, Property, ProtocolCode } from '../../../language/model/code.ts';
-import { walkExpression, walkStatements } from '../../../language/model/walk.ts';
 import { joined } from '../../../words/grammar.ts';
 import { subexpressions } from '../../facts/expressions.ts';
 import { asWritten, formatValue } from '../../wording/expression-text.ts';
 import { type Decision, decide } from './decide.ts';
 import { possibleValues } from './possible-values.ts';
+import { expressionsReached } from './reached.ts';
 
 /** DS4019: an invariant that doesn't depend on the run. DS4020: a property that is always true. DS4021: a property that is never true. */
 export function vacuousProperties(protocol: ProtocolCode): Finding[] {
@@ -87,18 +87,10 @@ function neverHolds(property: Property, kind: 'invariant' | 'eventually', reason
 
 /** Whether a condition depends on state or on the set of correct nodes. */
 function readsRun(condition: Expression, protocol: ProtocolCode): boolean {
-  const visited = new Set<string>();
-  let reads = false;
-  const look = (part: Expression): void => {
-    if (part.kind === 'state' || part.kind === 'remote-state') reads = true;
-    if (part.kind === 'given' && part.name === 'correct') reads = true;
-    if (part.kind !== 'call' || visited.has(part.function)) return;
-    visited.add(part.function);
-    const code = protocol.functions.find(({ name }) => name === part.function);
-    if (code) walkStatements(code.body, () => {}, look);
-  };
-  walkExpression(condition, look);
-  return reads;
+  const own = subexpressions(condition);
+  const called = protocol.functions.filter(({ name }) => own.some((part) => part.kind === 'call' && part.function === name));
+  const all = [...own, ...called.flatMap(({ body }) => expressionsReached(protocol, body))];
+  return all.some((part) => part.kind === 'state' || part.kind === 'remote-state' || (part.kind === 'given' && part.name === 'correct'));
 }
 
 /** Explains a decision, as in "`role` is always `Follower` or `Candidate`" or "both sides of `x <= x` are the same". */

@@ -3,8 +3,7 @@ import { listed } from '../../../base/units.ts';
 import type { ProtocolCode } from '../../../language/model/code.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
-import type { Type } from '../../../language/model/types.ts';
-import { isNamed } from '../lint/possible-values.ts';
+import { holdsCall } from '../lint/holds-call.ts';
 import { statementsReached } from '../lint/reached.ts';
 
 /**
@@ -51,29 +50,6 @@ function keeperOf(protocol: ProtocolCode, operation: string): ProtocolCode['stat
     if (variable && !variable.durable && holdsCall(variable.type, protocol)) return variable;
   }
   return undefined;
-}
-
-function holdsCall(type: Type, protocol: ProtocolCode, seen = new Set<string>()): boolean {
-  switch (type.kind) {
-    case 'Call':
-      return true;
-    case 'Optional':
-    case 'List':
-    case 'Set':
-      return holdsCall(type.of, protocol, seen);
-    case 'Map':
-      return holdsCall(type.value, protocol, seen) || holdsCall(type.key, protocol, seen);
-    case 'Record': {
-      if (seen.has(type.name)) return false;
-      seen.add(type.name);
-      return (
-        protocol.records.find(({ name }) => isNamed(name, type.name))?.fields.some((field) => holdsCall(field.type, protocol, seen)) ??
-        false
-      );
-    }
-    default:
-      return false;
-  }
 }
 
 /** Whether a fault model lets a node crash, alone or with its zone. */

@@ -1,11 +1,11 @@
 import type { Finding } from '../../../base/finding.ts';
 import { counted, listed } from '../../../base/units.ts';
-import type { ProtocolCode } from '../../../language/model/code.ts';
+import type { Expression, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { deploymentEnvironment } from '../../../language/model/environment.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { QuorumSystem } from '../../../language/model/values.ts';
-import { walkExpression, walkStatements } from '../../../language/model/walk.ts';
+import { someExpression } from '../../../language/model/walk.ts';
 import { Facts } from '../../facts/facts.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import type { Intersection } from '../../facts/quorum-facts.ts';
@@ -14,6 +14,7 @@ import { asWritten } from '../../wording/expression-text.ts';
 import { quorumsWitness } from '../../wording/witnesses.ts';
 import { deploymentName, faultPhrase } from '../../wording/words.ts';
 import { certainty, growthOf } from '../lint/hard-coded.ts';
+import { expressionsReached, statementsReached } from '../lint/reached.ts';
 import { sizeReached, type Threshold, thresholdsOf } from '../lint/thresholds.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 
@@ -135,26 +136,12 @@ function hasFallback(threshold: Threshold, protocol: ProtocolCode): boolean {
   const { state } = threshold;
   if (state === '') return true;
   if (thresholdsOf(protocol).some((other) => other !== threshold && other.state === state)) return true;
-  let other = false;
-  const reads = (body: (typeof protocol.handlers)[number]['body'], visited: Set<string>, met: boolean): void =>
-    walkStatements(
-      body,
-      ({ span }) => {
-        if (!met && span.uri === threshold.decides?.uri && span.start === threshold.decides.start) other = true;
-      },
-      (expression) => {
-        if (expression.kind === 'method' && expression.method === 'met') {
-          walkExpression(expression, (part) => {
-            if (part.kind === 'state' && part.name === state) other = true;
-          });
-        }
-        if (!met && expression.kind === 'state' && expression.name === state) other = true;
-        if (expression.kind !== 'call' || visited.has(expression.function)) return;
-        visited.add(expression.function);
-        const code = protocol.functions.find(({ name }) => name === expression.function);
-        if (code) reads(code.body, visited, met);
-      },
-    );
-  for (const { trigger, body } of protocol.handlers) reads(body, new Set(), trigger.kind !== 'timeout');
-  return other;
+  const isState = (part: Expression): boolean => part.kind === 'state' && part.name === state;
+  const isTest = (part: Expression): boolean => part.kind === 'method' && part.method === 'met' && someExpression(part, isState);
+  const isDecision = ({ span }: Statement): boolean => span.uri === threshold.decides?.uri && span.start === threshold.decides.start;
+  return protocol.handlers.some(({ trigger, body }) =>
+    trigger.kind === 'timeout'
+      ? expressionsReached(protocol, body).some(isState) || statementsReached(protocol, body).some(isDecision)
+      : expressionsReached(protocol, body).some(isTest),
+  );
 }

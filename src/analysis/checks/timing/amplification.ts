@@ -1,12 +1,12 @@
 import type { Work } from '../../../base/work.ts';
-import type { Handler, ProtocolCode, Statement } from '../../../language/model/code.ts';
+import type { Handler, ProtocolCode } from '../../../language/model/code.ts';
 import { deploymentEnvironment } from '../../../language/model/environment.ts';
 import type { Environment } from '../../../language/model/evaluate/evaluate.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import type { Workload, WorkloadCall } from '../../../language/model/workload.ts';
 import { tryEvaluate } from '../../facts/expressions.ts';
 import { roleNodes } from '../../fixes/timer-fixes.ts';
-import { contentsOf } from '../lint/contents.ts';
+import { expressionsReached } from '../lint/reached.ts';
 import type { Hop } from './chain-code.ts';
 import { hopTimes, leastRoundTrip, movedByRetries, soonest } from './chain-times.ts';
 
@@ -90,22 +90,13 @@ function turnsOf(system: System, deployment: Deployment, protocol: ProtocolCode,
  */
 function countedTurns(protocol: ProtocolCode, timeout: Handler, environment: Environment): number | null {
   let limit = Number.NEGATIVE_INFINITY;
-  let unknown = false;
-  const seen = new Set<string>();
-  const walk = (body: readonly Statement[]): void =>
-    contentsOf(body).expressions.forEach((part) => {
-      if (part.kind === 'call' && !seen.has(part.function)) {
-        seen.add(part.function);
-        walk(protocol.functions.find(({ name }) => name === part.function)?.body ?? []);
-      }
-      if (part.kind !== 'binary' || !comparisons.has(part.operator) || part.left.type.kind !== 'Int') return;
-      const bound = [part.left, part.right].map((side) => tryEvaluate(side, environment)).find((side) => typeof side === 'number');
-      if (bound === undefined) unknown = true;
-      // A comparison with zero, such as `tries > 0` or `queue.size == 0`, isn't a retry limit.
-      else if (bound > 0) limit = Math.max(limit, part.operator === '<=' || part.operator === '>' ? bound + 1 : bound);
-    });
-  walk(timeout.body);
-  if (unknown) return null;
+  for (const part of expressionsReached(protocol, timeout.body)) {
+    if (part.kind !== 'binary' || !comparisons.has(part.operator) || part.left.type.kind !== 'Int') continue;
+    const bound = [part.left, part.right].map((side) => tryEvaluate(side, environment)).find((side) => typeof side === 'number');
+    if (bound === undefined) return null;
+    // A comparison with zero, such as `tries > 0` or `queue.size == 0`, isn't a retry limit.
+    if (bound > 0) limit = Math.max(limit, part.operator === '<=' || part.operator === '>' ? bound + 1 : bound);
+  }
   return limit === Number.NEGATIVE_INFINITY ? Number.POSITIVE_INFINITY : limit;
 }
 

@@ -1,9 +1,10 @@
 import { WeakMemo } from '../../../base/memo.ts';
+import { findReachable } from '../../../base/reachable.ts';
 import type { Expression, Handler, ProtocolCode } from '../../../language/model/code.ts';
-import type { Type } from '../../../language/model/types.ts';
 import { walkStatements } from '../../../language/model/walk.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import { byMessage, byTimer, covers, effectsOf, type HandlerEffects, type TimerSetting, together } from '../../facts/timer-code.ts';
+import { holdsCall } from '../lint/holds-call.ts';
 import { mayReturn } from '../lint/unreachable.ts';
 
 /*
@@ -56,7 +57,7 @@ class Reader {
     this.onMessage = byMessage(this.effects);
     this.onTimeout = byTimer(this.effects);
     this.background = this.backgroundTimers();
-    this.keepers = new Set(protocol.state.filter(({ type }) => holdsCall(protocol, type)).map(({ name }) => name));
+    this.keepers = new Set(protocol.state.filter(({ type }) => holdsCall(type, protocol)).map(({ name }) => name));
   }
 
   all(): ReadonlyMap<string, readonly Hop[]> {
@@ -71,19 +72,12 @@ class Reader {
 
   /** The timers that run regardless of calls, such as those of elections, heartbeats and gossip rounds. */
   private backgroundTimers(): Set<string> {
-    const timers = new Set<string>();
-    const seen = new Set<HandlerEffects>();
-    const queue: (HandlerEffects | undefined)[] = this.effects.filter(({ handler }) => handler.trigger.kind === 'start');
-    for (const effects of queue) {
-      if (effects === undefined || seen.has(effects)) continue;
-      seen.add(effects);
-      for (const { message } of effects.sends) queue.push(this.onMessage.get(message));
-      for (const { timer } of effects.sets) {
-        timers.add(timer);
-        queue.push(this.onTimeout.get(timer));
-      }
-    }
-    return timers;
+    const starts = this.effects.filter(({ handler }) => handler.trigger.kind === 'start');
+    const reached = findReachable(starts, (each) => [
+      ...this.listReceivers(each),
+      ...each.sets.flatMap(({ timer }) => this.onTimeout.get(timer) ?? []),
+    ]);
+    return new Set([...reached].flatMap(({ sets }) => sets.map(({ timer }) => timer)));
   }
 
   private hopsFrom(operation: HandlerEffects): Hop[] {
@@ -191,17 +185,11 @@ class Reader {
   }
 
   private reachedFrom(effects: HandlerEffects): HandlerEffects[] {
-    const reached = new Set<HandlerEffects>();
-    const queue = [effects];
-    for (let at = queue.pop(); at !== undefined; at = queue.pop()) {
-      for (const { message } of at.sends) {
-        const receiver = this.onMessage.get(message);
-        if (receiver === undefined || reached.has(receiver)) continue;
-        reached.add(receiver);
-        queue.push(receiver);
-      }
-    }
-    return [...reached];
+    return [...findReachable(this.listReceivers(effects), (each) => this.listReceivers(each))];
+  }
+
+  private listReceivers({ sends }: HandlerEffects): HandlerEffects[] {
+    return sends.flatMap(({ message }) => this.onMessage.get(message) ?? []);
   }
 }
 
@@ -218,24 +206,4 @@ function merges(handler: Handler, timeout: HandlerEffects): boolean {
     if (statement.operator !== 'set' && statement.place.type.kind !== 'Set') same = false;
   });
   return places > 0 && same;
-}
-
-function holdsCall(protocol: ProtocolCode, type: Type, seen: readonly string[] = []): boolean {
-  switch (type.kind) {
-    case 'Call':
-      return true;
-    case 'Optional':
-    case 'List':
-    case 'Set':
-      return holdsCall(protocol, type.of, seen);
-    case 'Map':
-      return holdsCall(protocol, type.key, seen) || holdsCall(protocol, type.value, seen);
-    case 'Record': {
-      const record = protocol.records.find(({ name }) => name === type.name || `${protocol.name}.${name}` === type.name);
-      if (record === undefined || seen.includes(type.name)) return false;
-      return record.fields.some((field) => holdsCall(protocol, field.type, [...seen, type.name]));
-    }
-    default:
-      return false;
-  }
 }

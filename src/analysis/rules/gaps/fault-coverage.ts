@@ -1,4 +1,5 @@
 import { WeakMemo } from '../../../base/memo.ts';
+import { findReachable } from '../../../base/reachable.ts';
 import type { QuestionName } from '../../../language/model/builtins/questions.ts';
 import type { GivenName, ProtocolCode } from '../../../language/model/code.ts';
 import { measuredNames } from '../../../language/model/network-goal.ts';
@@ -53,12 +54,9 @@ export function protocolsBehind(system: System, deployment: Deployment): readonl
 
 /** A deployment and the deployments that it uses, transitively. */
 export function deploymentsBehind(system: System, deployment: Deployment): readonly Deployment[] {
-  const found = new Set([deployment]);
-  for (const { uses } of found) {
-    for (const used of uses.flatMap(({ bound }) => [...new Set(bound)].flatMap((index) => system.deployments[index] ?? [])))
-      found.add(used);
-  }
-  return [...found];
+  const listUsed = ({ uses }: Deployment): Deployment[] =>
+    uses.flatMap(({ bound }) => [...new Set(bound)].flatMap((index) => system.deployments[index] ?? []));
+  return [...findReachable([deployment], listUsed)];
 }
 
 /** Whether a `dependencies of` block is about the deployment or about some of its members. */
