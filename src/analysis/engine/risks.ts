@@ -1,5 +1,5 @@
 import { isLoss } from '../../base/outcomes.ts';
-import { OutOfWork } from '../../base/work.ts';
+import { ifDecided } from '../../base/work.ts';
 import type { ProtocolCode, Requirement, Risk } from '../../language/model/code.ts';
 import type { Facts } from '../facts/facts.ts';
 import { budgetsThatLose, membersWithDisk } from '../facts/lost-disks.ts';
@@ -63,13 +63,8 @@ function losesEveryCopy(facts: Facts): boolean {
     const copies = membersWithDisk(system, partition.deployment).length;
     return copies > 0 && partition.lostDisks('lost').value >= copies;
   };
-  try {
-    if (!everyPartition(facts).some(isLost)) return false;
-  } catch (error) {
-    // The requirements are then undecided too, which the summary reports.
-    if (error instanceof OutOfWork) return false;
-    throw error;
-  }
+  // Beyond the work limit, the requirements are undecided too, which the summary reports.
+  if (!ifDecided(() => everyPartition(facts).some(isLost))) return false;
   return !protocol.requirements.some((each) => each.outcomes.some(isLoss) && evaluateRequirement(each, facts).holds === false);
 }
 

@@ -12,8 +12,13 @@ export function subexpressions(expression: Expression): Expression[] {
 
 /** Undefined if the expression fails or depends on a run. Real mistakes are reported when the system is expanded. */
 export function tryEvaluate(expression: Expression, environment: Environment): Value | undefined {
+  return ifEvaluable(() => evaluate(expression, environment));
+}
+
+/** Undefined after an error, which the expansion or the run reports. */
+export function ifEvaluable<T>(compute: () => T): T | undefined {
   try {
-    return evaluate(expression, environment);
+    return compute();
   } catch (error) {
     if (error instanceof EvaluationError) return undefined;
     throw error;

@@ -1,9 +1,10 @@
 import { WeakMemo } from '../../base/memo.ts';
 import type { Expression, Parameter, ProtocolCode } from '../../language/model/code.ts';
 import { deploymentEnvironment } from '../../language/model/environment.ts';
-import { EvaluationError, evaluate } from '../../language/model/evaluate/evaluate.ts';
+import { evaluate } from '../../language/model/evaluate/evaluate.ts';
 import { isFixedSize, measuresCalls, payloadBytesOf, payloadsMadeBy } from '../../language/model/payloads.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
+import { ifEvaluable } from './expressions.ts';
 import { mentioned, withDependencies } from './mentions.ts';
 
 /** The sizes that a system gives to what a deployment sends. */
@@ -57,10 +58,5 @@ function findSizes(system: System, deployment: Deployment): StatedSizes {
 }
 
 function fixedSize(system: System, deployment: Deployment, size: Expression): number[] {
-  try {
-    return isFixedSize(size) ? [evaluate(size, deploymentEnvironment(system, deployment)) as number] : [];
-  } catch (error) {
-    if (error instanceof EvaluationError) return [];
-    throw error;
-  }
+  return isFixedSize(size) ? (ifEvaluable(() => [evaluate(size, deploymentEnvironment(system, deployment)) as number]) ?? []) : [];
 }

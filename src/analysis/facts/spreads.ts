@@ -1,7 +1,8 @@
 import type { SpreadCode } from '../../language/model/code.ts';
 import { deploymentEnvironment } from '../../language/model/environment.ts';
-import { EvaluationError, evaluate } from '../../language/model/evaluate/evaluate.ts';
+import { evaluate } from '../../language/model/evaluate/evaluate.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
+import { ifEvaluable } from './expressions.ts';
 
 /** A `spreads` line, evaluated for one deployment. */
 export interface Spread {
@@ -41,14 +42,4 @@ function spreadOf(system: System, deployment: Deployment, code: SpreadCode): Spr
     source: value('source', null),
     every: value('every', null),
   };
-}
-
-/** Null after an error, which the expansion or the run reports. */
-export function ifEvaluable<T>(compute: () => T): T | null {
-  try {
-    return compute();
-  } catch (error) {
-    if (error instanceof EvaluationError) return null;
-    throw error;
-  }
 }

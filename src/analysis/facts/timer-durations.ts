@@ -1,10 +1,11 @@
 import type { Expression, ProtocolCode } from '../../language/model/code.ts';
 import { infimum, supremum, upperQuantile } from '../../language/model/distributions.ts';
 import { deploymentEnvironment } from '../../language/model/environment.ts';
-import { EvaluationError, evaluate } from '../../language/model/evaluate/evaluate.ts';
+import { evaluate } from '../../language/model/evaluate/evaluate.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import type { Value } from '../../language/model/values.ts';
 import { walkExpression } from '../../language/model/walk.ts';
+import { ifEvaluable } from './expressions.ts';
 import { effectsOf } from './timer-code.ts';
 
 /** The range of a timer's duration, in nanoseconds. */
@@ -30,15 +31,9 @@ export function durationRange(system: System, deployment: Deployment, delay: Exp
     const fixed = isDrawn || state.size > 0 ? settled(delay, protocol, end, (source) => evaluate(source, environment)) : delay;
     return delayAt(evaluate(fixed, environment), end);
   };
-  try {
-    const low = bound('low');
-    const high = bound('high');
-    if (low === null || high === null || !(Math.min(low, high) >= 0)) return null;
-    return { shortest: Math.min(low, high), longest: Math.max(low, high), state: [...state] };
-  } catch (error) {
-    if (error instanceof EvaluationError) return null;
-    throw error;
-  }
+  const [low = null, high = null] = ifEvaluable(() => [bound('low'), bound('high')]) ?? [];
+  if (low === null || high === null || !(Math.min(low, high) >= 0)) return null;
+  return { shortest: Math.min(low, high), longest: Math.max(low, high), state: [...state] };
 }
 
 /** Replaces state variables by their initial values, and random draws by the low or high end of their distribution. */

@@ -3,12 +3,13 @@
 import { counted, formatNumber } from '../../../base/units.ts';
 import { conjuncts } from '../../../language/model/conjuncts.ts';
 import { deploymentEnvironment } from '../../../language/model/environment.ts';
-import { type Environment, EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';
+import type { Environment } from '../../../language/model/evaluate/evaluate.ts';
 import type { Configuration } from '../../../language/model/expand/change-states.ts';
 import { isMet, majority, nodesOfQuorum, toQuorum } from '../../../language/model/quorum-values.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { nodesOf } from '../../../language/model/value-operations.ts';
 import type { QuorumSystem } from '../../../language/model/values.ts';
+import { tryEvaluate } from '../../facts/expressions.ts';
 import type { AllowedStep, Migration } from './migration.ts';
 
 interface Transition {
@@ -62,13 +63,9 @@ function listOwnQuorums({ states }: Migration, environment: Environment): Quorum
   const clauses = states.protocol.requirements.flatMap(({ kind, condition }) => (kind === 'liveness' ? conjuncts(condition) : []));
   return clauses.flatMap((clause) => {
     if (clause.kind !== 'intrinsic' || clause.name !== 'available' || !clause.arguments[0]) return [];
-    try {
-      return toQuorum(evaluate(clause.arguments[0], environment));
-    } catch (error) {
-      // It depends on the fault model, under which the step is judged anyway.
-      if (error instanceof EvaluationError) return [];
-      throw error;
-    }
+    // Without a value, it depends on the fault model, under which the step is judged anyway.
+    const quorum = tryEvaluate(clause.arguments[0], environment);
+    return quorum === undefined ? [] : toQuorum(quorum);
   });
 }
 

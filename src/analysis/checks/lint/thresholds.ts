@@ -1,9 +1,9 @@
 import { WeakMemo } from '../../../base/memo.ts';
 import type { Span } from '../../../base/source.ts';
 import type { BinaryOperator, Expression, FunctionCode, Handler, ProtocolCode, Statement } from '../../../language/model/code.ts';
-import { type Environment, EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';
+import type { Environment } from '../../../language/model/evaluate/evaluate.ts';
 import { blocksOf, childrenOf, expressionsOf } from '../../../language/model/walk.ts';
-import { subexpressions } from '../../facts/expressions.ts';
+import { subexpressions, tryEvaluate } from '../../facts/expressions.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import { CollectedSenders, NodeSource } from './collected-senders.ts';
 import { codeWith } from './contents.ts';
@@ -208,12 +208,10 @@ export function sizeReached(
 ): number | null {
   const { comparison, count, beside } = threshold;
   const wanted = isReachedWhenTrue(comparison, count);
-  try {
-    for (let size = 0; size <= 2 * n + 64; size++) {
-      if ((evaluate(replaced(comparison, count, size), environment) === true) === wanted) return size + beside;
-    }
-  } catch (error) {
-    if (!(error instanceof EvaluationError)) throw error;
+  for (let size = 0; size <= 2 * n + 64; size++) {
+    const value = tryEvaluate(replaced(comparison, count, size), environment);
+    if (value === undefined) return null;
+    if ((value === true) === wanted) return size + beside;
   }
   return null;
 }

@@ -12,9 +12,10 @@ import type { Expectation, Scenario } from '../../../language/model/scenario.ts'
 import type { System } from '../../../language/model/system.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
 import { spreadWave } from '../../../theory/wave.ts';
+import { ifEvaluable } from '../../facts/expressions.ts';
 import { truthWithin } from '../../facts/ranges/conditions.ts';
 import { between } from '../../facts/ranges/range.ts';
-import { ifEvaluable, type Spread, spreadsOf } from '../../facts/spreads.ts';
+import { type Spread, spreadsOf } from '../../facts/spreads.ts';
 import { followEstimate } from './arrivals.ts';
 import { type Margin, marginOf, type Question, valueIn } from './figures.ts';
 import { type Samples, sampleWaves } from './samples.ts';
@@ -91,7 +92,7 @@ function followLine(samples: Samples, [figure]: readonly Figure[], verdict: Esti
 
 function findLimit(system: System, condition: Expression): number | null {
   if (condition.kind !== 'binary' || condition.left.kind !== 'metric' || !['<', '<='].includes(condition.operator)) return null;
-  return ifEvaluable(() => evaluate(condition.right, systemEnvironment(system)) as number);
+  return ifEvaluable(() => evaluate(condition.right, systemEnvironment(system)) as number) ?? null;
 }
 
 /** Null stands for a metric that needs a run. */
@@ -100,7 +101,7 @@ function questionsIn(condition: Expression, system: System, spread: Spread): (As
   walkExpression(condition, (part) => {
     if (part.kind !== 'metric') return;
     const question = ifEvaluable(() => questionOf(part, system, spread));
-    found.push(question && { metric: part.metric, question });
+    found.push(question ? { metric: part.metric, question } : null);
   });
   return found;
 }

@@ -1,5 +1,5 @@
 import { counted, formatDuration, formatNumber, formatRate, formatRoundedRate, formatWholeShare, roundTo } from '../../../base/units.ts';
-import { OutOfWork, Work } from '../../../base/work.ts';
+import { ifDecided, OutOfWork, Work } from '../../../base/work.ts';
 import { declaredScaling } from '../../../language/model/declared-scaling.ts';
 import { mean } from '../../../language/model/distributions.ts';
 import { isMet } from '../../../language/model/quorum-values.ts';
@@ -237,29 +237,24 @@ function latencyRows(subject: CardSubject, load: SystemLoad): CardRow[] {
   const ceilings = load.ceilings.filter((ceiling) => ceiling.deployment === deployment.index && ceiling.reader === null);
   if ([...load.nodes, ...load.lines(), ...ceilings].some(({ utilisation }) => utilisation >= 1)) return [];
   if (subject.facts.membersByLoad(load).some(({ isBalanced }) => isBalanced)) return [];
-  try {
-    const profile = flowProfile(system, deployment, { work: flowWork(subject), waits: waits(system, load) });
-    const seen = new Set<string>();
-    return (profile?.calls ?? []).flatMap((each, i) => {
-      const { operation } = each;
-      const own = load.calls.filter(({ call }) => call.deployment === deployment.index)[i];
-      const latency = own === undefined ? null : meanLatency(own, each);
-      if (latency === null || seen.has(operation)) return [];
-      seen.add(operation);
-      const rate = load.calls
-        .filter(({ call }) => call.deployment === deployment.index && call.operation === operation)
-        .reduce((sum, each) => sum + each.rate, 0);
-      const under = meanNumber(rate, latency);
-      return {
-        label: `\`${operation}\` under this load`,
-        value: `answered after ${formatDuration(latency)} on average, ${rounded(under)} in progress at once`,
-        data: { operation, latency, perSecond: rate, underWay: under },
-      };
-    });
-  } catch (error) {
-    if (error instanceof OutOfWork) return [];
-    throw error;
-  }
+  const profile = ifDecided(() => flowProfile(system, deployment, { work: flowWork(subject), waits: waits(system, load) }));
+  const seen = new Set<string>();
+  return (profile?.calls ?? []).flatMap((each, i) => {
+    const { operation } = each;
+    const own = load.calls.filter(({ call }) => call.deployment === deployment.index)[i];
+    const latency = own === undefined ? null : meanLatency(own, each);
+    if (latency === null || seen.has(operation)) return [];
+    seen.add(operation);
+    const rate = load.calls
+      .filter(({ call }) => call.deployment === deployment.index && call.operation === operation)
+      .reduce((sum, each) => sum + each.rate, 0);
+    const under = meanNumber(rate, latency);
+    return {
+      label: `\`${operation}\` under this load`,
+      value: `answered after ${formatDuration(latency)} on average, ${rounded(under)} in progress at once`,
+      data: { operation, latency, perSecond: rate, underWay: under },
+    };
+  });
 }
 
 /** Whether closed-loop clients saturate a node. This is not overload, because they slow down to the rate that it can serve. */
