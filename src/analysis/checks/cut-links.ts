@@ -9,6 +9,7 @@ import { explainBreach } from '../harms/breach.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import { stopReplay } from '../replay/replays.ts';
 import { isAboutCuts } from '../replay/worst-cuts.ts';
+import { consequence } from '../wording/words.ts';
 import type { SystemUnderCheck } from './system-check.ts';
 
 /** DS3910: the `cut` budgets of a fault model can separate the quorums of a deployment. Otherwise their effect is not checked. */
@@ -38,10 +39,7 @@ export function cutLinks({ system, engine, notChecked }: SystemUnderCheck): Find
           severity: 'error',
           span: deployment.nameSpan,
           ...tell(explainBreach(engine, component, model, breach)),
-          deployment: deployment.called,
-          faultModel: model.name,
-          outcome: 'stops',
-          outcomes: ['stops'],
+          ...consequence(deployment, ['stops'], model),
           why: 'No quorum is connected, even if the members relay messages for each other.',
           ...orAccept('Add members or links', acceptHead('stops', deployment.called, model.name)),
           witness: { kind: 'cut', nodes: nodeNames(system, goneNodes(system, breach.faults)), sides },

@@ -1,6 +1,6 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { outcomesOf } from '../../base/outcomes.ts';
-import type { Deployment } from '../../language/model/system.ts';
+import { type OutcomeName, outcomesOf } from '../../base/outcomes.ts';
+import type { Deployment, System } from '../../language/model/system.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import { modelOf, nodeBudget } from '../rules/fault-models.ts';
 import { type Condition, componentAt } from '../services/graph.ts';
@@ -18,40 +18,36 @@ export function deceptionRules(engine: Engine, deployment: Deployment, fault: Cl
   const sources = deceptions.sourcesOf(deployment);
   if (sources.length === 0) return [];
   const scope = [...new Set([...sources, ...deployment.members])].sort((a, b) => a - b);
-  const domains = system.zones.map(({ nodes }) => nodes);
   const known = new Map<string, Verdicts>();
-  const verdictsOn = (count: number, among: readonly number[]): Verdicts =>
+  const verdictsOn: VerdictsOn = (count, among) =>
     getOrInsert(known, `${count} ${among}`, () => {
       const model = modelOf(system, [nodeBudget(system, 'byzantine', among, count)]);
       const { harms, gaps } = deceptions.of(componentOf(system, deployment), model);
       return { harms: [...harms, ...engine.rulesOf(deployment, model).harms], gaps };
     });
   const outcomes = new Set([...outcomesOf(verdictsOn(scope.length, scope).harms), 'unsafe' as const]);
-  return [...outcomes].flatMap((outcome): Rule[] => {
-    const holds = (count: number, among: readonly number[]): boolean | null => {
-      const { harms, gaps } = verdictsOn(count, among);
-      return !outcomesOf(harms).includes(outcome) && (gaps.length === 0 || null);
-    };
-    const rule = sampledRule({ scope, domains, holds, matters: () => true });
-    return rule === null ? [] : [{ outcomes: [outcome], ...rule }];
-  });
+  return [...outcomes].flatMap((outcome) => sampleOutcome(system, scope, outcome, verdictsOn));
 }
 
 /** The map counts a Byzantine node as down, so what its lies do to a service takes a rule. */
 export function lieRules({ system, liedTo }: Engine, component: number, fault: ClickedFault): Rule[] {
   const scope = fault === 'byzantine' && component < system.services.length ? liedTo.listSources(component) : [];
   if (scope.length === 0) return [];
-  const domains = system.zones.map(({ nodes }) => nodes);
   const known = new Map<string, Verdicts>();
-  return (['unsafe', 'stops'] as const).flatMap((outcome): Rule[] => {
-    const holds = (count: number, among: readonly number[]): boolean | null => {
-      const assess = (): Verdicts => liedTo.of(component, modelOf(system, [nodeBudget(system, 'byzantine', among, count)]));
-      const { harms, gaps } = getOrInsert(known, `${count} ${among}`, assess);
-      return !outcomesOf(harms).includes(outcome) && (gaps.length === 0 || null);
-    };
-    const rule = sampledRule({ scope, domains, holds, matters: () => true });
-    return rule === null ? [] : [{ outcomes: [outcome], ...rule }];
-  });
+  const verdictsOn: VerdictsOn = (count, among) =>
+    getOrInsert(known, `${count} ${among}`, () => liedTo.of(component, modelOf(system, [nodeBudget(system, 'byzantine', among, count)])));
+  return (['unsafe', 'stops'] as const).flatMap((outcome) => sampleOutcome(system, scope, outcome, verdictsOn));
+}
+
+type VerdictsOn = (count: number, among: readonly number[]) => Verdicts;
+
+function sampleOutcome({ zones }: System, scope: readonly number[], outcome: OutcomeName, verdictsOn: VerdictsOn): Rule[] {
+  const holds = (count: number, among: readonly number[]): boolean | null => {
+    const { harms, gaps } = verdictsOn(count, among);
+    return !outcomesOf(harms).includes(outcome) && (gaps.length === 0 || null);
+  };
+  const rule = sampledRule({ scope, domains: zones.map(({ nodes }) => nodes), holds, matters: () => true });
+  return rule === null ? [] : [{ outcomes: [outcome], ...rule }];
 }
 
 /** A rule can't ask whether a leader is down, so the stop is certain only if every member has these needs when it leads. */

@@ -93,6 +93,12 @@ export function parametersIn(protocol: ProtocolCode, condition: unknown): Readon
   return mentioned(isPlaced ? [code, withDependencies(protocol, sharding.attributes)] : code, 'parameter');
 }
 
+/** The parameters on which the lengths of a protocol's own pauses depend. */
+export function parametersOfPauses(protocol: ProtocolCode): ReadonlySet<string> {
+  const attributes = protocol.pauses?.own.map((pause) => pause.attributes);
+  return mentioned(withDependencies(protocol, attributes), 'parameter');
+}
+
 /** Some code of a protocol, with the definitions of all quorums, constants, functions and derived parameters on which it depends. */
 export function withDependencies(protocol: ProtocolCode, start: unknown): readonly unknown[] {
   if (typeof start !== 'object' || start === null) return collectDependencies(protocol, start);

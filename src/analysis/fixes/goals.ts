@@ -5,7 +5,7 @@ import { flowQuestions } from '../../language/model/builtins/questions.ts';
 import type { Expression, ProtocolCode } from '../../language/model/code.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { childrenOf, walkExpression } from '../../language/model/walk.ts';
-import { mentioned, withDependencies } from '../facts/mentions.ts';
+import { mentioned, parametersOfPauses } from '../facts/mentions.ts';
 
 const known = new WeakMemo<ProtocolCode, ReadonlySet<string>>();
 
@@ -95,14 +95,8 @@ function boundsOfMeasures(protocol: ProtocolCode): string[] {
 /** The settings on which the length of a deployment's failover depends. */
 export function listFailoverSettings({ protocols }: System, { protocol: index, assumed }: Deployment): string[] {
   const protocol = protocols[index];
-  if (!protocol?.pauses || assumed?.failover) return [];
-  const read = mentioned(
-    withDependencies(
-      protocol,
-      protocol.pauses.own.map(({ attributes }) => attributes),
-    ),
-    'parameter',
-  );
+  if (!protocol || assumed?.failover) return [];
+  const read = parametersOfPauses(protocol);
   return protocol.parameters.flatMap((each) =>
     read.has(each.name) && !goalsOf(protocol).has(each.name) && !isLeftAlone(each) ? each.name : [],
   );

@@ -27,24 +27,15 @@ export function trivialExpectations(system: System): Finding[] {
   );
 }
 
-function judged(condition: Expression, { text, span }: Expectation, scenario: Scenario, system: System): Finding[] {
+function judged(condition: Expression, expectation: Expectation, scenario: Scenario, system: System): Finding[] {
+  const { text, span } = expectation;
   const metrics = metricsOf(condition, system, scenario);
   const { yes, no, unmeasured } = answers(condition, metrics, constantsOf(scenario, system));
   if (yes && no) return [];
   const facts = [...metrics.values()].map(({ metric, words }) => `\`${metricText(metric)}\` is ${words}`);
   const because = facts.length > 0 ? joined(facts) : 'it measures nothing';
-  if (!yes) {
-    return [
-      {
-        code: 'DS3802',
-        severity: 'warning',
-        span,
-        message: `\`${text}\` can never be true: ${because}.`,
-        why: 'The scenario always fails, whatever the system does.',
-        help: 'Compare with a limit that a run can reach, or make sure that what it measures happens.',
-      },
-    ];
-  }
+  const help = 'Compare with a limit that a run can reach, or make sure that what it measures happens.';
+  if (!yes) return [reportNeverTrue(expectation, because, help)];
   return [
     {
       code: 'DS3801',
@@ -61,7 +52,7 @@ function judged(condition: Expression, { text, span }: Expectation, scenario: Sc
 }
 
 /** DS3802 for `expect violated(P)`, if P is a property that always holds or a function without assertions. */
-function inviolable(expect: Expectation['expect'] & { readonly kind: 'violated' }, { text, span }: Expectation, system: System): Finding[] {
+function inviolable(expect: Expectation['expect'] & { readonly kind: 'violated' }, expectation: Expectation, system: System): Finding[] {
   const protocol = system.protocols[system.deployments[expect.deployment]?.protocol ?? -1];
   if (protocol === undefined) return [];
   const temporal = [...protocol.eventualities, ...protocol.responses, ...protocol.persistences];
@@ -79,17 +70,13 @@ function inviolable(expect: Expectation['expect'] & { readonly kind: 'violated' 
     because = `\`${asserting.name}\` has no \`assert\``;
     place = [{ span: asserting.nameSpan, message: 'has no `assert`' }];
   } else return [];
-  return [
-    {
-      code: 'DS3802',
-      severity: 'warning',
-      span,
-      message: `\`${text}\` can never be true: ${because}.`,
-      why: 'The scenario always fails, whatever the system does.',
-      help: 'Expect a property that a run can break, or remove the expectation.',
-      labels: place,
-    },
-  ];
+  const help = 'Expect a property that a run can break, or remove the expectation.';
+  return [{ ...reportNeverTrue(expectation, because, help), labels: place }];
+}
+
+function reportNeverTrue({ text, span }: Expectation, because: string, help: string): Finding {
+  const message = `\`${text}\` can never be true: ${because}.`;
+  return { code: 'DS3802', severity: 'warning', span, message, why: 'The scenario always fails, whatever the system does.', help };
 }
 
 interface MetricOf extends MetricRange {

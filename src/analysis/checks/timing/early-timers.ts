@@ -8,13 +8,13 @@ import { fingerprintOf } from '../../../language/model/fingerprint.ts';
 import { asCarried } from '../../../language/model/network/carriers.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
+import { triggerHead } from '../../../language/model/trigger-names.ts';
 import { originalOf } from '../../facts/alike.ts';
 import { codeSummaryOf } from '../../facts/cost/code-summary.ts';
 import { type Slowest, slowestBetween } from '../../facts/slowest.ts';
 import { type ReplyTimer, replyTimersOf } from '../../facts/timer-code.ts';
 import { durationRange } from '../../facts/timer-durations.ts';
-import { isRejectedByRequirement, maxTimerWork, roleNodes, timerDirections } from '../../fixes/timer-fixes.ts';
-import type { FixSearch } from '../../scorecard/check-findings.ts';
+import { isRejectedByRequirement, maxTimerWork, roleNodes, searchTimerFixes } from '../../fixes/timer-fixes.ts';
 import { pathWords } from '../../wording/path-words.ts';
 import { deploymentName } from '../../wording/words.ts';
 import { parametersIn } from '../lint/small-deployments.ts';
@@ -44,13 +44,7 @@ export function earlyTimers(checked: SystemUnderCheck): Finding[] {
       reported.add(wait.timer);
       const parameters = parametersIn(wait.delay, protocol);
       if (isRejectedByRequirement(checked, system, deployment, parameters)) continue;
-      const search: FixSearch = (trials) =>
-        trials.find(timerDirections(checked, deployment, parameters), (tried) => {
-          const same = tried.deployments[deployment.index];
-          return (
-            same !== undefined && earlyBy(checked, tried, same, wait) === null && !isRejectedByRequirement(checked, tried, same, parameters)
-          );
-        });
+      const search = searchTimerFixes(checked, deployment, parameters, (tried, same) => earlyBy(checked, tried, same, wait) === null);
       findings.push(withFixes(search, (fixes) => ({ ...describe(checked, deployment, wait, early), fixes })));
     }
     if (reported.size === 0) inTime.add(deployment);
@@ -119,7 +113,7 @@ function describe(
       `${deploymentName(system, deployment)} ${wait.resends ? 'sends again' : 'gives up'} too early: \`${wait.timer}\` can fire after ${formatDuration(shortest)}, ` +
       `but ${formatRatio(roundTo(chance, 3))} of round trips from \`${from}\` to \`${to}\` take longer (${quantile}: ${round}).`,
     why:
-      `\`${head(wait.by)}\` sends \`${wait.asks}\` and sets the timer, and \`on ${wait.endedBy}\` stops it. That takes at least a round trip. ` +
+      `\`on ${triggerHead(wait.by.trigger)}\` sends \`${wait.asks}\` and sets the timer, and \`on ${wait.endedBy}\` stops it. That takes at least a round trip. ` +
       (wait.resends
         ? 'A shorter timer sends everything again while the answer is on its way.'
         : 'A shorter timer gives up on healthy nodes, and the recovery that it triggers adds further delay.'),
@@ -134,18 +128,4 @@ function describe(
     witness: { kind: 'nodes', nodes: [from ?? '', to ?? ''] },
     numbers: { timer: shortest, round_trip: slowest.time, chance },
   };
-}
-
-/** "on Ask", "on timeout retry", "on start". */
-export function head({ trigger }: Handler): string {
-  switch (trigger.kind) {
-    case 'timeout':
-      return `on timeout ${trigger.timer}`;
-    case 'message':
-      return `on ${trigger.message}`;
-    case 'operation':
-      return `on ${trigger.operation}`;
-    default:
-      return `on ${trigger.kind}`;
-  }
 }

@@ -7,8 +7,7 @@ import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { type Slowest, slowestBetween } from '../../facts/slowest.ts';
 import { type HeartbeatTimer, heartbeatTimersOf } from '../../facts/timer-code.ts';
 import { durationRange } from '../../facts/timer-durations.ts';
-import { isRejectedByRequirement, maxTimerWork, roleNodes, timerDirections } from '../../fixes/timer-fixes.ts';
-import type { FixSearch } from '../../scorecard/check-findings.ts';
+import { isRejectedByRequirement, maxTimerWork, roleNodes, searchTimerFixes } from '../../fixes/timer-fixes.ts';
 import { deploymentName } from '../../wording/words.ts';
 import { parametersIn } from '../lint/small-deployments.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
@@ -32,15 +31,7 @@ export function missedHeartbeats(checked: SystemUnderCheck): Finding[] {
       const own = parametersIn(watch.delay, protocol);
       const parameters = new Set([...own, ...parametersIn(watch.period, protocol)]);
       if (isRejectedByRequirement(checked, system, deployment, parameters)) continue;
-      const search: FixSearch = (trials) =>
-        trials.find(timerDirections(checked, deployment, parameters), (tried) => {
-          const same = tried.deployments[deployment.index];
-          return (
-            same !== undefined &&
-            missedBy(checked, tried, same, watch) === null &&
-            !isRejectedByRequirement(checked, tried, same, parameters)
-          );
-        });
+      const search = searchTimerFixes(checked, deployment, parameters, (tried, same) => missedBy(checked, tried, same, watch) === null);
       findings.push(withFixes(search, (fixes) => ({ ...describe(system, deployment, watch, missed), fixes })));
     }
   }

@@ -2,6 +2,7 @@ import type { Finding } from '../../../base/finding.ts';
 import { counted, formatDuration } from '../../../base/units.ts';
 import { Work } from '../../../base/work.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
+import { triggerHead } from '../../../language/model/trigger-names.ts';
 import type { Workload, WorkloadCall } from '../../../language/model/workload.ts';
 import { replyTimersOf } from '../../facts/timer-code.ts';
 import { callAt, longerTimeouts } from '../../fixes/call-fixes.ts';
@@ -13,7 +14,7 @@ import type { SystemUnderCheck } from '../system-check.ts';
 import type { Hop } from './chain-code.ts';
 import { hopsOf } from './chain-code.ts';
 import { type HopTimes, hopTimes, latest, leastRoundTrip, movedByRetries, soonest } from './chain-times.ts';
-import { earlyBy, head } from './early-timers.ts';
+import { earlyBy } from './early-timers.ts';
 
 const source = 'Beyer et al., Site Reliability Engineering, 2016, ch. 22 (deadline propagation)';
 
@@ -151,7 +152,7 @@ function describeClient(system: System, deployment: Deployment, workload: Worklo
       `Failover comes too late for \`${call.operation}\` (\`${workload.name}\`): the client gives up ${givesUp}, ` +
       `but \`${hop.timer}\` of ${ownerOf(system, deployment, hop)} fires only after ${formatDuration(times.shortest)}${messageTime(way)}.`,
     why:
-      `\`${head(hop.by)}\` sends \`${hop.asks}\` and waits. If no answer comes, \`on timeout ${hop.timer}\` ${timeoutAction(hop)}. The client can notice after ${formatDuration(heard)} at the earliest, but waits only ${formatDuration(limit)}. ` +
+      `\`on ${triggerHead(hop.by.trigger)}\` sends \`${hop.asks}\` and waits. If no answer comes, \`on timeout ${hop.timer}\` ${timeoutAction(hop)}. The client can notice after ${formatDuration(heard)} at the earliest, but waits only ${formatDuration(limit)}. ` +
       `So the work is wasted${resets ? ', and every retry resets the timer before it fires' : ''}.`,
     help: `Give the call a timeout of more than ${formatDuration(heard)}, plus time for the answer, or shorten \`${hop.timer}\`. All attempts of a node must fit into the time that its own caller waits.`,
     source,
@@ -171,7 +172,7 @@ function describeRole(system: System, deployment: Deployment, times: HopTimes, o
     message:
       `Failover of ${ownerOf(system, deployment, hop)} comes too late for ${ownerOf(system, deployment, outer.hop)}: ` +
       `\`${outer.hop.timer}\` gives up after ${formatDuration(outer.longest)}, but \`${hop.timer}\` fires only after ${formatDuration(times.shortest)}${messageTime(times.way)}.`,
-    why: `\`${head(outer.hop.by)}\` sends \`${outer.hop.asks}\` and waits. To answer it, \`${head(hop.by)}\` sends \`${hop.asks}\` and waits too, and \`on timeout ${hop.timer}\` ${timeoutAction(hop)}. By then, the call has been answered without it.`,
+    why: `\`on ${triggerHead(outer.hop.by.trigger)}\` sends \`${outer.hop.asks}\` and waits. To answer it, \`on ${triggerHead(hop.by.trigger)}\` sends \`${hop.asks}\` and waits too, and \`on timeout ${hop.timer}\` ${timeoutAction(hop)}. By then, the call has been answered without it.`,
     help: `Set \`${outer.hop.timer}\` to more than ${formatDuration(heard)}, or shorten \`${hop.timer}\`. A wait must be longer than the waits inside it.`,
     source,
     notes: ['Messages count with their shortest delay, the inner timer with its shortest duration, and the outer one with its longest.'],

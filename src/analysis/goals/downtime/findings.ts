@@ -8,7 +8,7 @@ import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { tell } from '../../../words/findings.ts';
 import { type Breach, breachOf, type Course, type Engine, type Overrun } from '../../engine/index.ts';
-import { mentioned, withDependencies } from '../../facts/mentions.ts';
+import { parametersOfPauses } from '../../facts/mentions.ts';
 import { listFaults, listNodeFaults } from '../../facts/named-faults.ts';
 import { explainBreach, nameComponent } from '../../harms/breach.ts';
 import { explainPath } from '../../harms/course.ts';
@@ -136,14 +136,8 @@ function explainStop(engine: Engine, service: number, model: FaultModel | null, 
 /** A sentence that names the settings from which a deployment's failover time is computed, if it has any. */
 export function failoverSettings({ protocols, deployments }: System, deployment: number): string {
   const protocol = protocols[deployments[deployment]?.protocol ?? -1];
-  if (!protocol?.pauses) return '';
-  const read = mentioned(
-    withDependencies(
-      protocol,
-      protocol.pauses.own.map(({ attributes }) => attributes),
-    ),
-    'parameter',
-  );
+  if (!protocol) return '';
+  const read = parametersOfPauses(protocol);
   const names = protocol.parameters.flatMap(({ name, isDerived }) => (read.has(name) && !isDerived ? [name] : []));
   return names.length > 0 ? ` Its failover time depends on ${listed(names, 8)}.` : '';
 }
