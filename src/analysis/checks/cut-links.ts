@@ -1,14 +1,13 @@
 import type { Finding } from '../../base/finding.ts';
 import { gapId } from '../../base/gap-names.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
-import { nodeNames } from '../../language/model/text/node-names.ts';
-import { goneNodes } from '../../theory/quorums/fault-sets.ts';
 import { tell } from '../../words/findings.ts';
 import { acceptHead, orAccept } from '../harms/accept-lines.ts';
 import { explainBreach } from '../harms/breach.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import { stopReplay } from '../replay/replays.ts';
 import { isAboutCuts } from '../replay/worst-cuts.ts';
+import { cutWitness } from '../wording/witnesses.ts';
 import { consequence } from '../wording/words.ts';
 import type { SystemUnderCheck } from './system-check.ts';
 
@@ -31,8 +30,6 @@ export function cutLinks({ system, engine, notChecked }: SystemUnderCheck): Find
         );
         return [];
       }
-
-      const sides = breach.sides.map((side) => nodeNames(system, side));
       return [
         {
           code: 'DS3910',
@@ -42,7 +39,7 @@ export function cutLinks({ system, engine, notChecked }: SystemUnderCheck): Find
           ...consequence(deployment, ['stops'], model),
           why: 'No quorum is connected, even if the members relay messages for each other.',
           ...orAccept('Add members or links', acceptHead('stops', deployment.called, model.name)),
-          witness: { kind: 'cut', nodes: nodeNames(system, goneNodes(system, breach.faults)), sides },
+          witness: cutWitness(system, breach.faults, breach.sides),
           replay: stopReplay(system, { kind: 'deployment', name: deployment.called }, model, breach, null),
           sharedCause: `${system.name} ${model.name} ${breach.how} ${breach.sides[0]}`,
         },

@@ -10,6 +10,7 @@ import { compile, holds } from '../../theory/quorums/formula.ts';
 import { noQuorumHelp } from '../goals/requirements/advice.ts';
 import { noQuorumWhy } from '../goals/requirements/findings.ts';
 import { deploymentName } from '../wording/words.ts';
+import { listRepeated } from './federated/shape.ts';
 import type { SystemUnderCheck } from './system-check.ts';
 
 /** A quorum system, with the place in the source at which its findings are reported. */
@@ -147,10 +148,5 @@ function deadWords(part: QuorumSystem): string {
 /** The nodes that a threshold counts more than once. Duplicates make no difference if it needs one part or all of them. */
 function repeated(part: QuorumSystem & { readonly kind: 'atleast' }, system: System): string[] {
   if (part.count <= 1 || part.count >= part.of.length) return [];
-  const counts = new Map<number, number>();
-  for (const inner of part.of) if (inner.kind === 'node') counts.set(inner.node, (counts.get(inner.node) ?? 0) + 1);
-  return nodeNames(
-    system,
-    [...counts].filter(([, times]) => times > 1).map(([node]) => node),
-  );
+  return nodeNames(system, listRepeated(part));
 }

@@ -10,6 +10,10 @@ export function subexpressions(expression: Expression): Expression[] {
   return parts;
 }
 
+export function unconverted(expression: Expression): Expression {
+  return expression.kind === 'convert' ? unconverted(expression.value) : expression;
+}
+
 /** Undefined if the expression fails or depends on a run. Real mistakes are reported when the system is expanded. */
 export function tryEvaluate(expression: Expression, environment: Environment): Value | undefined {
   return ifEvaluable(() => evaluate(expression, environment));

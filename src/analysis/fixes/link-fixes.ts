@@ -4,6 +4,7 @@ import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { Link } from '../../theory/graphs/edge-connectivity.ts';
 import { type Graph, graphOf } from '../../theory/graphs/graph.ts';
 import type { FixCandidate } from './candidates.ts';
+import { groupsOf } from './candidates.ts';
 import type { FixDirection } from './fixes.ts';
 import { LinkRule } from './link-rule.ts';
 import { hasWrittenLinks, writeNewLinks } from './new-links.ts';
@@ -43,7 +44,7 @@ export function linkDirections(
 /** A ring and a mesh, if the members are whole groups. On a map, they would replace its links. */
 function listShapes(system: System, { members }: Deployment): { readonly line: string; readonly links: readonly Link[] }[] {
   if (members.length < 3 || members.length > maxMeshed) return [];
-  const groups = [...new Set(members.map((node) => system.groups[system.nodes[node]!.group]!))];
+  const groups = groupsOf(system, members);
   if (groups.some(({ map }) => map) || groups.reduce((sum, { size }) => sum + size, 0) !== members.length) return [];
   const all = groups.map(({ name }) => name).join(' + ');
   const mesh = { line: `mesh(${all})`, links: listMeshLinks(members) };

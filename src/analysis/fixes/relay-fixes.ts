@@ -10,7 +10,7 @@ import { graphOf } from '../../theory/graphs/graph.ts';
 import { uncapitalised } from '../../words/grammar.ts';
 import { nodesOfGroup } from '../wording/words.ts';
 import type { FixCandidate } from './candidates.ts';
-import { addingAnd, both, sizeFixes } from './candidates.ts';
+import { addingAnd, both, groupsOf, sizeFixes } from './candidates.ts';
 import type { FixDirection } from './fixes.ts';
 import { LinkRule } from './link-rule.ts';
 import { nodeMoves } from './moves.ts';
@@ -144,12 +144,11 @@ function openStar(link: LinkCode, name: string): { readonly link: LinkCode; read
 function joinRelays(code: SystemCode, system: System, { index, members, carriers }: Deployment, rule: LinkRule): FixCandidate[] {
   const run = code.runs[index];
   if (!run?.nodes || carriers?.hasRouters !== false) return [];
-  const listGroups = (nodes: readonly number[]): NodeGroup[] => [
-    ...new Set(nodes.map((node) => system.groups[system.nodes[node]!.group]!)),
-  ];
-  const own = listGroups(members);
+  const own = groupsOf(system, members);
   if (own.flatMap(nodesOfGroup).length !== members.length) return [];
-  const others = listGroups(rule.listNeighbors(members)).filter((group) => !own.includes(group) && group.attributes.forwards !== false);
+  const others = groupsOf(system, rule.listNeighbors(members)).filter(
+    (group) => !own.includes(group) && group.attributes.forwards !== false,
+  );
   const { span, type } = run.nodes;
   return [...others.map((group) => [group]), ...(others.length > 1 ? [others] : [])].map((added): FixCandidate => {
     const groups = [...own, ...added];

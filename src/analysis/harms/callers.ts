@@ -1,7 +1,6 @@
 import type { Fact, Subject } from '../../base/explanation/explanation.ts';
-import { groupBy } from '../../base/group-by.ts';
 import type { System } from '../../language/model/system.ts';
-import { nodeNames } from '../../language/model/text/node-names.ts';
+import { groupAndNodeNames } from '../wording/names.ts';
 
 interface Calling {
   readonly workload: string;
@@ -19,7 +18,8 @@ export function explainCallers(system: System, subject: Subject, affected: reado
   if (hurt.length === 0) return [];
   const names = [...new Set(hurt.map(({ workload }) => workload))];
   const arePlaced = hurt.every(({ clients }) => clients.length > 0);
-  return [{ kind: 'callers', names, clients: arePlaced ? nameClients(system, hurt) : [] }];
+  const clients = arePlaced ? hurt.flatMap((calling) => calling.clients) : [];
+  return [{ kind: 'callers', names, clients: groupAndNodeNames(system, clients) }];
 }
 
 function listCalling({ workloads, traffic = [], services, deployments }: System): Calling[] {
@@ -33,11 +33,4 @@ function listCalling({ workloads, traffic = [], services, deployments }: System)
     }),
   );
   return [...ofServices, ...ofOperations];
-}
-
-function nameClients(system: System, calling: readonly Calling[]): string[] {
-  const clients = new Set(calling.flatMap((each) => each.clients));
-  return [...groupBy([...clients], (node) => system.groups[system.nodes[node]!.group]!)].flatMap(([group, own]) =>
-    own.length === group.size ? group.name : nodeNames(system, own),
-  );
 }

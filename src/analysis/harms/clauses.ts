@@ -5,6 +5,7 @@ import { isLibraryUri } from '../../base/source.ts';
 import { formatRatio } from '../../base/units.ts';
 import type { GivenName } from '../../language/model/builtins/names.ts';
 import type { Expression, Sentence } from '../../language/model/code.ts';
+import { unconverted } from '../facts/expressions.ts';
 import type { Facts } from '../facts/facts.ts';
 import { requirementEnvironment } from '../rules/evaluate.ts';
 import { asWritten, formatValue, valueIfAny } from '../wording/expression-text.ts';
@@ -18,8 +19,6 @@ interface Comparison {
   readonly operator: Comparator;
   readonly bound: Expression;
 }
-
-const unconverted = (expression: Expression): Expression => (expression.kind === 'convert' ? unconverted(expression.value) : expression);
 
 /** A comparison, read from left to right and from right to left. Empty for any other expression. */
 function readingsOf(part: Expression): Comparison[] {

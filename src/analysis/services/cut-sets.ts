@@ -1,6 +1,7 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { ifDecided, type Work } from '../../base/work.ts';
+import { choose } from '../../theory/probability/durability.ts';
 import { type FailureEvent, FaultTree, failuresOf } from './fault-tree.ts';
 import { checkDepth, DOWN, firstEvent, type Gates, UP } from './gates.ts';
 import { componentAt, type Failures, type ServiceGraph } from './graph.ts';
@@ -141,17 +142,11 @@ function groupOf(graph: ServiceGraph, sets: readonly (readonly Member[])[]): Cut
     of: [...new Set(members.map(({ index }) => index))].sort((a, b) => a - b),
   }));
   const group = { choices, size: sets[0]?.length ?? 0, sets: sets.length };
-  const combinations = choices.reduce((product, { count, of }) => product * binomial(of.length, count), 1);
+  const combinations = choices.reduce((product, { count, of }) => product * choose(of.length, count), 1);
   if (combinations === sets.length) return { ...group, isApart: false };
   const [domains, nodes] = choices;
   if (group.size !== 2 || domains?.kind !== 'domain' || nodes?.kind !== 'node') return null;
   // A minimal set never has a node together with a domain around it.
   const inside = domains.of.flatMap((domain) => nodes.of.filter((node) => graph.domains[domain]?.nodes.includes(node)));
   return combinations - inside.length === sets.length ? { ...group, isApart: true } : null;
-}
-
-function binomial(total: number, chosen: number): number {
-  let ways = 1;
-  for (let at = 1; at <= chosen; at++) ways = (ways * (total - chosen + at)) / at;
-  return ways;
 }

@@ -1,4 +1,5 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
+import { haveSameNumbers } from '../../base/same-numbers.ts';
 import { OutOfWork, type Work } from '../../base/work.ts';
 
 /** A gate is up if the inputs that are up weigh at least `count`. A gate with an `event` is a leaf, which is up unless that fails. */
@@ -155,7 +156,7 @@ export class Gates {
       return getOrInsert(known, gate, () => {
         work.spend(inputs.length);
         const rest = inputs.map((input) => (needed.has(input) ? UP : simplify(input)));
-        return areEqual(rest, inputs) ? gate : this.atLeast(count, rest, weights, work);
+        return haveSameNumbers(rest, inputs) ? gate : this.atLeast(count, rest, weights, work);
       });
     };
     return this.all([...needed].map(simplify), work);
@@ -167,7 +168,8 @@ export class Gates {
     const candidates = this.byHash.get(hash >>> 2) ?? none;
     for (const candidate of candidates) {
       const known = this.at(candidate);
-      if (known.count === count && areEqual(known.inputs, inputs) && areEqual(known.weights ?? none, weights ?? none)) return candidate;
+      if (known.count === count && haveSameNumbers(known.inputs, inputs) && haveSameNumbers(known.weights ?? none, weights ?? none))
+        return candidate;
     }
     this.byHash.set(hash >>> 2, candidates.concat(this.gates.length));
     return this.gates.push({ count, inputs, weights, event: -1 }) - 1;
@@ -184,10 +186,6 @@ function ascending<T>(items: T[], keyOf: (item: T) => number): T[] {
     items[at] = item;
   }
   return items;
-}
-
-function areEqual(first: readonly number[], second: readonly number[]): boolean {
-  return first.length === second.length && first.every((item, at) => item === second[at]);
 }
 
 /** Sorts the first `length` items in place, drops duplicates, and returns how many are left. */

@@ -2,6 +2,7 @@ import type { Witness } from '../../base/finding.ts';
 import type { System } from '../../language/model/system.ts';
 import { nodeNames, zoneNames } from '../../language/model/text/node-names.ts';
 import type { FaultSet } from '../../theory/quorums/fault-sets.ts';
+import { goneNodes } from '../../theory/quorums/fault-sets.ts';
 import type { Split } from '../../theory/quorums/intersection.ts';
 
 export function faultSetWitness(system: System, faults: FaultSet): Witness & { kind: 'fault-set' } {
@@ -28,4 +29,8 @@ export function coverWitness(system: System, nodes: readonly number[], sets: rea
 export function quorumsWitness(system: System, { first, second, shared, faulty }: Split): Witness {
   const names = (nodes: readonly number[]): string[] => nodeNames(system, nodes);
   return { kind: 'quorums', quorums: [names(first), names(second)], shared: names(shared), byzantine: names(faulty) };
+}
+
+export function cutWitness(system: System, faults: FaultSet, sides: readonly (readonly number[])[]): Witness {
+  return { kind: 'cut', nodes: nodeNames(system, goneNodes(system, faults)), sides: sides.map((side) => nodeNames(system, side)) };
 }

@@ -51,3 +51,7 @@ export function noDelayLimit({ name }: System): string {
 export function nodesOfGroup({ first, size }: NodeGroup): number[] {
   return Array.from({ length: size }, (_, i) => first + i);
 }
+
+export function listedOr(names: readonly string[]): string {
+  return listed(names).replace(/ and (?=`[^`]*`$)/, ' or ');
+}

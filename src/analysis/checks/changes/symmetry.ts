@@ -1,3 +1,4 @@
+import { numbered } from '../../../base/numbered.ts';
 import { type Configuration, canStrike } from '../../../language/model/expand/change-states.ts';
 import { nodesOfQuorum } from '../../../language/model/quorum-values.ts';
 import type { Need } from '../../../language/model/service.ts';
@@ -44,8 +45,7 @@ export class Symmetry {
           cuts.map((cut) => cut.nodes.includes(node)),
         ]),
       ]);
-      if (!numbers.has(key)) numbers.set(key, numbers.size);
-      this.classes.set(node, numbers.get(key) as number);
+      this.classes.set(node, numbered(numbers, key));
     }
   }
 

@@ -4,6 +4,7 @@ import { counted, listed } from '../../../base/units.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import { deploymentEnvironment, systemEnvironment } from '../../../language/model/environment.ts';
 import type { Environment } from '../../../language/model/evaluate/evaluate.ts';
+import { nodesOfQuorum } from '../../../language/model/quorum-values.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
@@ -102,7 +103,8 @@ function repeatedEntries({ name, entries }: WrittenSlices, system: System): Find
 function trustedWithoutSlices({ name, nameSpan, entries }: WrittenSlices, system: System): Finding[] {
   const has = new Set(entries.flatMap(({ nodes }) => nodes));
   const missing = new Map<number, Entry>();
-  for (const entry of entries) for (const node of leavesOf(entry.needs)) if (!has.has(node) && !missing.has(node)) missing.set(node, entry);
+  for (const entry of entries)
+    for (const node of nodesOfQuorum(entry.needs)) if (!has.has(node) && !missing.has(node)) missing.set(node, entry);
   if (missing.size === 0) return [];
   const nodes = [...missing.keys()].sort((a, b) => a - b);
   const labels: Label[] = [...new Set(missing.values())].slice(0, 3).map((entry) => ({ span: entry.nodesSpan, message: 'trusted here' }));
@@ -149,7 +151,7 @@ function oddNeeds({ nodes, needs, span }: Entry, { name }: WrittenSlices, system
       });
     }
     if (part.kind === 'weighted') return;
-    const twice = repeated(part);
+    const twice = listRepeated(part);
     if (twice.length > 0) {
       report({
         code: 'DS3205',
@@ -209,14 +211,8 @@ function notTakingPart(system: System): Finding[] {
   });
 }
 
-function leavesOf(needs: QuorumSystem): number[] {
-  if (needs.kind === 'node') return [needs.node];
-  if (needs.kind === 'weighted') return [...needs.nodes];
-  return needs.kind === 'atleast' ? needs.of.flatMap(leavesOf) : [];
-}
-
 /** The nodes that are listed more than once directly under one threshold. */
-function repeated(part: QuorumSystem & { readonly kind: 'atleast' }): number[] {
+export function listRepeated(part: QuorumSystem & { readonly kind: 'atleast' }): number[] {
   const seen = new Set<number>();
   const twice = new Set<number>();
   for (const inner of part.of) {

@@ -5,7 +5,7 @@ import type { Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { expressionsOf, walkStatements } from '../../../language/model/walk.ts';
 import type { WorkloadCall } from '../../../language/model/workload.ts';
-import { subexpressions, tryEvaluate } from '../../facts/expressions.ts';
+import { subexpressions, tryEvaluate, unconverted } from '../../facts/expressions.ts';
 
 /** An interval of a scenario during which the network has one fixed partition. Times are in nanoseconds. */
 export interface PartitionInterval {
@@ -13,7 +13,6 @@ export interface PartitionInterval {
   readonly to: number;
   /** Side of each node. */
   readonly side: Int32Array;
-  readonly sides: number;
 }
 
 /** The partitions of a scenario as disjoint intervals. If two overlap, the later one starts when the earlier one ends. */
@@ -31,7 +30,7 @@ export function splitsOf(system: System, scenario: Scenario): PartitionInterval[
     parts.forEach((nodes, index) => {
       for (const node of nodes) side[node] = index + 1;
     });
-    splits.push({ from, to, side, sides: parts.length + 1 });
+    splits.push({ from, to, side });
     free = to;
   }
   return splits;
@@ -51,17 +50,13 @@ export function promisesOf(system: System, scenario: Scenario): SuccessExpectati
     if (condition.kind !== 'binary') return;
     const mirrored = condition.operator === '<=' || condition.operator === '<';
     if (!mirrored && !['>=', '>', '=='].includes(condition.operator)) return;
-    const metric = bare(mirrored ? condition.right : condition.left);
+    const metric = unconverted(mirrored ? condition.right : condition.left);
     if (metric.kind !== 'metric' || metric.metric.kind !== 'success' || 'service' in metric.metric || metric.metric.callers) return;
     const least = tryEvaluate(mirrored ? condition.left : condition.right, systemEnvironment(system));
     if (typeof least === 'number') found.push({ deployment: metric.metric.deployment, operation: metric.metric.operation, least });
   };
   for (const { expect } of scenario.expectations) if (expect.kind === 'metric') conjuncts(expect.condition).forEach(visit);
   return found;
-}
-
-function bare(expression: Expression): Expression {
-  return expression.kind === 'convert' ? bare(expression.value) : expression;
 }
 
 /** The state that an operation of a sequential specification writes, and the state that its reply depends on. */

@@ -1,8 +1,9 @@
 import type { Finding } from '../../../base/finding.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { spanNear } from '../../../base/source.ts';
-import type { Expression, ProtocolCode, Statement } from '../../../language/model/code.ts';
+import type { ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { blocksOf, isNone } from '../../../language/model/walk.ts';
+import { unconverted } from '../../facts/expressions.ts';
 import { asWritten } from '../../wording/expression-text.ts';
 import { contentsOf } from './contents.ts';
 import { removal } from './fixes.ts';
@@ -62,8 +63,6 @@ export function missingKeys(protocol: ProtocolCode): Finding[] {
   }
   return findings;
 }
-
-const unconverted = (side: Expression): Expression => (side.kind === 'convert' ? side.value : side);
 
 const known = new WeakMemo<Statement, boolean>();
 

@@ -12,7 +12,7 @@ import type { FaultKinds } from '../../../theory/quorums/fault-sets.ts';
 import { articulationOf } from '../../facts/network-facts.ts';
 import { linkDirections } from '../../fixes/link-fixes.ts';
 import type { FixSearch } from '../../scorecard/check-findings.ts';
-import { deploymentName } from '../../wording/words.ts';
+import { deploymentName, listedOr } from '../../wording/words.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 import { type RoutedDeployment, routedDeployments } from './routed-deployments.ts';
 
@@ -130,7 +130,7 @@ function findingOf(
     source: 'Menger 1927',
     notes: [
       `The remaining members split into: ${worst.sides.slice(0, 4).map(side).join(' | ')}${worst.sides.length > 4 ? ` and ${worst.sides.length - 4} more` : ''}.`,
-      ...(others.length > 0 ? [`The same happens if ${listed(others).replace(/ and (?=`[^`]*`$)/, ' or ')} fails.`] : []),
+      ...(others.length > 0 ? [`The same happens if ${listedOr(others)} fails.`] : []),
     ],
     labels: labelsOf(system, model, worst),
     witness: { kind: 'cut', nodes: nodeNames(system, worst.relays), sides: worst.sides.map((nodes) => nodeNames(system, nodes)) },

@@ -3,6 +3,7 @@ import { counted } from '../../../base/units.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
+import { nodesOfGroup } from '../../wording/words.ts';
 import { linkedNodes, listedNodes } from './names.ts';
 
 /** DS2101: members and clients that have no link at all. There is one finding per group. */
@@ -19,8 +20,7 @@ export function isolatedNodes(system: System): Finding[] {
     for (const { clients } of calls) for (const node of clients) busy[node] = 1;
   const findings: Finding[] = [];
   for (const group of system.groups) {
-    const alone: number[] = [];
-    for (let node = group.first; node < group.first + group.size; node++) if (busy[node] && !linked[node]) alone.push(node);
+    const alone = nodesOfGroup(group).filter((node) => busy[node] && !linked[node]);
     if (alone.length === 0) continue;
     findings.push({
       code: 'DS2101',

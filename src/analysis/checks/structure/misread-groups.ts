@@ -5,6 +5,7 @@ import type { Expression } from '../../../language/model/code.ts';
 import type { NodeBudget } from '../../../language/model/domains.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { FaultModel, NodeGroup, System } from '../../../language/model/system.ts';
+import { unconverted } from '../../facts/expressions.ts';
 import { unplacedNodes } from '../../rules/gaps/unplaced-nodes.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 import { namesListed } from './nodes-of-zones.ts';
@@ -45,7 +46,8 @@ function wholeGroupNeeds({ code, system }: Subject): Finding[] {
   return code.services.flatMap((service) =>
     service.needs.flatMap((need): Finding | [] => {
       if (need.kind !== 'nodes') return [];
-      const group = system.groups.find(({ name }) => name === groupNamedBy(need.value));
+      const named = unconverted(need.value);
+      const group = system.groups.find(({ name }) => named.kind === 'group' && named.name === name);
       if (group === undefined || group.size < 2) return [];
       const { span } = need.value;
       const { name, size, first } = group;
@@ -63,11 +65,6 @@ function wholeGroupNeeds({ code, system }: Subject): Finding[] {
       };
     }),
   );
-}
-
-function groupNamedBy(value: Expression): string | null {
-  if (value.kind === 'convert') return groupNamedBy(value.value);
-  return value.kind === 'group' ? value.name : null;
 }
 
 /** DS2124: `crash 1 of [north, east]` reads like one of these groups if they are peers, but it counts nodes. */

@@ -5,6 +5,7 @@ import { listRunning } from '../../../language/model/network-goal.ts';
 import type { System } from '../../../language/model/system.ts';
 import { markUsedNodes } from '../../../language/model/used-nodes.ts';
 import { graphOf } from '../../../theory/graphs/graph.ts';
+import { nodesOfGroup } from '../../wording/words.ts';
 import { listedNodes } from './names.ts';
 
 /** DS2109: a zone without nodes. Only leaf zones are reported. */
@@ -38,8 +39,7 @@ export function idleNodes(system: System): Finding[] {
   const findings: Finding[] = [];
   for (const group of system.groups) {
     if (system.standbys?.some(({ copy }) => copy.kind === 'group' && copy.group === group.name)) continue;
-    const idle: number[] = [];
-    for (let node = group.first; node < group.first + group.size; node++) if (!busy[node] && !isRelay(system, node)) idle.push(node);
+    const idle = nodesOfGroup(group).filter((node) => !busy[node] && !isRelay(system, node));
     // Where only part of a group works, the rest may be spares that join later.
     if (idle.length === 0 || (idle.length < group.size && joins(system))) continue;
     findings.push({

@@ -9,7 +9,7 @@ import type { Service } from '../../../language/model/service.ts';
 import { hasGoal } from '../../../language/model/service.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
-import { goneNodes, hasFaults } from '../../../theory/quorums/fault-sets.ts';
+import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import { tell } from '../../../words/findings.ts';
 import type { Breach, Course, Engine, Violation } from '../../engine/index.ts';
 import { mentioned, withDependencies } from '../../facts/mentions.ts';
@@ -27,7 +27,7 @@ import { poolsBehind } from '../../services/traffic/pools.ts';
 import type { Link } from '../../services/what-if.ts';
 import { neededFirst } from '../../services/what-if.ts';
 import { nameOf } from '../../wording/service-words.ts';
-import { faultSetWitness } from '../../wording/witnesses.ts';
+import { cutWitness, faultSetWitness } from '../../wording/witnesses.ts';
 import { staysUp } from './cases.ts';
 import { otherSinglePoints } from './single-points.ts';
 
@@ -281,11 +281,7 @@ export function disruptionFinding(engine: Engine, service: Service, { model, len
       breach.how === 'partition' ? 'Give each side everything that it needs' : 'Add nodes',
       acceptHead('stops', service.name, model.name),
     ),
-    witness: {
-      kind: 'cut',
-      nodes: nodeNames(system, goneNodes(system, breach.faults)),
-      sides: breach.sides.map((side) => nodeNames(system, side)),
-    },
+    witness: cutWitness(system, breach.faults, breach.sides),
     numbers: length === null ? {} : { longest_stop: length },
     sharedCause: disruptionCause(system, model, breach),
   };
@@ -293,8 +289,7 @@ export function disruptionFinding(engine: Engine, service: Service, { model, len
 
 /** The searches treat nodes that are paused or cut off as nodes that lose all messages, which the witness must not call them. */
 export function breachWitness(system: System, model: FaultModel | null, { faults, how, sides }: Breach): Witness {
-  if (how !== 'too-few')
-    return { kind: 'cut', nodes: nodeNames(system, goneNodes(system, faults)), sides: sides.map((side) => nodeNames(system, side)) };
+  if (how !== 'too-few') return cutWitness(system, faults, sides);
   const mayOmit = (node: number): boolean =>
     model?.budgets.some((budget) => budget.kind === 'omission' && budget.nodes.includes(node)) === true;
   const silent = nodeNames(

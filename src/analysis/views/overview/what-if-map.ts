@@ -15,7 +15,7 @@ import { findDemand } from '../../goals/staying-up/cases.ts';
 import { unmodelledText } from '../../harms/gap-words.ts';
 import { listCallers, reachesAllMembers } from '../../needs/callers.ts';
 import { addCallers, isShaped, nodesOf } from '../../needs/needed-nodes.ts';
-import { serviceGraphOf } from '../../needs/service-graph.ts';
+import { deploymentAt, serviceGraphOf } from '../../needs/service-graph.ts';
 import { pausesAfter } from '../../needs/what-if.ts';
 import { modelOf, modelsOf } from '../../rules/fault-models.ts';
 import { isUnplaced } from '../../rules/gaps/unplaced-nodes.ts';
@@ -54,7 +54,7 @@ export function whatIfMapOf(input: CheckResults, overviewRows: readonly Overview
     const unmet = verdict && (verdict.downtime?.holds === false || hasOpenGoal(verdict)) ? [uncheckedGoal(graph, component)] : [];
     const rules = [...conditionsOf(cells.engine, component, 'crash'), ...unmet];
     const byzantineRules = hasByzantine ? [...conditionsOf(cells.engine, component, 'byzantine'), ...unmet] : [];
-    const deployment = findDeployment(system, component);
+    const deployment = deploymentAt(system, component);
     const judged: MapRow = { ...row, ...findOwnHosts(system, deployment), assessed, assessedNodes, rules, byzantineRules, doubt: null };
     if (deployment) return { ...judged, ...deploymentRow(cells, deployment, component) };
     return hasByzantine && row.nodes.length > 0
@@ -69,7 +69,7 @@ export function outlineMap(system: System, overviewRows: readonly OverviewRow[])
   const graph = serviceGraphOf(system);
   const hasByzantine = system.faultModels.some(({ budgets }) => budgets.some(({ kind }) => kind === 'byzantine'));
   const rows = overviewRows.map(({ component, name, depth, isOptional, isAlternative }): MapRow => {
-    const deployment = findDeployment(system, component);
+    const deployment = deploymentAt(system, component);
     return {
       component,
       name,
@@ -104,11 +104,6 @@ export function outlineMap(system: System, overviewRows: readonly OverviewRow[])
     alreadyDown: [],
     unplaced: { zone: [...system.nodes.keys()].filter((node) => isUnplaced(system, node)) },
   };
-}
-
-function findDeployment(system: System, component: number): Deployment | undefined {
-  const { kind, index } = componentAt(serviceGraphOf(system), component);
-  return kind === 'deployment' ? system.deployments[index] : undefined;
 }
 
 function placeComponent(graph: ServiceGraph, component: number): Pick<MapRow, 'note' | 'nodes'> {
