@@ -111,7 +111,7 @@ export type FaultKind =
       /** With `twins`: the nodes that talk to the second copies. */
       readonly deceives?: readonly string[];
     }
-  | { readonly kind: 'omission' | 'pause'; readonly nodes: readonly string[] }
+  | { readonly kind: 'omission' | 'pause'; readonly nodes: readonly string[]; readonly side?: 'send' | 'receive' | 'both' }
   /** `copy` is set for one of several parallel links, and `name` if the link has its own. */
   | { readonly kind: 'cut'; readonly nodes: readonly string[]; readonly copy?: number; readonly name?: string }
   /** `amount` is the offset of the clocks, or the factor of the slowdown. */

@@ -36,7 +36,7 @@ import { metricText } from '../language/model/text/metric-text.ts';
 import { someExpression } from '../language/model/walk.ts';
 
 /** One system under the fault model of a scenario. */
-interface Case {
+export interface Case {
   readonly code: SystemCode;
   readonly system: System;
   /** Undefined without faults. */
@@ -85,12 +85,12 @@ function listMetricTexts({ expect }: Expectation): string[] {
   return expect.kind === 'metric' ? metricsOf(expect.condition).map(metricText) : [];
 }
 
-function isExpected({ code }: Case, topic: keyof typeof findingsAbout): boolean {
+export function isExpected({ code }: Case, topic: keyof typeof findingsAbout): boolean {
   const codes = [...code.expectedFindings.map((line) => line.code), ...(code.expectedInComments ?? [])];
   return findingsAbout[topic].some((each) => codes.includes(each));
 }
 
-function isAccepted({ code, model }: Case, outcome: string, names: readonly string[]): boolean {
+export function isAccepted({ code, model }: Case, outcome: string, names: readonly string[]): boolean {
   return code.acceptances.some(
     (line) => line.outcome === outcome && names.includes(line.deployment) && (line.faultModel ?? model?.name) === model?.name,
   );

@@ -17,7 +17,6 @@ import { shardCoverage } from './shards/coverage.ts';
 import { structuralFindings } from './structure/index.ts';
 import { misreadGroups } from './structure/misread-groups.ts';
 import { nodesOfZones } from './structure/nodes-of-zones.ts';
-import { findUnjudgedGoals } from './structure/unjudged-goals.ts';
 import type { SystemCheck, SystemUnderCheck } from './system-check.ts';
 import { systemLintChecks } from './system-lint/index.ts';
 import { systemQuorums } from './system-quorums.ts';
@@ -42,7 +41,6 @@ export const untimedChecks: readonly SystemCheck[] = [
   // Keep one check per line, to avoid merge conflicts.
   nodesOfZones,
   misreadGroups,
-  findUnjudgedGoals,
   unmodelledFaults,
   capacityFindings,
   quorumShapeFindings,

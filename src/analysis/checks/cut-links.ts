@@ -1,5 +1,4 @@
 import type { Finding } from '../../base/finding.ts';
-import { gapId } from '../../base/gap-names.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import { tell } from '../../words/findings.ts';
 import { acceptHead, orAccept } from '../harms/accept-lines.ts';
@@ -7,6 +6,7 @@ import { explainBreach } from '../harms/breach.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import { stopReplay } from '../replay/replays.ts';
 import { isAboutCuts } from '../replay/worst-cuts.ts';
+import { gapUnder } from '../scorecard/sheet.ts';
 import { cutWitness } from '../wording/witnesses.ts';
 import { consequence } from '../wording/words.ts';
 import type { SystemUnderCheck } from './system-check.ts';
@@ -23,11 +23,7 @@ export function cutLinks({ system, engine, notChecked }: SystemUnderCheck): Find
       // A stop that needs no cut link has a finding of its own.
       if (!breach?.cut) {
         if (!gaps.some(isAboutCuts)) return [];
-        notChecked(
-          gapId('cut-links', [model.name]),
-          `the cut links of \`${model.name}\`, which only a scenario with \`chaos\` or \`cut(…)\` can test`,
-          deployment,
-        );
+        notChecked(gapUnder('cut-links', model), `the cut links of \`${model.name}\`, which only runs can test`, deployment);
         return [];
       }
       return [

@@ -257,8 +257,8 @@ export type Gap =
       readonly waiting: readonly number[];
       readonly fault: 'partition' | 'pause' | 'cut' | 'relay' | number;
     }
-  /** No requirement covers this fault. With `isTested`, a scenario does. */
-  | { readonly kind: 'uncovered' | 'deafness'; readonly origin: number; readonly fault: string; readonly isTested: boolean }
+  /** No requirement covers this fault. */
+  | { readonly kind: 'uncovered' | 'deafness'; readonly origin: number; readonly fault: string }
   /** No requirement says which members must be up, or what lost disks, Byzantine members or cut links do. */
   | { readonly kind: 'unmodelled' | 'lost-disks' | 'byzantine' | 'cut-links'; readonly origin: number }
   /** Members go down with the needs of their node group, and it would have these outcomes if they all crashed. */

@@ -9,9 +9,7 @@ import { componentOf } from '../needs/service-graph.ts';
 import { evaluateForAnyCarriers } from '../rules/direct-links.ts';
 import type { EvaluatedRequirement, RequirementOutcome } from '../rules/evaluate.ts';
 import type { PlannedFaults } from '../rules/fault-models.ts';
-import { hasRequirement, protocolsBehind, reaches } from '../rules/gaps/fault-coverage.ts';
-import type { Fault } from '../rules/gaps/injected-faults.ts';
-import { deafness, faultsOf, runCoverage } from '../rules/gaps/injected-faults.ts';
+import { faultNouns, hasRequirement, protocolsBehind, reaches } from '../rules/gaps/fault-coverage.ts';
 import { uncheckedFaults } from '../rules/gaps/product-limits.ts';
 import { hasUnknownByzantine, hasUnknownLostDisks } from '../rules/gaps/unknown-safety.ts';
 import { isBudgetCovered, isDeafnessOpen } from '../rules/gaps/wider-faults.ts';
@@ -151,17 +149,11 @@ export class DeploymentRules {
     if (ifDecided(() => hasUnknownLostDisks(facts)) !== false) yield { kind: 'lost-disks', origin };
     if (ifDecided(() => hasUnknownByzantine(facts)) !== false) yield { kind: 'byzantine', origin };
     if (mayCutMessages(system, deployment, model, () => this.facts.work())) yield { kind: 'cut-links', origin };
-    if (this.losesRelayedMessages()) yield { kind: 'uncovered', origin, fault: 'relays that omit messages', isTested: false };
-    for (const fault of uncheckedFaults(facts)) yield { kind: 'uncovered', origin, fault, isTested: false };
-    const gapOf = (kind: 'uncovered' | 'deafness', fault: Fault): Gap => ({
-      kind,
-      origin,
-      fault: fault.noun,
-      isTested: runCoverage(system, deployment, fault).isCovered,
-    });
+    if (this.losesRelayedMessages()) yield { kind: 'uncovered', origin, fault: 'relays that omit messages' };
+    for (const fault of uncheckedFaults(facts)) yield { kind: 'uncovered', origin, fault };
     for (const budget of reaching) {
-      if (isDeafnessOpen(system, deployment, model, budget)) yield gapOf('deafness', deafness(budget));
-      if (!isBudgetCovered(system, deployment, budget)) yield* faultsOf(budget).map((fault) => gapOf('uncovered', fault));
+      if (isDeafnessOpen(system, deployment, model, budget)) yield { kind: 'deafness', origin, fault: 'deafness' };
+      if (!isBudgetCovered(system, deployment, budget)) for (const fault of faultNouns(budget)) yield { kind: 'uncovered', origin, fault };
     }
   }
 }

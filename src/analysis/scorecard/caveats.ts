@@ -1,4 +1,4 @@
-import { type GapId, gapId } from '../../base/gap-names.ts';
+import { addSubjects, type GapId } from '../../base/gap-names.ts';
 import type { Caveat } from '../../base/statement.ts';
 import type { Deployment } from '../../language/model/system.ts';
 
@@ -15,7 +15,7 @@ export interface CaveatReporter {
 export function reportingTo(caveats: Caveat[]): CaveatReporter {
   return {
     notChecked: (id, text, deployment) => {
-      const gap = deployment ? gapId(id.name, [deployment.called, ...id.subjects]) : id;
+      const gap = deployment ? addSubjects(id, [deployment.called]) : id;
       caveats.push({ kind: 'not-checked', gap, text, deployment: deployment?.index ?? null });
     },
     assumedHere: (text, deployment) => {

@@ -70,5 +70,9 @@ export function createSheet(report: CheckFindings): Sheet {
 }
 
 export function gapUnder(name: GapName, model: FaultModel | null): GapId {
-  return gapId(name, model ? [model.name] : []);
+  return { ...gapId(name, model ? [model.name] : []), faultModels: [model?.name ?? null] };
+}
+
+export function leftToRuns(id: GapId, canRunsDecide: boolean = true): GapId {
+  return canRunsDecide ? { ...id, fate: 'runs' } : id;
 }

@@ -1,19 +1,36 @@
 import { finish } from '../../base/steps.ts';
+import type { Play } from '../../pipeline/generated/play.ts';
+import type { SimulationPool } from '../../pipeline/workers/pool.ts';
 import type { Checker } from './checker.ts';
 import type { Monitor } from './monitor.ts';
 import type { Results } from './results.ts';
 
 export async function checkFiles(monitor: Monitor, checker: Checker, results: Results, isStrict: boolean = false): Promise<void> {
-  for (const [index, uri] of checker.uris.entries()) {
-    const title = `checking ${checker.sources.pathOf(uri)} (${index + 1} of ${checker.uris.length})`;
-    monitor.progress.update(title);
-    const begun = process.uptime();
-    const checked = finish(checker.checkInSteps(uri), ({ subject }) => monitor.progress.update(`${title}: ${subject}`));
-    const report = isStrict ? await checker.vary(checked, results.hidesHints) : checked;
-    results.file(checker.fileReport(report, results, begun));
-    if (await monitor.isInterrupted()) {
-      results.stop('cancelled');
-      break;
+  let pool: SimulationPool | undefined;
+  const openPool = async (): Promise<SimulationPool> => {
+    pool ??= (await import('./simulate.ts')).simulationPool();
+    return pool;
+  };
+  try {
+    for (const [index, uri] of checker.uris.entries()) {
+      const title = `checking ${checker.sources.pathOf(uri)} (${index + 1} of ${checker.uris.length})`;
+      monitor.progress.update(title);
+      const begun = process.uptime();
+      const calculated = finish(checker.checkInSteps(uri), ({ subject }) => monitor.progress.update(`${title}: ${subject}`));
+      const checked = isStrict ? await checker.vary(calculated, results.hidesHints) : calculated;
+      const report = await checker.addRuns(checked, 'check', playIn(openPool, monitor, title));
+      results.file(checker.fileReport(report, results, begun));
+      if (await monitor.isInterrupted()) return results.stop('cancelled');
     }
+  } finally {
+    pool?.close();
   }
+}
+
+/** Plays generated runs with progress, until Ctrl-C. */
+export function playIn(openPool: () => Promise<SimulationPool>, { progress, signal }: Monitor, title: string): Play {
+  return async (request) => {
+    progress.update(`${title}: running ${request.code.name}.${request.scenarios}`);
+    return (await openPool()).run(request, { signal });
+  };
 }

@@ -1,4 +1,4 @@
-import type { GapId, GapName } from '../../base/gap-names.ts';
+import type { GapId, GapName, RunObstacle } from '../../base/gap-names.ts';
 
 const maxNames = 5;
 const safetyLine = 'a `requires safety` line about that to its protocol';
@@ -18,15 +18,23 @@ const additions: Partial<Record<GapName, (subjects: readonly string[]) => string
   'partition-safety': () => writeBudget('partition'),
   'unplaced-nodes': () => '`in [ZONE, …]` to their `node` lines',
   'late-messages': () => 'a longer `delay` to the `timing` line',
-  'uncovered-fault': () => 'a `scenario` that injects it',
-  'uncovered-attribute': () => 'a `scenario`',
   'lost-disks': () => safetyLine,
   'byzantine-members': () => safetyLine,
   'failover-downtime': ([deployment]) => `a \`service\` with \`needs ${deployment}\` and \`requires availability\``,
   'bypassed-failovers': (deployments) => `\`needs ${deployments.join(', ')}\``,
 };
 
-export function adviseOnGap({ name, subjects }: GapId): string | null {
+const obstacles: Readonly<Record<RunObstacle, string>> = {
+  budget: 'Its runs take more events than this command has. `dsys test` has four times as many as `dsys check`.',
+  unobserved: 'Nothing in a run shows it. Add a `workload` whose calls have no `limit`, or a property that a run puts to the test.',
+  undecided: 'Its runs end before they decide it.',
+  idle: 'In its runs, the faults had nothing to act on. Add a `workload`.',
+  attacker: "Runs can't confirm safety against Byzantine nodes. Add a `requires safety` line to the protocol.",
+  unplayable: "dsys can't write a scenario for these faults.",
+};
+
+export function adviseOnGap({ name, subjects, obstacle }: GapId): string | null {
+  if (obstacle) return obstacles[obstacle];
   const addition = additions[name]?.(subjects);
   return addition === undefined ? null : `To check it, add ${addition}.`;
 }

@@ -43,7 +43,7 @@ export function chooseScenario(
   }
 }
 
-function limitToAlternative(scenario: WrittenScenario, { alternative }: SystemCode): WrittenScenario {
+export function limitToAlternative(scenario: WrittenScenario, { alternative }: SystemCode): WrittenScenario {
   if (!alternative) return scenario;
   const head = `scenario ${scenario.name}`;
   return { ...scenario, lines: scenario.lines.map((line) => line.replace(head, `${head} for ${alternative.protocol}`)) };

@@ -26,7 +26,7 @@ function argumentsOf(fault: ReplayFault): readonly string[] {
       return [setText(fault.nodes), fault.adversary ?? (fault.attack === 'silence' ? 'silent' : 'collude'), ...sides];
     }
     case 'omission':
-      return [setText(fault.nodes), 'share: 100%'];
+      return [setText(fault.nodes), ...(fault.side ? [`side: ${fault.side}`] : []), 'share: 100%'];
     case 'skew':
       return [setText(fault.nodes), `offset: ${durationLiteral(fault.amount)}`];
     case 'slow':

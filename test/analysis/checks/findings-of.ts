@@ -3,7 +3,6 @@ import { ignoredAsserts } from '../../../src/analysis/checks/lint/specification-
 import { structuralFindings } from '../../../src/analysis/checks/structure/index.ts';
 import { misreadGroups } from '../../../src/analysis/checks/structure/misread-groups.ts';
 import { nodesOfZones } from '../../../src/analysis/checks/structure/nodes-of-zones.ts';
-import { findUnjudgedGoals } from '../../../src/analysis/checks/structure/unjudged-goals.ts';
 import { Engine } from '../../../src/analysis/engine/index.ts';
 import { callerGoal } from '../../../src/analysis/goals/callers/index.ts';
 import { CheckFindings } from '../../../src/analysis/scorecard/check-findings.ts';
@@ -37,7 +36,6 @@ export function findingsOf(text: string): Finding[] {
     const { system, findings } = expand(code);
     return [
       ...findings,
-      ...findUnjudgedGoals({ code }),
       ...(system
         ? [...structuralFindings(system), ...listUnserved(system), ...nodesOfZones({ code, system }), ...misreadGroups({ code, system })]
         : []),

@@ -1,5 +1,4 @@
 import type { Finding } from '../../../base/finding.ts';
-import { gapId } from '../../../base/gap-names.ts';
 import { listed } from '../../../base/units.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import { listOwnServices } from '../../../language/model/service.ts';
@@ -7,12 +6,13 @@ import type { Deployment, FaultModel } from '../../../language/model/system.ts';
 import { findDemand } from '../../goals/staying-up/cases.ts';
 import { componentOf } from '../../needs/service-graph.ts';
 import { hasDependencies } from '../../rules/gaps/fault-coverage.ts';
+import { gapUnder } from '../../scorecard/sheet.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 
 /** Routes keep taking a relay that omits messages, so a spare route doesn't show that a deployment or service keeps working. */
 export function omittingRelays({ system, engine, notChecked }: SystemUnderCheck): Finding[] {
   for (const model of system.network.complete ? [] : system.faultModels.filter(allowsOmission)) {
-    const id = gapId('omitting-relays', [model.name]);
+    const id = gapUnder('omitting-relays', model);
     const mayLoseCalls = (component: number): boolean =>
       engine.mayLoseRelayedCalls(component, model) && engine.assess(component, model).stop === null;
     const isOpen = (deployment: Deployment): boolean =>
@@ -32,5 +32,5 @@ function allowsOmission({ budgets }: FaultModel): boolean {
 
 function describeGap(names: readonly string[], { name }: FaultModel): string {
   const subject = `${listed(names)} ${names.length === 1 ? 'keeps' : 'keep'}`;
-  return `whether ${subject} working if a relay omits messages (\`${name}\`), because routes keep taking that relay; test it with \`omission(…)\``;
+  return `whether ${subject} working if a relay omits messages (\`${name}\`), because routes keep taking that relay`;
 }

@@ -28,6 +28,6 @@ export function gapsOfParts(searches: Surroundings, service: number, model: Faul
     );
     const deceived = searches.deceivedAt(origin, model);
     const lies: Gap[] = outcomesOf(deceived.harms).includes('stops') ? [{ kind: 'stopped-alternative', origin }] : [];
-    return [...placement, ...loads, ...gaps.filter((gap) => !('isTested' in gap && gap.isTested)), ...risked, ...lies, ...deceived.gaps];
+    return [...placement, ...loads, ...gaps, ...risked, ...lies, ...deceived.gaps];
   });
 }

@@ -3,9 +3,10 @@ import { formatSpacedTime, listed } from '../../../base/units.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Engine, OutageDoubt } from '../../engine/index.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';
+import { canRunsDecideOutage } from '../../harms/for-runs.ts';
 import { gapReason, serviceDoubt } from '../../harms/gap-words.ts';
 import { openSequenceText } from '../../harms/sequence.ts';
-import { type GapItem, gapUnder } from '../../scorecard/sheet.ts';
+import { type GapItem, gapUnder, leftToRuns } from '../../scorecard/sheet.ts';
 import { nameOf } from '../../wording/service-words.ts';
 import { goalGapText } from '../recovery/findings.ts';
 import { describeStopGap, riskedStopsOf } from '../staying-up/words.ts';
@@ -42,7 +43,10 @@ function outageItem(engine: Engine, model: FaultModel | null, doubt: OutageDoubt
   if (doubt.kind === 'may-stop' && serviceDoubt(engine, model, doubt.gap, 'stop') !== null)
     return describeStopGap(engine, 'stop', model, doubt.gap);
   const separator = doubt.kind === 'stuck' ? ' ' : ': ';
-  const item = downtimeItem(gapUnder('downtime-goal', model), `${separator}${doubtText(engine, model, doubt)}`);
+  const item = downtimeItem(
+    leftToRuns(gapUnder('downtime-goal', model), canRunsDecideOutage(doubt)),
+    `${separator}${doubtText(engine, model, doubt)}`,
+  );
   return { ...item, isLimit: !lastingDoubts.includes(doubt.kind) };
 }
 
@@ -65,7 +69,7 @@ function doubtText(engine: Engine, model: FaultModel | null, doubt: OutageDoubt)
     case 'uncovered': {
       const { kind, origin, fault } = doubt.gap;
       const cause = kind === 'deafness' ? "if a member sends but can't receive" : `with ${fault}`;
-      return `the pause of ${nameOf(graph, origin)} is unknown ${cause} (\`${model?.name}\`); measure it in a scenario with \`expect downtime(…)\`, and then accept this gap`;
+      return `the pause of ${nameOf(graph, origin)} is unknown ${cause} (\`${model?.name}\`)`;
     }
     case 'work-limit':
       return doubt.limit.reason;

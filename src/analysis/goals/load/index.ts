@@ -10,13 +10,14 @@ import { hasLoadGoals, listLoadGoals } from '../../../language/model/service-goa
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { type Assessment, type Engine, isWorkLimit, type LoadGap, type LoadMiss, type LoadRisk } from '../../engine/index.ts';
 import { groupsOf, sizeFixes } from '../../fixes/candidates.ts';
+import { canRunsDecideLoad } from '../../harms/for-runs.ts';
 import { gapReason } from '../../harms/gap-words.ts';
 import { adviseSharing } from '../../harms/shared-load.ts';
 import { isWithinError } from '../../needs/load-figures.ts';
 import type { FixSearch } from '../../scorecard/check-findings.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import { combineScores, type Score, type Scorecard } from '../../scorecard/scorecard.ts';
-import type { GapItem, Sheet } from '../../scorecard/sheet.ts';
+import { type GapItem, leftToRuns, type Sheet } from '../../scorecard/sheet.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
 import { figureText, goalName, stationText } from '../../wording/load-words.ts';
 import { untimedText } from '../../wording/service-words.ts';
@@ -61,7 +62,7 @@ export const loadGoal: GoalKind<Service, LoadScore> = {
     if (unrouted) sheet.remarks.findings.push(unrouted);
     for (const score of scores) {
       if (score.verdict.kind === 'breaks') explainMisses(sheet, service, score);
-      else sheet.remarks.gaps.push(...describeGaps(sheet.card.engine, score).slice(0, 1));
+      else sheet.remarks.gaps.push(...describeGaps(sheet.card.engine, score));
     }
     if (combineScores(scores)?.kind === 'holds') sheet.remarks.claims.push('meets its goals for load');
   },
@@ -169,12 +170,16 @@ function explainLost({ card, remarks }: Sheet, service: Service): void {
   }
   if (found.every(({ miss }) => miss !== null)) return;
   const rest = ' can answer most requests despite lost messages and their retries; a run can decide';
-  remarks.gaps.push({ id: gapId('service-load'), lead: 'whether', rest });
+  remarks.gaps.push({ id: leftToRuns(gapId('service-load')), lead: 'whether', rest });
 }
 
 function describeOpenRisk({ graph }: Engine, { station }: LoadRisk): GapItem {
   const reason = 'a switch takes load away for a while, so the overload may die out; a run can decide';
-  return { id: gapId('service-load'), lead: 'whether', rest: ` can recover from an overload of ${stationText(graph, station)}: ${reason}` };
+  return {
+    id: leftToRuns(gapId('service-load')),
+    lead: 'whether',
+    rest: ` can recover from an overload of ${stationText(graph, station)}: ${reason}`,
+  };
 }
 
 /** @param advice what to do about a likely mistake, which no fix replaces. */
@@ -213,15 +218,16 @@ function addNodes(
   };
 }
 
+/** One reason is enough, and one that a line removes comes first. No run measures a `utilization` as a goal. */
 function describeGaps(engine: Engine, { goal, cases }: LoadScore): GapItem[] {
-  return cases.flatMap(({ faults, verdict }) =>
-    gapsOf(verdict).map((gap) => ({
-      id: gapId('load-goal', [goal.measure]),
-      lead: `the ${goalName(goal.measure)} goal of`,
-      rest: `: ${loadGapText(engine, goal, faults, gap)}`,
-      isLimit: gap.kind === 'other' && isWorkLimit(gap.gap),
-    })),
-  );
+  const open = cases.flatMap(({ faults, verdict }) => gapsOf(verdict).map((gap) => ({ faults, gap })));
+  const first = open.find(({ gap }) => !canRunsDecideLoad(gap)) ?? open[0];
+  if (!first) return [];
+  const { faults, gap } = first;
+  const faultModels = [...new Set(open.map((each) => each.faults?.name ?? null))];
+  const id = leftToRuns({ ...gapId('load-goal', [goal.measure]), faultModels }, goal.measure !== 'utilization' && canRunsDecideLoad(gap));
+  const rest = `: ${loadGapText(engine, goal, faults, gap)}`;
+  return [{ id, lead: `the ${goalName(goal.measure)} goal of`, rest, isLimit: gap.kind === 'other' && isWorkLimit(gap.gap) }];
 }
 
 function loadGapText({ graph }: Engine, { measure, limit }: LoadGoal, model: FaultModel | null, gap: LoadGap): string {

@@ -5,10 +5,11 @@ import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Harm } from '../../engine/index.ts';
 import { type Assessment, isWorkLimit, type Recovery } from '../../engine/index.ts';
+import { canRunsDecide } from '../../harms/for-runs.ts';
 import { harmReplay } from '../../replay/replays.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Score, Scorecard } from '../../scorecard/scorecard.ts';
-import { gapUnder, type Sheet } from '../../scorecard/sheet.ts';
+import { gapUnder, leftToRuns, type Sheet } from '../../scorecard/sheet.ts';
 import { describeDowntimeGap } from '../downtime/gaps.ts';
 import { DowntimeGoals, type InstantSwitch } from '../downtime/verdict.ts';
 import { isJudgedByRecovery, listCases, listRiskyNeeds } from '../staying-up/cases.ts';
@@ -92,9 +93,11 @@ function explainLine(sheet: Sheet, service: Service, { assessment, faults }: Rec
     stops.explain(sheet, service, faults, harm, described);
   }
   const { gaps } = assessment.recovery as Recovery;
-  const id = gapUnder('recovery-goal', faults);
+  const id = leftToRuns(gapUnder('recovery-goal', faults), gaps.every(canRunsDecide));
   // One reason is enough for an open goal, but each condition has to be met.
-  for (const gap of gaps.every(({ kind }) => kind === 'condition') ? gaps : gaps.slice(0, 1))
+  for (const gap of gaps.every(({ kind }) => kind === 'condition')
+    ? gaps
+    : gaps.toSorted((a, b) => Number(canRunsDecide(a)) - Number(canRunsDecide(b))).slice(0, 1))
     remarks.gaps.push({ id, lead: 'the goals of', rest: ` for \`${faults.name}\`: ${goalGapText(engine, gap)}` });
   remarks.leftOpen ||= gaps.some(isWorkLimit);
   remarks.gaps.push(...findUntimedSwitches(card, assessment).map((gap) => describeDowntimeGap(engine, gap)));

@@ -2,8 +2,9 @@ import { gapId } from '../../../base/gap-names.ts';
 import { formatDuration, listed } from '../../../base/units.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { type Engine, type Gap, isWorkLimit } from '../../engine/index.ts';
+import { canRunsDecide } from '../../harms/for-runs.ts';
 import { gapReason, serviceDoubt } from '../../harms/gap-words.ts';
-import { type GapItem, gapUnder } from '../../scorecard/sheet.ts';
+import { type GapItem, gapUnder, leftToRuns } from '../../scorecard/sheet.ts';
 import { isAboutSequences } from './cases.ts';
 
 export const riskedStopsOf: string = 'the stops that are listed as risks of';
@@ -21,7 +22,7 @@ export function apartFrom(risky: readonly string[] = [], briefStop?: number): st
 export function describeStopGap(engine: Engine, kind: 'stop' | 'restart', model: FaultModel | null, gap: Gap): GapItem {
   const doubt = serviceDoubt(engine, model, gap, kind) ?? `${kind}: ${gapReason(engine.graph, gap)}`;
   const words = { lead: 'whether', rest: ` can ${doubt}` };
-  if (gap.kind === 'traffic' || gap.kind === 'surges') return { ...words, id: gapId('service-load') };
+  if (gap.kind === 'traffic' || gap.kind === 'surges') return { ...words, id: leftToRuns(gapId('service-load'), canRunsDecide(gap)) };
   const id = gapUnder(isAboutSequences(gap) ? 'service-sequence' : `service-${kind}`, model);
-  return { ...words, id, isLimit: isWorkLimit(gap) || gap.kind === 'requirement' };
+  return { ...words, id: leftToRuns(id, kind === 'stop' && canRunsDecide(gap)), isLimit: isWorkLimit(gap) || gap.kind === 'requirement' };
 }

@@ -1,10 +1,8 @@
 import { gapId } from '../../../base/gap-names.ts';
 import { formatDuration, formatRatio, roundTo } from '../../../base/units.ts';
 import { exceeds, median } from '../../../language/model/distributions.ts';
-import { budgetOf } from '../../../language/model/fault-targets.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import { usesCores } from '../../../language/model/payloads.ts';
-import type { Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { WorkloadCall } from '../../../language/model/workload.ts';
 import { declaredChance } from '../../../theory/probability/uptimes.ts';
@@ -15,7 +13,7 @@ import { groupsAndNodes } from '../../wording/names.ts';
 import { listLikelyFaults, listUncomparedCapacities, listUncoveredConditions } from './declared-gaps.ts';
 import type { Gap } from './gap.ts';
 import { listSlowTransfers, missingSizes } from './size-gaps.ts';
-import { createConditionGap, expectsOfAllRuns, findUntestedSurroundings, largest, linksBetween } from './surroundings.ts';
+import { createConditionGap, findSurroundings, largest, linksBetween } from './surroundings.ts';
 
 /** Up to this share of late messages, or of downtime, isn't worth a line. */
 const everyday = 0.01;
@@ -24,7 +22,7 @@ const everyday = 0.01;
 export function attributeGaps(system: System): Gap[] {
   return [
     ...listRunning(system).flatMap((deployment) => {
-      const around = findUntestedSurroundings(system, deployment);
+      const around = findSurroundings(system, deployment);
       const gaps =
         around &&
         listUncoveredConditions(around).flatMap(({ attribute, text, isMild }) =>
@@ -35,7 +33,7 @@ export function attributeGaps(system: System): Gap[] {
       return [...(gaps ?? []), ...ofCores, ...listSlowTransfers(system, deployment)];
     }),
     ...lateMessages(system),
-    ...(system.scenarios.some((scenario) => expectsOfAllRuns(scenario) && injectsFaults(scenario)) ? [] : endlessWaits(system)),
+    ...endlessWaits(system),
     ...system.deployments.flatMap((deployment) => listUncomparedCapacities(system, deployment)),
     ...missingSizes(system),
     ...listLikelyFaults(system, new Set(system.deployments.flatMap(({ members }) => members))),
@@ -79,14 +77,10 @@ export function unreliableNodes(
 /** The everyday link faults that library protocols are built for, although their requirements don't mention them. */
 function toleratedFaults(system: System): string[] {
   const mild = listRunning(system)
-    .flatMap((deployment) => findUntestedSurroundings(system, deployment) ?? [])
+    .flatMap((deployment) => findSurroundings(system, deployment) ?? [])
     .flatMap(listUncoveredConditions)
     .filter(({ isMild }) => isMild);
   return mild.length === 0 ? [] : [`the protocols tolerate ${joined([...new Set(mild.map(({ text }) => text))])}`];
-}
-
-function injectsFaults({ actions }: Scenario): boolean {
-  return actions.some(({ action }) => action.kind === 'chaos' || budgetOf(action) !== null);
 }
 
 /** Requirements and scenarios take `delay` at its word. DS2104 and DS2105 report the other latencies that contradict it. */

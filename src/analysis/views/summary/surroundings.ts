@@ -1,12 +1,9 @@
 import type { ProtocolCode } from '../../../language/model/code.ts';
 import type { LinkAttributes } from '../../../language/model/network/network.ts';
-import type { Scenario } from '../../../language/model/scenario.ts';
-import { asksForOneRun } from '../../../language/model/scenario.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { shortestTimer } from '../../facts/timer-durations.ts';
 import { controlMessageBytes } from '../../facts/transfers.ts';
 import { protocolsBehind } from '../../rules/gaps/fault-coverage.ts';
-import { outlastsTimers } from '../../rules/gaps/injected-faults.ts';
 import { shortName } from '../../wording/names.ts';
 import { deploymentGap, type Gap } from './gap.ts';
 
@@ -24,9 +21,8 @@ export interface Surroundings {
   readonly deadline: number;
 }
 
-/** Null if a scenario tests the deployment in them, or if it has no requirements, which the summary says already. */
-export function findUntestedSurroundings(system: System, deployment: Deployment): Surroundings | null {
-  if (system.scenarios.some((scenario) => expectsOfAllRuns(scenario) && outlastsTimers(system, deployment, scenario))) return null;
+/** Null if it has no requirements, which the summary says already. */
+export function findSurroundings(system: System, deployment: Deployment): Surroundings | null {
   if (protocolsBehind(system, deployment).every(({ requirements }) => requirements.length === 0)) return null;
   const clientLinks = system.workloads.flatMap(({ clients, calls }) =>
     calls.flatMap((call) => (call.deployment === deployment.index ? linksBetween(system, clients, call.targets) : [])),
@@ -39,17 +35,13 @@ export function findUntestedSurroundings(system: System, deployment: Deployment)
 
 /** The gap for a condition such as "5% message loss". */
 export function createConditionGap({ system, deployment }: Surroundings, attribute: string, condition: string): Gap {
-  const text = `how ${shortName(system, deployment)} copes with ${condition}, which no requirement or scenario covers`;
+  const text = `how ${shortName(system, deployment)} copes with ${condition}, which no requirement covers`;
   return deploymentGap(deployment, 'uncovered-attribute', text, [attribute]);
 }
 
 /** Whether even a small message takes a tenth of the deadline to send. */
 export function isNarrow({ deadline }: Surroundings, bandwidth: number): boolean {
   return (10 * 8e9 * controlMessageBytes) / bandwidth > deadline;
-}
-
-export function expectsOfAllRuns({ expectations }: Scenario): boolean {
-  return expectations.some((each) => !asksForOneRun(each));
 }
 
 export function largest<T>(items: readonly T[], measure: (item: T) => number): number {

@@ -3,6 +3,7 @@ import { failureOf } from '../../../output/report/statements.ts';
 import { varySeries } from '../../../output/report/vary.ts';
 import type { CheckReport } from '../../../pipeline/api.ts';
 import type { SimulationPool } from '../../../pipeline/workers/pool.ts';
+import { playIn } from '../../api/check.ts';
 import { Checker } from '../../api/checker.ts';
 import { collectFiles } from '../../api/files.ts';
 import { readPrograms, requireUse, withoutProgram } from '../../api/programs.ts';
@@ -46,9 +47,11 @@ async function testAll(terminal: Terminal, checker: Checker, options: TestOption
   });
   const jobs: Job[] = [];
   for (const uri of checker.uris) {
-    terminal.progress.update(`checking ${checker.sources.pathOf(uri)}`);
+    const title = `checking ${checker.sources.pathOf(uri)}`;
+    terminal.progress.update(title);
     const begun = process.uptime();
-    const report = options.strict ? await checker.vary(checker.check(uri), output.hidesHints) : checker.check(uri);
+    const calculated = options.strict ? await checker.vary(checker.check(uri), output.hidesHints) : checker.check(uri);
+    const report = await checker.addRuns(calculated, 'test', playIn(openPool, terminal, title));
     if (output.has('html')) checks.push(report);
     output.file(checker.fileReport(report, output, begun, (code) => withoutProgram(programs, code)));
     const runnable = report.systems.filter(({ runnable, code }) => runnable && withoutProgram(programs, code).length === 0);
