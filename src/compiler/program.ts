@@ -42,6 +42,8 @@ export interface Program {
   /** Like `instantiate`, with an adversary's handlers overriding the protocol's. `adversary` is an index into `System.adversaries`. */
   instantiateAdversary(node: number, host: Host, adversary: number): Instance;
   readonly invariants: readonly CompiledProperty[];
+  /** The steps that the latest check of a property has taken. */
+  countPropertySteps(): number;
   readonly eventualities: readonly (CompiledProperty & { /** ns, null for none */ readonly within: number | null })[];
   readonly responses: readonly CompiledResponse[];
   readonly persistences: readonly (CompiledProperty & { /** ns */ readonly after: number })[];

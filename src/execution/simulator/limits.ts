@@ -7,6 +7,8 @@ export interface SimulatorLimits {
   readonly handlerSteps: number;
   /** Events that one run may process. */
   readonly events: number;
+  /** Steps that all handlers and invariants of one run may take together. */
+  readonly runSteps?: number;
   /** Events that may be pending at the same time: timers, and messages in flight or in queues. */
   readonly pending: number;
   /** Steps that may follow one another within one instant. */
