@@ -7,6 +7,7 @@ import { AnalysisClient } from '../../src/pipeline/workers/analysis-client.ts';
 import type { AnalysisRequest } from '../../src/pipeline/workers/analysis-worker.ts';
 import { addUnusedValues, needsVariation } from '../../src/pipeline/workers/vary-report.ts';
 import type { Session } from '../runs/session.ts';
+import { BackgroundRuns } from './background-runs.ts';
 import { DebouncedQueue, Waiters } from './debounced-queue.ts';
 
 /** Callbacks through which the background analysis updates the editor. */
@@ -46,8 +47,8 @@ const defersFixes = ({ findings }: CheckReport): boolean => findings.some(({ isF
 const contentOf = (code: SystemCode, kind: CardKind): string => `${kind} ${fingerprintOf(code)}`;
 
 /**
- * Runs the analyses that are too slow for a keystroke in workers: resilience cards, small explorations, quick fixes, unused
- * values, and the questions that the quick check left undecided.
+ * Runs the analyses that are too slow for a keystroke in workers: resilience cards, small explorations, quick fixes, generated
+ * runs, unused values, and the questions that the quick check left undecided.
  */
 export class BackgroundAnalysis {
   private readonly cardAnalyst = new AnalysisClient(host.analysis, true);
@@ -64,6 +65,12 @@ export class BackgroundAnalysis {
   private readonly checkWork = new DebouncedQueue(
     (uri) => this.guarded(() => this.checkThoroughly(uri)),
     () => this.checkAnalyst.cancel(),
+    quietMs,
+  );
+  private readonly runs: BackgroundRuns;
+  private readonly runWork = new DebouncedQueue(
+    (uri) => this.guarded(() => this.playRuns(uri)),
+    () => this.runs.cancel(),
     quietMs,
   );
   private readonly valueAnalyst = new AnalysisClient(host.analysis, true);
@@ -86,7 +93,9 @@ export class BackgroundAnalysis {
   constructor(
     private readonly session: Session,
     private readonly client: AnalysisListener,
-  ) {}
+  ) {
+    this.runs = new BackgroundRuns(session);
+  }
 
   /** Called after a file's diagnostics were published. Cancels any work on its previous text. */
   published(uri: string, isOpenFile: boolean): void {
@@ -95,7 +104,8 @@ export class BackgroundAnalysis {
     if (this.reportInProgress !== report && this.cardWork.stop(uri)) this.cardWork.want(uri);
     else this.cardWork.touch(uri);
     this.valueWork.drop(uri);
-    if (isOpenFile && !this.isLeftOpen(report)) this.valueWork.want(uri);
+    this.runWork.drop(uri);
+    if (isOpenFile && !this.isLeftOpen(report)) this.runWork.want(uri);
     if (this.thorough.has(report)) return;
     this.checkWork.drop(uri);
     if (isOpenFile && this.isLeftOpen(report)) this.checkWork.want(uri);
@@ -105,6 +115,7 @@ export class BackgroundAnalysis {
   forget(uri: string): void {
     this.cardWork.drop(uri);
     this.valueWork.drop(uri);
+    this.runWork.drop(uri);
     this.checkWork.drop(uri);
   }
 
@@ -140,6 +151,7 @@ export class BackgroundAnalysis {
     this.cardWork.dispose();
     this.checkWork.dispose();
     this.valueWork.dispose();
+    this.runWork.dispose();
     this.valueAnalyst.close();
     this.cardAnalyst.close();
     this.checkAnalyst.close();
@@ -231,6 +243,21 @@ export class BackgroundAnalysis {
     this.session.improve(uri, better);
     this.client.publish(uri);
     this.checkWaiters.wake(uri);
+  }
+
+  /** The calculated marks are published already. Values are varied once no cell is left to runs. */
+  private async playRuns(uri: string): Promise<void> {
+    if (!this.session.isReportAtHand(uri)) return;
+    const report = this.session.report(uri);
+    const judged = this.runs.isNeeded(report)
+      ? await this.client.progress(`dsys: running ${uri.split('/').at(-1)}`, () => this.runs.add(report))
+      : report;
+    if (judged === null || !this.isCurrent(uri, report)) return;
+    if (judged === report) return this.valueWork.want(uri, restingMs - quietMs);
+    this.thorough.add(judged);
+    this.session.improve(uri, judged);
+    this.client.publish(uri);
+    this.client.refresh();
   }
 
   private async varyValues(uri: string): Promise<void> {

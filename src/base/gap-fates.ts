@@ -55,7 +55,7 @@ const checkFates: Readonly<Record<CheckGapName, Fate>> = {
   'partial-reach': 'runs',
   'other-draws': 'line',
   'silenced-clients': 'hint',
-  'endless-wait': 'hint',
+  'endless-wait': 'runs',
   'service-stop': 'limit',
   'service-restart': 'limit',
   'service-sequence': 'limit',

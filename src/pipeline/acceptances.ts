@@ -14,13 +14,14 @@ import type { Acceptance, SystemCode } from '../language/model/system-code.ts';
 
 /**
  * Applies a system's `accept` lines. A finding becomes information once all of its outcomes are accepted, and a line that
- * matches no finding, `risks` line or loss of a recovery gets a warning.
+ * matches no finding, `risks` line or loss of a recovery gets a warning, unless it may be meant for a generated run.
  */
 export function applyAcceptances(
   { acceptances }: SystemCode,
   system: System,
   findings: readonly Finding[],
   recoveries: readonly RecoveryRow[],
+  isLeftToRuns: () => boolean,
 ): readonly Finding[] {
   if (acceptances.length === 0) return findings;
   const used = new Set(findings.flatMap((finding) => acceptanceOfFinding(acceptances, finding).lines));
@@ -40,9 +41,12 @@ export function applyAcceptances(
     (line) =>
       !risks.some((risk) => acceptanceOfRisk([line], risk).lines.length > 0) && !failures.some(({ name }) => acceptsOutagesOf(line, name)),
   );
+  const isForRuns = ({ outcome, deployment }: Acceptance): boolean =>
+    system.workloads.some(({ name, calls }) => name === deployment && calls.length > 0) ||
+    (['stops', 'unsafe'].includes(outcome) && isLeftToRuns());
   return [
     ...findings.map((finding) => withAcceptances(finding, acceptances)),
-    ...unneeded.map((line) => unneededFinding(line, findings, failures)),
+    ...unneeded.filter((line) => !isForRuns(line)).map((line) => unneededFinding(line, findings, failures)),
   ];
 }
 

@@ -1,5 +1,5 @@
 import { finish } from '../../base/steps.ts';
-import type { Play } from '../../pipeline/generated/play.ts';
+import type { Play } from '../../pipeline/promises/play.ts';
 import type { SimulationPool } from '../../pipeline/workers/pool.ts';
 import type { Checker } from './checker.ts';
 import type { Monitor } from './monitor.ts';

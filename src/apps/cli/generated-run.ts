@@ -13,7 +13,7 @@ export async function addGeneratedRun(terminal: Terminal, checker: Checker, name
   if (isDeclared || !/Run\d+$/.test(name)) return false;
   checker.override(options.set);
   const { systems, text } = checker.checkForRuns(uri).expanded;
-  const { findGeneratedRun } = await import('../../pipeline/generated/find.ts');
+  const { findGeneratedRun } = await import('../../pipeline/promises/find.ts');
   const found = findGeneratedRun(systems, options.system, name);
   if (!found) return false;
   if (!options.save) {

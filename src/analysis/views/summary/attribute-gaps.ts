@@ -97,8 +97,8 @@ function lateMessages(system: System): Gap[] {
 /** A client without `rate` and `timeout` never calls again once a request or an answer is lost. */
 function endlessWaits(system: System): Gap[] {
   const budgets = system.faultModels.flatMap((model) => model.budgets).filter(({ kind }) => kind !== 'timing' && kind !== 'duplicate');
-  const canHang = ({ rate, timeout, targets }: WorkloadCall): boolean =>
-    rate === null && timeout === null && budgets.some((budget) => reaches(system, budget, new Set(targets)));
+  const canHang = ({ rate, timeout, limit, targets }: WorkloadCall): boolean =>
+    rate === null && timeout === null && limit === null && budgets.some((budget) => reaches(system, budget, new Set(targets)));
   return system.workloads.flatMap(({ name, calls }) => {
     const call = calls.find(canHang);
     if (call === undefined) return [];

@@ -1,0 +1,123 @@
+/* What generated runs without a witness confirm. They only count if all have finished, and if their faults have acted. */
+
+import { deploymentsBehind } from '../../analysis/rules/gaps/fault-coverage.ts';
+import { listOwnProperties } from '../../analysis/rules/gaps/own-properties.ts';
+import type { GapId, GapName, RunObstacle } from '../../base/gap-names.ts';
+import { isOpen, type Verdict } from '../../execution/simulator/result.ts';
+import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
+import type { Expectation } from '../../language/model/scenario.ts';
+import { listOwnServices } from '../../language/model/service.ts';
+import type { Deployment } from '../../language/model/system.ts';
+import { type Case, isAccepted, isExpected } from '../scenario-goals.ts';
+import { seedsPerRun } from './plan.ts';
+import { countSeeds, type Played } from './play.ts';
+import { listTimedUsers } from './served-lines.ts';
+import { findLine, isWithdrawn } from './witnesses.ts';
+
+/** These items ask about safety too, which a few runs can't confirm against an attacker. */
+const aboutSafety: readonly GapName[] = ['no-requirements', 'no-safety', 'untested-properties', 'uncovered-fault'];
+
+/** The runs under one fault model. */
+export class Evidence {
+  /** A key is a subject and its metric or property, or the text of a goal. */
+  private readonly shown = new Set<string>();
+  private readonly undecided = new Set<string>();
+
+  /** @param planned how many runs there should be. */
+  constructor(
+    private readonly judged: Case,
+    private readonly played: readonly Played[],
+    private readonly planned: number,
+  ) {
+    for (const each of played) for (const { verdicts } of each.results) this.record(each, verdicts);
+  }
+
+  /** Null if the runs close the gap. */
+  findObstacle(gap: GapId): RunObstacle | null {
+    const { played, judged } = this;
+    const isAttacked = judged.model?.budgets.some((budget) => budget.kind === 'byzantine' && budget.count > 0);
+    if (isAttacked && aboutSafety.includes(gap.name)) return 'attacker';
+    if (played.length < this.planned) return 'unplayable';
+    if (played.some((each) => countSeeds(each) < seedsPerRun)) return 'budget';
+    const keys = this.listKeys(gap);
+    if (keys.some((key) => this.undecided.has(key))) return 'undecided';
+    if (!keys.every((key) => this.shown.has(key))) return 'unobserved';
+    const isIdle = (verdict: Verdict): boolean => verdict.kind === 'when' && isOpen(verdict);
+    return played.length > 0 && played.every(({ results }) => results.every(({ verdicts }) => verdicts.some(isIdle))) ? 'idle' : null;
+  }
+
+  private record({ run }: Played, verdicts: readonly Verdict[]): void {
+    const { system } = this.judged;
+    const isMet = (verdict: Verdict | undefined): boolean => verdict?.passed === true && verdict.notChecked === undefined;
+    for (const expectation of run.expanded.expectations) {
+      const line = findLine(run, expectation);
+      if (!line && run.kind !== 'calls') continue;
+      const keys = line ? [`${line.callee} downtime`] : this.listGoalKeys(expectation);
+      const verdict = verdicts.find(({ kind, text }) => kind === 'expectation' && text === expectation.text);
+      for (const key of keys) (isMet(verdict) ? this.shown : this.undecided).add(key);
+    }
+    // One run that puts a property to the test is enough, since not every fault triggers it.
+    for (const verdict of run.kind === 'probes' ? [] : verdicts.filter(isMet)) {
+      const called = system.deployments[verdict.deployment ?? -1]?.called;
+      this.shown.add(`${called} ${verdict.property}`);
+      if (verdict.kind !== 'invariant' && verdict.property) this.shown.add(`${called} progress`);
+    }
+  }
+
+  private listGoalKeys({ text, isCalculated, expect }: Expectation): string[] {
+    if (!isCalculated || expect.kind !== 'metric') return [text];
+    return metricsOf(expect.condition).flatMap((metric) => {
+      const name = 'name' in metric ? metric.name : 'deployment' in metric && this.judged.system.deployments[metric.deployment]?.called;
+      const measure = metric.kind === 'latency' ? metric.statistic : metric.kind;
+      return name ? `${name} ${measure === 'success' ? 'failures' : measure}` : [];
+    });
+  }
+
+  /** What the runs must show. */
+  private listKeys({ name, subjects }: GapId): string[] {
+    const { system } = this.judged;
+    if (name === 'measured-goal') return [...subjects];
+    if (name === 'endless-wait' && isAccepted(this.judged, 'stops', subjects)) return [];
+    const calls = name === 'endless-wait' ? system.workloads.flatMap((each) => (subjects.includes(each.name) ? each.calls : [])) : [];
+    const deployments = system.deployments.filter(
+      ({ called, index }) => subjects.includes(called) || calls.some(({ deployment }) => deployment === index),
+    );
+    const isOfAll = name === 'omitting-relays' && deployments.length === 0;
+    const services = listOwnServices(system).filter((each) => isOfAll || subjects.includes(each.name));
+    if (name === 'load-goal') return services.map((service) => `${service.name} ${subjects.at(-1)}`);
+    if (name === 'untested-properties') return deployments.flatMap((each) => this.listPropertyKeys(each));
+    const ofServices = services.flatMap((service) => [
+      `${service.name} downtime`,
+      ...(name === 'recovery-goal' ? [`${service.name} lost_data`] : []),
+    ]);
+    const ofDeployments = deployments.flatMap((each) => this.listServiceKeys(each, name));
+    // An item without a service or deployment is about something that no line measures.
+    return services.length + deployments.length > 0 ? [...ofServices, ...ofDeployments] : [name];
+  }
+
+  private listPropertyKeys(deployment: Deployment): string[] {
+    const { system } = this.judged;
+    const { invariants, span } = system.protocols[deployment.protocol]!;
+    const isPromised = (property: string): boolean => {
+      const kind = invariants.some(({ name }) => name === property) ? 'invariant' : 'eventually';
+      return !isWithdrawn(this.judged, deployment, { kind, property, span });
+    };
+    return listOwnProperties(system, deployment)
+      .filter(isPromised)
+      .map((property) => `${deployment.called} ${property}`);
+  }
+
+  /** A deployment works if its callers or those of a user are served. One that nobody calls has only its properties to show it. */
+  private listServiceKeys(deployment: Deployment, gap: GapName): string[] {
+    const { judged } = this;
+    const { system } = judged;
+    if (isAccepted(judged, 'stops', [deployment.called]) || isExpected(judged, 'stops')) return [];
+    const users = system.deployments.filter((each) => deploymentsBehind(system, each).includes(deployment));
+    const names = [...users.map(({ called }) => called), ...listTimedUsers(judged, deployment).map(({ name }) => name)];
+    const measured = names.map((name) => `${name} downtime`).filter((key) => this.shown.has(key) || this.undecided.has(key));
+    if (measured.length > 0) return measured;
+    if (gap === 'downtime-goal' || gap === 'unknown-load') return [`${deployment.called} downtime`];
+    const own = this.listPropertyKeys(deployment);
+    return own.length > 0 ? own : [users.map(({ called }) => `${called} progress`).find((key) => this.shown.has(key)) ?? gap];
+  }
+}

@@ -1,0 +1,122 @@
+/* The scenarios that dsys writes to judge the promises of a system. The engine chooses their faults, and the file their limits. */
+
+import { Engine } from '../../analysis/engine/index.ts';
+import { pauseBound } from '../../analysis/facts/worst-pause.ts';
+import { findDemand } from '../../analysis/goals/staying-up/cases.ts';
+import { worstCasesOf } from '../../analysis/goals/worst-cases.ts';
+import { listOwners } from '../../analysis/needs/goal-owners.ts';
+import { FaultChoices } from '../../analysis/replay/fault-choices.ts';
+import { listOwnProperties } from '../../analysis/rules/gaps/own-properties.ts';
+import { uniqueBy } from '../../base/group-by.ts';
+import type { ReplayFault } from '../../base/replay.ts';
+import { durationLiteral } from '../../base/units.ts';
+import { ifDecided } from '../../base/work.ts';
+import { listRunning } from '../../language/model/network-goal.ts';
+import type { FaultModel, System } from '../../language/model/system.ts';
+import type { SystemCode } from '../../language/model/system-code.ts';
+import { thorough } from '../api.ts';
+import { limitToAlternative } from '../replay/choose-scenario.ts';
+import { linesOf, type WrittenScenario, wordsOf } from '../replay/scenario-text.ts';
+import type { Case } from '../scenario-goals.ts';
+import { listCallerLines, listProbeLines, longestOutage, type ServedLine } from './served-lines.ts';
+
+const second = 1e9;
+
+export const seedsPerRun: number = 5;
+
+/** A goal that allows a longer outage isn't waited for. */
+const longestWindow = 600 * second;
+
+export interface GeneratedRun {
+  /** Null without faults. */
+  readonly model: FaultModel | null;
+  readonly scenario: WrittenScenario;
+  readonly faults: readonly ReplayFault[];
+  /** When they begin, and when the run ends, in ns. */
+  readonly start: number;
+  readonly duration: number;
+  readonly lines: readonly ServedLine[];
+  /** Probes change a run, so only its lines count. Faults from the start and `chaos` only test properties. */
+  readonly kind: 'calls' | 'probes' | 'properties';
+}
+
+type Unnamed = Omit<GeneratedRun, 'model' | 'scenario'> & { readonly actions?: readonly string[] };
+
+/** The name depends only on the file, so that `dsys run` finds the same scenario. */
+export function planRuns(code: SystemCode, system: System, model: FaultModel | null): GeneratedRun[] {
+  const planner = new RunPlanner({ code, system, model: model ?? undefined });
+  const all = uniqueBy(planner.list(), (run) => JSON.stringify(run));
+  return all.map(({ actions = [], ...run }, at) => {
+    const name = `${model ? wordsOf(model.name) : 'Calm'}Run${at + 1}`;
+    const isMeasured =
+      run.start > 0 && run.kind !== 'properties' && system.workloads.every(({ calls }) => calls.every(({ limit }) => limit === null));
+    const options = isMeasured ? [`measure_from: ${durationLiteral(run.start)}`] : [];
+    const expectations = run.lines.map(({ text }) => text);
+    const lines = linesOf({ ...run, name, under: model?.name ?? null, seeds: seedsPerRun, options, actions, expectations });
+    return { ...run, model, scenario: limitToAlternative({ name, lines }, code) };
+  });
+}
+
+class RunPlanner {
+  private readonly start: number;
+  /** How long a run goes on after its faults have begun or ended. An outage that is too long has to fit in. */
+  private readonly window: number;
+  private readonly hasOwnProperties: boolean;
+
+  constructor(private readonly judged: Case) {
+    const { system, model } = judged;
+    const running = listRunning(system);
+    const starts = [...system.workloads.flatMap(({ calls }) => calls), ...(system.traffic ?? [])].map(({ start }) => start);
+    const warmUp = (system.protocols.some(({ product }) => product) ? 30 : 5) * second;
+    this.start = warmUp + Math.max(0, ...starts);
+    // A long failover must not look as if most calls failed.
+    const isSlow = running.some((deployment) => pauseBound(system, deployment) > longestOutage / 2);
+    const limits = listOwners(system).map(({ index }) => findDemand(system, index, model?.name).limit ?? 0);
+    const longest = Math.max(isSlow ? 2 * longestOutage : longestOutage, ...limits.filter((limit) => limit <= longestWindow));
+    this.window = Math.ceil((1.25 * longest) / second) * second;
+    this.hasOwnProperties = running.some((deployment) => listOwnProperties(system, deployment).length > 0);
+  }
+
+  list(): Unnamed[] {
+    const { system, model } = this.judged;
+    if (!model) return this.withFaults([]);
+    const chosen = new FaultChoices(system).under(model);
+    const worst = (ifDecided(() => worstCasesOf(Engine.of(system, { effort: thorough }), model)) ?? []).filter(
+      ({ faults, faultModel, leader, trial }) => faults.length > 0 && faultModel === model.name && !leader && !trial,
+    );
+    const all = [...worst.map(({ faults }) => faults), ...chosen];
+    return [...all.flatMap((faults) => this.withFaults(faults)), ...(this.hasOwnProperties ? this.forProperties(chosen) : [])];
+  }
+
+  private withFaults(faults: readonly ReplayFault[]): Unnamed[] {
+    const { judged, start } = this;
+    const { code, system } = judged;
+    const timed = { faults, start, duration: start + this.lengthOf(faults) };
+    const callers = listCallerLines(judged, faults, timed.duration - start);
+    const probes = listProbeLines(judged);
+    const hasGoals = code.measuredGoals !== undefined || listOwners(system).some(({ goals, survives }) => goals.length > 0 || survives);
+    // Without calls or probes, only the properties of a protocol show whether it works.
+    const needsPlainRun =
+      callers.length > 0 || hasGoals || this.hasOwnProperties || (probes.length === 0 && listRunning(system).length > 0);
+    return [
+      ...(needsPlainRun ? [{ ...timed, lines: callers, kind: 'calls' } as const] : []),
+      ...(probes.length > 0 ? [{ ...timed, lines: probes, kind: 'probes' } as const] : []),
+    ];
+  }
+
+  /** A protocol that acts once is done before the usual faults begin. */
+  private forProperties(chosen: readonly (readonly ReplayFault[])[]): Unnamed[] {
+    const common = { start: 0, lines: [], kind: 'properties' } as const;
+    const faulty = chosen.filter(({ length }) => length > 0);
+    const chaos = `chaos(rate: 1/s, until: ${durationLiteral(this.start + 10 * second)})`;
+    return [
+      ...faulty.map((faults) => ({ ...common, faults, duration: this.lengthOf(faults) })),
+      ...(faulty.length > 0 ? [{ ...common, faults: [], actions: [chaos], duration: this.start + this.window }] : []),
+    ];
+  }
+
+  private lengthOf(faults: readonly ReplayFault[]): number {
+    const ends = faults.map(({ at, lasts }) => at + (typeof lasts === 'number' && lasts <= this.window ? lasts : 0));
+    return Math.ceil(Math.max(0, ...ends) / second) * second + this.window;
+  }
+}

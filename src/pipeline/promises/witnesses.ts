@@ -1,0 +1,131 @@
+/* Which failures of a generated run break a promise, and the finding for one. */
+
+import { Engine } from '../../analysis/engine/index.ts';
+import { acceptHead, orAccept } from '../../analysis/harms/accept-lines.ts';
+import { componentOf } from '../../analysis/needs/service-graph.ts';
+import { deploymentsBehind } from '../../analysis/rules/gaps/fault-coverage.ts';
+import type { Finding } from '../../base/finding.ts';
+import { isLibraryUri, type Span } from '../../base/source.ts';
+import { formatDuration } from '../../base/units.ts';
+import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
+import type { Deployment } from '../../language/model/system.ts';
+import { onOneLine } from '../../words/grammar.ts';
+import { thorough } from '../api.ts';
+import { faultText } from '../replay/fault-text.ts';
+import { type Case, isAccepted, isExpected } from '../scenario-goals.ts';
+import type { Playable, Played } from './play.ts';
+import { longestOutage, type ServedLine } from './served-lines.ts';
+
+export interface Witness {
+  readonly run: Playable;
+  readonly verdict: Verdict;
+}
+
+export function findWitness(judged: Case, { run, results }: Played): Witness | null {
+  const failed = results.flatMap(({ verdicts }) => verdicts).filter(({ passed, notChecked }) => !passed && notChecked === undefined);
+  const verdict = failed.find((each) => isPromised(judged, run, each));
+  return verdict ? { run, verdict } : null;
+}
+
+function isPromised(judged: Case, run: Playable, verdict: Verdict): boolean {
+  if (verdict.kind === 'expectation') return run.kind === 'calls' || findLine(run, verdict) !== undefined;
+  const deployment = judged.system.deployments[verdict.deployment ?? -1];
+  return run.kind !== 'probes' && deployment !== undefined && !isWithdrawn(judged, deployment, verdict);
+}
+
+export function findLine({ lines }: Playable, { text }: Pick<Verdict, 'text'>): ServedLine | undefined {
+  return lines.find((line) => line.text === text);
+}
+
+/** A protocol keeps its properties only while its requirements hold, and apart from the guarantees that it says it gives up. */
+export function isWithdrawn(
+  judged: Case,
+  deployment: Deployment,
+  { kind, property, span }: Pick<Verdict, 'kind' | 'property' | 'span'>,
+): boolean {
+  const { code, system, model } = judged;
+  const expected = [...code.scenarios, ...code.explorations].flatMap(({ expectations }) => expectations);
+  if (expected.some(({ expect }) => expect.kind === 'violated' && expect.property === property)) return true;
+  const engine = Engine.of(system, { effort: thorough });
+  const behind = deploymentsBehind(system, deployment);
+  const isHarmed = behind.some((each) => engine.assess(componentOf(system, each), model ?? null).harms.length > 0);
+  const isAtRisk = isLibraryUri(span.uri) && behind.some((each) => engine.rulesOf(each, model ?? null).risks.length > 0);
+  if (isHarmed || isAtRisk) return true;
+  return kind === 'invariant' || kind === 'run'
+    ? isAccepted(judged, 'unsafe', [deployment.called])
+    : isAccepted(judged, 'stops', [deployment.called]) || isExpected(judged, 'stops');
+}
+
+/** What a witness is about, and the outcome by which an `accept` line names it. */
+type Broken = Pick<Finding, 'span' | 'deployment' | 'service' | 'caller' | 'outcome'> & { readonly what: string; readonly remedy?: string };
+
+function describeBroken({ code, system }: Case, { run, verdict }: Witness): Broken {
+  const line = findLine(run, verdict);
+  if (line) return describeUnserved(system, line);
+  const inFile = (span: Span, fallback: Span): Span => (span.uri === code.uri ? span : fallback);
+  const deployment = system.deployments[verdict.deployment ?? -1];
+  if (!deployment)
+    return { span: inFile(verdict.span, code.nameSpan), what: `\`${system.name}\` misses its goal \`${onOneLine(verdict.text)}\`` };
+  const { called, nameSpan } = deployment;
+  return {
+    span: inFile(verdict.span, nameSpan),
+    what: verdict.property ? `\`${called}\` breaks its property \`${verdict.property}\`` : `\`${called}\` fails with an error`,
+    deployment: called,
+    outcome: verdict.kind === 'invariant' || verdict.kind === 'run' ? 'unsafe' : 'stops',
+  };
+}
+
+function describeUnserved({ workloads, traffic = [], services, deployments }: Case['system'], { subject, metric }: ServedLine): Broken {
+  const { kind, name } = subject;
+  const limit = formatDuration(longestOutage);
+  if (kind === 'caller') {
+    const calls = workloads.find((each) => each.name === name)?.calls ?? [];
+    const endless = calls.find(({ rate, timeout }) => rate === null && timeout === null);
+    const { span } = (endless ?? calls[0] ?? traffic.find(({ workload }) => workload === name))!;
+    const what = metric === 'success' ? `Most calls of \`${name}\` fail` : `\`${name}\` gets no answer for over ${limit}`;
+    return {
+      span,
+      what,
+      caller: name,
+      outcome: 'stops',
+      ...(endless && { remedy: "Give the call a `timeout`, so that a lost one doesn't block its client" }),
+    };
+  }
+  const { nameSpan } = (
+    kind === 'service' ? services.find((each) => each.name === name) : deployments.find(({ called }) => called === name)
+  )!;
+  return { span: nameSpan, what: `\`${name}\` is down for over ${limit}`, [kind]: name, outcome: 'stops' };
+}
+
+/**
+ * @param described the run of the witness, with its summary.
+ * @param contradicts whether the calculation had found that all promises hold under these faults.
+ */
+export function reportWitness(judged: Case, witness: Witness, described: ScenarioResult | null, contradicts: boolean): Finding {
+  const { run, verdict } = witness;
+  const { what, outcome, remedy: given, ...about } = describeBroken(judged, witness);
+  const model = run.model?.name;
+  const seed = verdict.seed ?? 1;
+  const subject = about.deployment ?? about.service ?? about.caller;
+  const remedy = given ?? 'Find the cause in that run';
+  const faults = run.faults.map((fault) => `\`${faultText(fault)}\``);
+  const notes = [
+    ...(described?.summary && verdict.kind === 'expectation' ? [`${verdict.detail}.`] : []),
+    ...(faults.length > 0 ? [`At ${formatDuration(run.start)}, the run injects ${faults.join(', ')}.`] : []),
+    `To see the run, give \`dsys run\` this file and \`${run.scenario.name} --seed ${seed} --runs 1\`.`,
+    ...(contradicts ? ['The calculation has overlooked this. Please report it, with this file.'] : []),
+  ];
+  return {
+    code: 'DS5040',
+    severity: 'error',
+    ...about,
+    message: `${what} ${model ? `under \`${model}\`` : 'without any fault'}.`,
+    why: described?.summary?.sentence ?? `${verdict.detail}.`,
+    notes,
+    ...(outcome && subject
+      ? { ...orAccept(remedy, acceptHead(outcome, subject, model)), outcome, outcomes: [outcome] }
+      : { help: `${remedy}.` }),
+    ...(model && { faultModel: model }),
+    witness: { kind: 'run', scenario: run.scenario.name, seed, time: run.start },
+  };
+}

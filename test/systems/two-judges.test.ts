@@ -1,0 +1,43 @@
+/* Generated runs on generated systems. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { elaborateRuns } from '../../src/pipeline/promises/elaborate.ts';
+import { planRuns } from '../../src/pipeline/promises/plan.ts';
+import { check } from '../analysis/engine/commands.ts';
+import { judge } from '../support/promises.ts';
+import { fileWith } from '../support/replays.ts';
+import { casesOf, scaleToSample } from '../support/tries.ts';
+import { textOf } from './print.ts';
+import { runnableTextOf } from './runnable.ts';
+import { systems, wholeDesigns } from './systems.ts';
+
+test('every generated scenario is valid, and stays within its fault model', () => {
+  let count = 0;
+  const law = fc.property(fc.oneof(systems, wholeDesigns), (design) => {
+    const text = textOf(design);
+    const { checked, system } = check(text);
+    const { code } = checked;
+    const runs = [null, ...system.faultModels].flatMap((model) => planRuns(code, system, model));
+    const { scenarios } = elaborateRuns({ text, code, fileAs: fileWith }, system, runs);
+    expect(runs.filter(({ scenario }) => !scenarios.has(scenario.name)).map(({ scenario }) => scenario.lines.join('\n'))).toEqual([]);
+    count += runs.length;
+  });
+  fc.assert(law, casesOf(scaleToSample(2000)));
+  expect(count).toBeGreaterThan(0);
+});
+
+test('no run of `test` contradicts a ✓ of `check`, and a ✗ of `check` stays', async () => {
+  let agreed = 0;
+  const law = fc.asyncProperty(systems, async (design) => {
+    const text = runnableTextOf(design);
+    const checked = await judge(text);
+    if (checked.mark === 'open') return;
+    const tested = await judge(text, 'test');
+    expect(tested.errors.map(({ message, notes }) => [message, notes])).toEqual(
+      checked.errors.map(({ message, notes }) => [message, notes]),
+    );
+    if (tested.mark === 'holds') agreed++;
+  });
+  await fc.assert(law, casesOf(scaleToSample(1500)));
+  expect(agreed).toBeGreaterThan(0);
+});
