@@ -45,6 +45,7 @@ const checkFates: Readonly<Record<CheckGapName, Fate>> = {
   'product-limit': 'hint',
   'untested-properties': 'runs',
   'measured-goal': 'runs',
+  'undecided-promise': 'limit',
   'quorum-overlap': 'hint',
   'quorum-survival': 'limit',
   'unknown-load': 'runs',

@@ -37,7 +37,7 @@ export function wronglyHidden({ code, system, findings }: CheckedSystem): string
   const lines = runs.flatMap((run) => outcomeNames.flatMap((outcome) => models.map((faultModel) => ({ run, outcome, faultModel }))));
   return lines.flatMap(({ run, outcome, faultModel }) => {
     const acceptances = [{ outcome, deployment: run.called, faultModel, because: 'a test', span: run.span }];
-    const after = applyAcceptances({ ...code, acceptances }, system, raw, []);
+    const after = applyAcceptances({ ...code, acceptances }, system, raw, [], () => false);
     return raw.flatMap(({ span, message, explanation, outcomes: possible }, index) => {
       const isUnder = faultModel === null || explanation?.trigger.model === faultModel;
       const isMeant = contains(run.span, span) && possible?.join() === outcome && isUnder;

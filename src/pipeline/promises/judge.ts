@@ -10,6 +10,7 @@ import { reportOf } from '../check.ts';
 import type { SystemSource } from '../replay/choose-scenario.ts';
 import type { Case } from '../scenario-goals.ts';
 import { listOpenGaps } from '../summary.ts';
+import { concernsModel } from './attribution.ts';
 import { elaborateRuns } from './elaborate.ts';
 import { Evidence } from './evidence.ts';
 import { planRuns } from './plan.ts';
@@ -25,10 +26,6 @@ interface RunBudgets {
 /** A million events take about a second. */
 function createBudgets(command: 'check' | 'test'): RunBudgets {
   return command === 'check' ? { open: { events: 5e6 }, decided: { events: 0 } } : { open: { events: 20e6 }, decided: { events: 1.5e6 } };
-}
-
-function concerns({ faultModels }: GapId, model: FaultModel | null): boolean {
-  return faultModels?.includes(model?.name ?? null) ?? true;
 }
 
 export interface RunOptions extends Pick<SystemSource, 'constants' | 'fileAs'> {
@@ -55,7 +52,7 @@ async function judgeSystem(source: SystemSource, checked: CheckedSystem, budgets
   const { code, system } = checked;
   if (!system || externalRuns(code).length > 0) return null;
   const gaps = listOpenGaps(checked).filter((gap) => fateOf(gap) === 'runs');
-  const isOpen = (model: FaultModel | null): boolean => gaps.some((gap) => concerns(gap, model));
+  const isOpen = (model: FaultModel | null): boolean => gaps.some((gap) => concernsModel(gap, model?.name ?? null));
   const models = [null, ...system.faultModels].filter((model) => isOpen(model) || budgets.decided.events > 0);
   const planned = models.flatMap((model) => planRuns(code, system, model));
   if (planned.length + gaps.length === 0) return null;
@@ -88,7 +85,7 @@ async function judgeSystem(source: SystemSource, checked: CheckedSystem, budgets
     return { model, runs: new Evidence(caseOf(model), own, planned.filter((run) => run.model === model).length) };
   });
   const findObstacle = (gap: GapId): RunObstacle | null =>
-    evidence.flatMap(({ model, runs }) => (concerns(gap, model) && runs.findObstacle(gap)) || [])[0] ?? null;
+    evidence.flatMap(({ model, runs }) => (concernsModel(gap, model?.name ?? null) && runs.findObstacle(gap)) || [])[0] ?? null;
   return {
     findings: found,
     obstacles: new Map(gaps.map((gap) => [identifyGap(gap), findObstacle(gap)])),
