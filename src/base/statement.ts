@@ -14,7 +14,7 @@ import type { Span } from './source.ts';
  *   deployment is optional (`SystemUnderCheck`). Name what is missing and, if there is one, the line that would add it.
  * - in an exploration: add an `openItem(…)` to `ExplorationReport.notChecked`.
  *
- * It then reaches every format, and `--strict` fails on what was not checked.
+ * It then reaches every format. The fate of its name (`gap-fates.ts`) says whether it leaves a promise open, or is a hint.
  */
 export type Result = Said<'holds', Claim> | Said<'breaks', Failure> | Said<'not-checked', Gap & Pick<OpenItem, 'gap'>>;
 
@@ -49,11 +49,13 @@ export interface Sentence<Kind extends string> {
   readonly code?: FindingCode;
   /** Set on what the terminal shows only with `--verbose`: general assumptions, decisions, and claims about parts of services. */
   readonly isDetail?: boolean;
-  /** Set on what an audit or the check of a change left out, so that no report may end with "no problems". */
+  /** Set on what an audit left out, so that no report may end with "no problems". */
   readonly lacksVerdict?: boolean;
 }
 
 interface Claim {
+  /** Set if its system also has an open promise. */
+  readonly isPartial?: true;
   /** Set if it is about a single service. */
   readonly service?: string;
   /** Set for a service with a `survives` line. */
@@ -74,6 +76,8 @@ interface Gap {
   readonly gap?: GapId;
   /** Set for stored results, where only a new run can close it. */
   readonly isStale?: true;
+  /** In a report, the ways to close an open promise, as sentences. */
+  readonly help?: string;
 }
 
 interface Risk {

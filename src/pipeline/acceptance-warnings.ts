@@ -75,7 +75,7 @@ function reportUnknownName(line: AcceptedGap, lists: OpenLists, others: string):
     const text = stringLiteral(meant);
     return { ...finding, help: `Write ${text}.`, fixes: [{ title: `Write \`${text}\``, edits: [{ span: line.itemSpan, text }] }] };
   }
-  if (line.scenario !== null) return { ...finding, help: 'Remove it and run `dsys test --strict`, which prints the line to write.' };
+  if (line.scenario !== null) return { ...finding, help: 'Remove it and run `dsys test`, which prints the line to write.' };
   return { ...finding, help: others === '' ? 'Remove it.' : `Name one of the items that were not checked: ${others}.` };
 }
 

@@ -7,7 +7,6 @@ import { plotRobustness } from '../analysis/views/overview/topology.ts';
 import { outlineMap, whatIfMapOf } from '../analysis/views/overview/what-if-map.ts';
 import { fixedSpan } from '../base/source.ts';
 import { ifDecided } from '../base/work.ts';
-import type { ScenarioResult } from '../execution/simulator/result.ts';
 import type { System } from '../language/model/system.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
@@ -103,14 +102,4 @@ export function withFindings(overview: SystemOverview, findings: readonly ToldFi
     ...withVerdict('accepted'),
   ];
   return { ...overview, headline, others };
-}
-
-/** A verdict isn't green above a scenario that passes with a warning. */
-export function withRunWarnings(overview: SystemOverview, results: readonly ScenarioResult[]): SystemOverview {
-  const warned = results.find(({ summary }) => summary?.isWarning);
-  if (!warned?.summary || overview.headline.verdict !== 'holds') return overview;
-  const { scenario, span, summary } = warned;
-  const text = `Scenario \`${scenario}\` passes, but with a warning`;
-  const headline: Headline = { ...plainHeadline, verdict: 'at-risk', text, cause: summary.sentence, span };
-  return { ...overview, headline, others: [overview.headline, ...overview.others] };
 }

@@ -2,7 +2,7 @@
 
 import type { Fact, FactOf } from '../../src/base/explanation/explanation.ts';
 import { hopParts } from '../../src/base/explanation/hops.ts';
-import type { Limit, RunFact, RunOutcome, UnjudgedHarm } from '../../src/base/explanation/run-facts.ts';
+import type { Limit, RunFact, RunOutcome } from '../../src/base/explanation/run-facts.ts';
 import type { ViolationRemark } from '../../src/base/explanation/violation-facts.ts';
 import { remarks } from '../../src/words/violations.ts';
 
@@ -12,7 +12,6 @@ const measured = { time: 9.08e9, limit: limit.value };
 const pair = ['a', 'b'] as const;
 const values = ['"buy"', '"sell"'] as const;
 const sending = { sender: 'c', message: 'Vote', names: pair };
-const harms: UnjudgedHarm[] = ['lost-writes', 'service', 'no-call', 'no-workload', 'failover', 'stuck-client', 'no-expectation'];
 
 /** Lists and counts that are never empty in a run get one item for a `count` of 0. */
 export function runFactSamples(count: number): Fact[] {
@@ -73,7 +72,6 @@ export function runFactSamples(count: number): Fact[] {
     'missed-deadline': [false, true].map((isExpected) => ({ property: 'Delivered', due: 9e9, isExpected })),
     'failing-seeds': [{ count: some, total: 200, seed: 3 }],
     'worst-run': [{ seed: 3, value: measured.time, limit }],
-    unjudged: harms.map((harm) => ({ harm, name: 'Put' })),
     'allowed-outage': [{ names, model: 'ZoneLoss' }],
     'beyond-models': [{}],
     state: [

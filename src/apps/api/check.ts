@@ -6,11 +6,7 @@ import type { Monitor } from './monitor.ts';
 import type { Results } from './results.ts';
 
 export async function checkFiles(monitor: Monitor, checker: Checker, results: Results, isStrict: boolean = false): Promise<void> {
-  let pool: SimulationPool | undefined;
-  const openPool = async (): Promise<SimulationPool> => {
-    pool ??= (await import('./simulate.ts')).simulationPool();
-    return pool;
-  };
+  const pool = new LazyPool();
   try {
     for (const [index, uri] of checker.uris.entries()) {
       const title = `checking ${checker.sources.pathOf(uri)} (${index + 1} of ${checker.uris.length})`;
@@ -18,12 +14,26 @@ export async function checkFiles(monitor: Monitor, checker: Checker, results: Re
       const begun = process.uptime();
       const calculated = finish(checker.checkInSteps(uri), ({ subject }) => monitor.progress.update(`${title}: ${subject}`));
       const checked = isStrict ? await checker.vary(calculated, results.hidesHints) : calculated;
-      const report = await checker.addRuns(checked, 'check', playIn(openPool, monitor, title));
+      const report = await checker.addRuns(checked, 'check', playIn(pool.open, monitor, title));
       results.file(checker.fileReport(report, results, begun));
       if (await monitor.isInterrupted()) return results.stop('cancelled');
     }
   } finally {
-    pool?.close();
+    pool.close();
+  }
+}
+
+/** A pool whose code is loaded only if something runs. */
+export class LazyPool {
+  private pool: SimulationPool | undefined;
+
+  readonly open = async (): Promise<SimulationPool> => {
+    this.pool ??= (await import('./simulate.ts')).simulationPool();
+    return this.pool;
+  };
+
+  close(): void {
+    this.pool?.close();
   }
 }
 

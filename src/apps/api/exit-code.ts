@@ -5,7 +5,7 @@ export const ExitCode = {
   specification: 1,
   /** The command line is wrong, or a file can't be read or written. */
   usage: 2,
-  /** A limit or the user stopped the command. The output is correct but incomplete. */
+  /** A promise is open, or a limit or the user stopped the command. The output is correct but incomplete. */
   stopped: 3,
   /** dsys itself failed (EX_SOFTWARE of sysexits.h). */
   bug: 70,

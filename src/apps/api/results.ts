@@ -12,7 +12,10 @@ export class Results {
   private ranSystems: readonly CheckedSystem[] = [];
   private stopped: Report['stopped'] = 'no';
 
-  constructor(protected readonly command: Report['command']) {}
+  constructor(
+    protected readonly command: Report['command'],
+    private readonly allowsOpen: boolean = command === 'explore',
+  ) {}
 
   /** Whether the output includes what each deployment survives. */
   get showsCards(): boolean {
@@ -38,6 +41,11 @@ export class Results {
     this.ranFile = { uri, findings: [], statements: [], cards: [] };
   }
 
+  /** Adds what the check has found broken in the file of a run, whose findings the caller shows. */
+  broken({ uri, findings, statements }: FileReport): void {
+    if (findings.length > 0) this.files.push({ uri, findings, statements, cards: [] });
+  }
+
   /** Adds findings from a run to a file that may already have been reported. */
   late(uri: string, findings: readonly Finding[]): void {
     if (findings.length === 0) return;
@@ -58,8 +66,8 @@ export class Results {
   }
 
   report(strict = false, unread = 0): Report {
-    const { command, files, scenarios, stopped } = this;
-    return { command, version: toolVersion(), files, scenarios, stopped, unread, strict };
+    const { command, files, scenarios, stopped, allowsOpen } = this;
+    return { command, version: toolVersion(), files, scenarios, stopped, unread, strict, allowsOpen };
   }
 
   withRanFile(report: Report): Report {

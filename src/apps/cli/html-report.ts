@@ -5,7 +5,6 @@ import { contains, type Span } from '../../base/source.ts';
 import { type Statement, type StatementKind, wholeSystem } from '../../base/statement.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import { sweepSummary } from '../../execution/simulator/summary/sweep.ts';
-import { resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { System } from '../../language/model/system.ts';
 import {
   type NamedRun,
@@ -19,12 +18,13 @@ import { topologyView } from '../../output/editor-api/topology-view.ts';
 import type { PlayedRun } from '../../output/editor-api/view-model.ts';
 import { listComparisons } from '../../output/report/compared-runs.ts';
 import { drawsServices, renderHtml } from '../../output/report/html.ts';
-import { withFailure } from '../../output/report/overview-parts.ts';
+import { withFailure, withOpenPromises } from '../../output/report/overview-parts.ts';
 import { type Report, type ScenarioReport, scenarioName } from '../../output/report/report.ts';
+import { markOfScenario } from '../../output/report/scenario-mark.ts';
 import type { SourceLocator } from '../../output/report/sources.ts';
 import { type CommandFailure, statementsOf } from '../../output/report/statements.ts';
 import type { CheckReport } from '../../pipeline/api.ts';
-import { type MappedOverview, mappedOverview, type ToldFinding, withFindings, withRunWarnings } from '../../pipeline/mapped-overview.ts';
+import { type MappedOverview, mappedOverview, type ToldFinding, withFindings } from '../../pipeline/mapped-overview.ts';
 import { installed, toolVersion } from '../api/installation.ts';
 
 /* `--format html`: collects the data of the system view, and puts it into one file with the panel's drawing code. */
@@ -84,24 +84,21 @@ export function testedSystems(report: Report, checks: readonly CheckReport[]): R
           !check.systems.some((other) => contains(other.code.span, finding.span)) &&
           !checked.findings.some(({ message }) => message === finding.message));
       const { overview, ...drawn } = mappedOverview(check, checked);
-      const tested = withFindings(
-        withRunWarnings(
-          overview,
-          scenarios.map(({ result }) => result),
-        ),
-        [...scenarios.flatMap(({ result }) => toldFindings(result)), ...findings.filter(isMissing)],
-      );
+      const tested = withFindings(overview, [...scenarios.flatMap(({ result }) => toldFindings(result)), ...findings.filter(isMissing)]);
       const named = (each: Statement): Statement =>
         each.subject?.includes('.') ? { ...each, text: `in \`${each.subject.slice(code.name.length + 1)}\`, ${each.text}` } : each;
       const merged = (own: MappedOverview['overview']['assumed'], kind: StatementKind): typeof own =>
         uniqueBy([...premises(kind).map(named), ...own], ({ text }) => text);
       return {
-        overview: {
-          ...tested,
-          notChecked: merged(overview.notChecked, 'not-checked'),
-          accepted: merged(overview.accepted, 'accepted'),
-          assumed: merged(overview.assumed, 'assumed'),
-        },
+        overview: withOpenPromises(
+          {
+            ...tested,
+            notChecked: merged(overview.notChecked, 'not-checked'),
+            accepted: merged(overview.accepted, 'accepted'),
+            assumed: merged(overview.assumed, 'assumed'),
+          },
+          premises('not-checked').map(named),
+        ),
         ...drawn,
         system,
         scenarios,
@@ -152,12 +149,12 @@ function runsOf({ scenarios = [], played }: ReportedSystem): NamedRun[] {
     const single = sweep ? same.filter(({ result }) => result.schedule) : same;
     const runs = single.map((scenario): NamedRun => {
       const { result, repeat } = scenario;
-      const kind = resultOfScenario(result);
+      const kind = markOfScenario(scenario) ?? 'holds';
       const sentence = { holds: 'It passes.', breaks: 'It fails.', 'not-checked': 'It is not fully checked.' }[kind];
       const summary = result.summary ?? { result: kind, sentence, detail: '', scope: '', links: [], picture: null };
       return {
         title: scenarioName(result).slice(result.system.length + 1),
-        summary: unlinked(summary),
+        summary: unlinked({ ...summary, result: kind }),
         repeat,
         played: played?.get(scenario),
       };

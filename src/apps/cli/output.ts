@@ -1,5 +1,4 @@
 import type { Finding } from '../../base/finding.ts';
-import { resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import { briefFindings, foldRepeats } from '../../output/report/brief-findings.ts';
 import { briefRunFindings, isToldByFinding } from '../../output/report/brief-run.ts';
 import type { FindingLayout } from '../../output/report/finding-text.ts';
@@ -10,28 +9,21 @@ import { renderJunit } from '../../output/report/junit.ts';
 import { type FileReport, isTabled, type Report, type ScenarioReport } from '../../output/report/report.ts';
 import { renderMarkdown } from '../../output/report/report-markdown.ts';
 import { listRunTables, renderRunTable } from '../../output/report/run-table.ts';
+import { markOfScenario } from '../../output/report/scenario-mark.ts';
 import { renderScenario, renderScenarioBriefly } from '../../output/report/scenario-text.ts';
 import { SourceLocator, type Sources } from '../../output/report/sources.ts';
 import { renderStatements } from '../../output/report/statement-text.ts';
 import { failureOf } from '../../output/report/statements.ts';
 import { isShown, renderCards, renderSummary, type TextOptions } from '../../output/report/text.ts';
 import { renderVary, type VarySeries } from '../../output/report/vary.ts';
-import { ExitCode } from '../api/exit-code.ts';
 import { pages } from '../api/installation.ts';
 import { Results } from '../api/results.ts';
+import { exitCodeOf } from './exit-code-of.ts';
 import type { CommonOptions, Format } from './options.ts';
 import type { Terminal } from './terminal.ts';
 import { refuseUnwritable, writeWhole } from './whole-file.ts';
 
 const runsToLookAt = 1_000;
-
-const exitCodes = {
-  none: ExitCode.good,
-  unread: ExitCode.usage,
-  stopped: ExitCode.stopped,
-  problems: ExitCode.specification,
-  strict: ExitCode.specification,
-};
 
 interface OwnText {
   /** Replaces all text, which is then printed at the end. */
@@ -49,11 +41,14 @@ export class Output extends Results {
     private readonly terminal: Terminal,
     command: Report['command'],
     sources: Sources,
-    private readonly options: Omit<CommonOptions, 'set'> & Pick<TextOptions, 'isOneSystem' | 'judgedFiles'> & OwnText,
+    private readonly options: Omit<CommonOptions, 'set'> &
+      Pick<TextOptions, 'isOneSystem' | 'judgedFiles'> &
+      Pick<Report, 'allowsOpen'> &
+      OwnText,
     /** Set by the commands that offer HTML. */
     private readonly html?: (report: Report, places: SourceLocator) => Promise<string>,
   ) {
-    super(command);
+    super(command, options.allowsOpen);
     this.places = new SourceLocator(sources);
     for (const { path } of options.report) refuseUnwritable(path, 'the report to ');
     const { verbose, quiet, isOneSystem, judgedFiles } = options;
@@ -99,7 +94,8 @@ export class Output extends Results {
     const { result } = scenario;
     if (isTabled(scenario)) {
       this.tabled.push(scenario);
-      if (resultOfScenario(result) === 'holds' && result.findings.length === 0 && !result.summary?.isWarning && !text.verbose) return;
+      const mark = markOfScenario(scenario) ?? 'holds';
+      if (mark === 'holds' && result.findings.length === 0 && !text.verbose) return;
     }
     const findings = this.renderFindings(text.verbose ? result.findings : briefRunFindings(result));
     if (!text.verbose && !result.passed && isToldByFinding(result)) {
@@ -132,7 +128,7 @@ export class Output extends Results {
     const listing = this.withRanFile(report);
     this.terminal.print(await this.document(this.text ? report : listing, this.options.format));
     for (const { format, path } of this.options.report) writeWhole(path, await this.document(listing, format), 'the report to ');
-    return exitCodes[failureOf(report)?.kind ?? 'none'];
+    return exitCodeOf(failureOf(report));
   }
 
   private async document(report: Report, format: Format): Promise<string> {

@@ -23,7 +23,8 @@ export function badge(run: RunView): HTMLElement {
   if (passed && unreproduced) return h('span', { class: 'badge open' }, 'Not reproduced');
   if (passed && isIdle(run)) return h('span', { class: 'badge open' }, 'Nothing happened');
   if (passed && skipsSeeds) return h('span', { class: 'badge open' }, `Seed ${seed} passed`);
-  if (passed && run.summary?.isWarning) return h('span', { class: 'badge open' }, 'Passed with a warning');
+  if (passed && run.verdicts.some(({ kind, isOpen }) => kind === 'expectation' && isOpen))
+    return h('span', { class: 'badge open' }, '? Open');
   return h('span', { class: passed ? 'badge passed' : 'badge failed' }, passed ? '✓ Passed' : '✗ Failed');
 }
 

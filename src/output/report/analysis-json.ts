@@ -12,6 +12,7 @@ export function renderAnalysisJson(report: AnalysisReport, sources: Sources): st
     version: 1,
     tool: { name: 'dsys', version: report.version },
     effort: report.effort,
+    mark: report.mark,
     stopped: report.stopped,
     files: report.files.map(({ uri, errors, overviews, services, cards, statements }) => ({
       path: sources.pathOf(uri),

@@ -1,6 +1,7 @@
 import type { CardSection } from '../../analysis/views/datasheet/section.ts';
 import type { ServiceOverview } from '../../analysis/views/datasheet/service-overview.ts';
 import type { SystemOverview } from '../../analysis/views/overview/system-overview.ts';
+import type { Mark } from '../../base/mark.ts';
 import type { Statement } from '../../base/statement.ts';
 import type { DeploymentCard } from '../../pipeline/api.ts';
 
@@ -10,6 +11,8 @@ export interface AnalysisReport {
   readonly version: string;
   /** The factor by which the work limits of searches are multiplied. */
   readonly effort: number;
+  /** The worst mark of all promises. */
+  readonly mark: Mark;
   /** In the order in which they are shown. */
   readonly files: readonly AnalyzedFile[];
   /** Whether a limit or the user stopped the analysis before it was complete. */

@@ -1,10 +1,11 @@
 import { groupBy } from '../../base/group-by.ts';
+import { isHint } from '../../base/mark.ts';
 import type { Statement } from '../../base/statement.ts';
 import { foldedStatements, subjectKey } from './statement-lines.ts';
 
 /** The summary without `--verbose`. With `--strict`, whatever fails the command stays. */
-export function briefStatements(statements: readonly Statement[], isStrict: boolean): Statement[] {
-  const shown = statements.filter(({ kind, isDetail }) => !isDetail || kind === 'breaks');
+export function briefStatements(statements: readonly Statement[], isStrict: boolean, showsHints: boolean = isStrict): Statement[] {
+  const shown = statements.filter((each) => each.kind === 'breaks' || (!each.isDetail && (showsHints || !isHint(each))));
   const needed = isStrict ? shown : [...groupBy(shown, subjectKey).values()].flatMap(listNeeded);
   return foldedStatements(needed.map((each) => (each.kind === 'accepted' ? each : { ...each, text: each.briefText ?? each.text })));
 }

@@ -1,4 +1,8 @@
 import type { GapId, GapName, RunObstacle } from '../../base/gap-names.ts';
+import { writeName } from '../../base/item-names.ts';
+import { isOpenPromise } from '../../base/mark.ts';
+import { stringLiteral } from '../../base/source-text.ts';
+import type { Statement } from '../../base/statement.ts';
 
 const maxNames = 5;
 const safetyLine = 'a `requires safety` line about that to its protocol';
@@ -37,6 +41,32 @@ export function adviseOnGap({ name, subjects, obstacle }: GapId): string | null 
   if (obstacle) return obstacles[obstacle];
   const addition = additions[name]?.(subjects);
   return addition === undefined ? null : `To check it, add ${addition}.`;
+}
+
+/** Gives each open promise its `help`: what would decide it, and the line that withdraws it. */
+export function addWaysOut(statements: readonly Statement[]): Statement[] {
+  return statements.map((statement) => {
+    if (statement.kind !== 'not-checked' || !isOpenPromise(statement) || unfinished.includes(statement.gap.name)) return statement;
+    const line = writeAcceptance(statement, statements);
+    if (line === null) return statement;
+    const help = [adviseOnGap(statement.gap) ?? [], `To accept it, add \`${line}\`.`].flat().join(' ');
+    return { ...statement, help };
+  });
+}
+
+/** A command that has stopped is incomplete whatever the file accepts. */
+const unfinished: readonly GapName[] = ['stopped', 'unfinished-runs', 'unfinished-search'];
+
+/** The line that accepts one of the statements. Null if none can, as in an audit, which has no system to add it to. */
+export function writeAcceptance({ subject, span, isStale, gap, text }: Statement, statements: readonly Statement[]): string | null {
+  if (subject === null || gap === undefined || isStale) return null;
+  if (gap.name === 'errors' || /\.(ya?ml|json)$/i.test(span.uri)) return null;
+  const [, scenario] = subject.split(/[. ]/);
+  // A line is matched against the items that other lines accept, too.
+  const items = statements
+    .filter((each) => each.subject === subject && each.span.uri === span.uri)
+    .flatMap((each) => (each.gap ? { text: each.openText ?? each.text, gap: each.gap } : []));
+  return `accept unchecked ${stringLiteral(writeName({ gap, text }, items))}${scenario ? ` in ${scenario}` : ''} because "…"`;
 }
 
 function writeBudget(line: string): string {

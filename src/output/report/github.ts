@@ -1,12 +1,13 @@
 import type { Severity } from '../../base/finding.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { isOpenPromise } from '../../base/mark.ts';
 import { printable } from '../../base/printable.ts';
 import type { Span } from '../../base/source.ts';
-import type { ByKind } from '../../base/statement.ts';
+import type { ByKind, Statement } from '../../base/statement.ts';
 import { writeWhy } from '../../words/findings.ts';
 import { allFindings, type Report, reducedRunOf, scenarioName } from './report.ts';
 import type { SourceLocator } from './sources.ts';
-import { statementLines, statementSentence } from './statement-lines.ts';
+import { adviseInSentences, statementLines } from './statement-lines.ts';
 import { statementsOf } from './statements.ts';
 import { describeWitness } from './witness.ts';
 
@@ -51,19 +52,18 @@ function statementAnnotations(report: Report, places: SourceLocator): string[] {
     ...statements
       .filter(({ kind }) => standsAlone[kind])
       .map((each) =>
-        annotation(
-          report.strict ? 'error' : 'notice',
-          each.span,
-          each.kind === 'risk' ? 'Risk' : 'Not checked',
-          statementSentence(each),
-          places,
-        ),
+        annotation(chooseCommand(each, report), each.span, each.kind === 'risk' ? 'Risk' : 'Not checked', adviseInSentences(each), places),
       ),
     ...[...shared.values()].flatMap((group) => {
       const lines = statementLines(group, null).map(({ text }) => text);
       return group.slice(0, 1).map(({ span }) => annotation('notice', span, 'Summary', lines.join('\n'), places));
     }),
   ];
+}
+
+function chooseCommand(statement: Statement, { strict, allowsOpen }: Report): string {
+  if (strict) return 'error';
+  return isOpenPromise(statement) && !allowsOpen ? 'warning' : 'notice';
 }
 
 function annotation(command: string, span: Span, title: string, message: string, places: SourceLocator): string {

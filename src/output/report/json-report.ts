@@ -12,6 +12,8 @@ export interface Report {
   readonly version: 1;
   readonly tool: { readonly name: 'dsys'; readonly version: string };
   readonly command: 'check' | 'run' | 'explore' | 'test';
+  /** The worst mark of all promises: ✓ (`holds`), ✗ (`breaks`) or ? (`not-checked`). */
+  readonly mark: Result;
   /** Unless this is `no`, the report is incomplete. */
   readonly stopped: Stopped;
   readonly strict: boolean;
@@ -31,7 +33,7 @@ export type Result = 'holds' | 'breaks' | 'not-checked';
 export interface Summary extends Readonly<Record<Severity, number>> {
   readonly scenariosPassed: number;
   readonly scenariosFailed: number;
-  /** How many of the passed scenarios have a warning. */
+  /** Always 0. */
   readonly scenariosWarned: number;
   readonly notChecked: number;
 }
@@ -52,6 +54,10 @@ export interface Location {
 /** One line of the summary of what a result covers. */
 export interface Statement extends Location {
   readonly kind: Result | 'risk' | 'accepted' | 'assumed';
+  /** Null for a hint or a premise. A claim that holds is `not-checked` while its system has an open promise. */
+  readonly mark: Result | null;
+  /** For an open promise, the lines that would close it. */
+  readonly help?: string;
   readonly text: string;
   readonly subject: string | null;
   /** Identifies what was not checked, accepted or not. docs/reference/gaps.md lists the names. */
@@ -206,6 +212,8 @@ export interface Scenario extends Location {
   readonly search?: LoadSearch;
   readonly shown: ShownRun | null;
   /** The command that repeats the shown run. */
+  /** Null if it promises nothing. */
+  readonly mark: Result | null;
   readonly repeat: string;
   readonly shrunk: readonly ShrunkRun[];
   readonly coverage: Coverage | null;

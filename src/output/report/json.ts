@@ -1,5 +1,6 @@
 import type { Fact } from '../../base/explanation/explanation.ts';
 import type { Finding, Fix, Label } from '../../base/finding.ts';
+import { markOfStatement } from '../../base/mark.ts';
 import { jsonText } from '../../base/printable.ts';
 import type { Span } from '../../base/source.ts';
 import type { Statement } from '../../base/statement.ts';
@@ -11,9 +12,10 @@ import { describeFact } from '../../words/facts.ts';
 import { headlineOf, listNotes, writeWhy } from '../../words/findings.ts';
 import { writeGist } from '../../words/run-summary.ts';
 import type * as json from './json-report.ts';
-import { allFindings, countFindings, countWarnedScenarios, type Report } from './report.ts';
+import { allFindings, countFindings, type Report } from './report.ts';
+import { markOfScenario } from './scenario-mark.ts';
 import type { SourceLocator } from './sources.ts';
-import { countNotChecked, statementsOf } from './statements.ts';
+import { countNotChecked, markOfReport, statementsOf } from './statements.ts';
 
 /** Renders a report as JSON, as documented in docs/reference/formats.md. Within one `version`, fields may be added, but never changed or removed. */
 export function renderJson(report: Report, places: SourceLocator): string {
@@ -24,13 +26,14 @@ export function renderJson(report: Report, places: SourceLocator): string {
     version: 1,
     tool: { name: 'dsys', version: report.version },
     command: report.command,
+    mark: markOfReport(report),
     stopped: report.stopped,
     strict: report.strict,
     summary: {
       ...countFindings(findings.map(({ finding }) => finding)),
       scenariosPassed: report.scenarios.filter(({ result }) => result.passed).length,
       scenariosFailed: report.scenarios.filter(({ result }) => !result.passed).length,
-      scenariosWarned: countWarnedScenarios(report),
+      scenariosWarned: 0,
       notChecked: countNotChecked(statements),
     },
     statements: statements.map((statement) => statementJson(statement, places)),
@@ -40,8 +43,9 @@ export function renderJson(report: Report, places: SourceLocator): string {
       services: (file.services ?? []).map(serviceOf),
     })),
     findings: findings.map(({ finding, scenario }) => findingOf(finding, scenario, places)),
-    scenarios: report.scenarios.map(({ result, repeat, shrunk, searched }) => ({
+    scenarios: report.scenarios.map(({ result, acceptedGaps = [], repeat, shrunk, searched }) => ({
       ...resultOf(result, places),
+      mark: markOfScenario({ result, acceptedGaps }),
       repeat,
       searched: searched ?? 0,
       shrunk: shrunkOf(result, shrunk ?? []),
@@ -50,8 +54,17 @@ export function renderJson(report: Report, places: SourceLocator): string {
   return `${jsonText(document, 2)}\n`;
 }
 
-export function statementJson({ kind, text, subject, span, gap }: Statement, places: SourceLocator): json.Statement {
-  return { kind, text, subject, ...(gap && { gap: { name: gap.name, subjects: gap.subjects } }), ...locationOf(span, places) };
+export function statementJson(statement: Statement, places: SourceLocator): json.Statement {
+  const { kind, text, subject, span, gap, help } = statement;
+  return {
+    kind,
+    mark: markOfStatement(statement),
+    text,
+    subject,
+    ...(gap && { gap: { name: gap.name, subjects: gap.subjects } }),
+    ...(help && { help }),
+    ...locationOf(span, places),
+  };
 }
 
 function serviceOf({ system, verdict }: NonNullable<Report['files'][number]['services']>[number]): json.Service {
@@ -121,7 +134,7 @@ function factOf(fact: Fact): json.Fact {
   return { ...fields, text: describeFact(fact) };
 }
 
-function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scenario, 'repeat' | 'searched' | 'shrunk'> {
+function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scenario, 'mark' | 'repeat' | 'searched' | 'shrunk'> {
   const { shown } = result;
   return {
     system: result.system,

@@ -1,13 +1,15 @@
 import type { Finding } from '../../base/finding.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { isOpenPromise } from '../../base/mark.ts';
 import type { ByKind, Statement } from '../../base/statement.ts';
-import { isOpen } from '../../execution/simulator/result.ts';
 import { sizesText } from '../../execution/simulator/shrink/report.ts';
 import { resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import { listNotes, writeWhy } from '../../words/findings.ts';
 import { type FileReport, type Report, type ScenarioReport, scenarioName } from './report.ts';
+import { resultWords } from './result-mark.ts';
+import { markOfScenario, nameVerdict } from './scenario-mark.ts';
 import type { SourceLocator } from './sources.ts';
-import { statementSentence } from './statement-lines.ts';
+import { adviseInSentences, statementSentence } from './statement-lines.ts';
 import { statementsOf } from './statements.ts';
 import { describeWitness } from './witness.ts';
 import { escapeXml } from './xml.ts';
@@ -16,8 +18,8 @@ interface Case {
   readonly name: string;
   /** A one-line message with its details, or null if the case passed. */
   readonly failure: { readonly message: string; readonly type: string; readonly text: string } | null;
-  /** Set if a limit or the user stopped the case, which is not a failure of the specification. */
-  readonly error: string | null;
+  /** Set if it has no answer: its promise is open, or a limit or the user stopped it. */
+  readonly error: { readonly message: string; readonly type: 'open' | 'stopped' } | null;
   /** Why it was not checked. */
   readonly skipped?: string | undefined;
   readonly output: string;
@@ -51,8 +53,8 @@ export function renderJunit(report: Report, places: SourceLocator): string {
           statements.filter(({ kind }) => !isCase[kind]),
           places,
         ),
-        ...report.scenarios.filter(({ result }) => result.uri === file.uri).map((scenario) => scenarioCase(scenario, places)),
-        ...statements.filter(({ kind }) => isCase[kind]).map((statement) => statementCase(statement, report.strict)),
+        ...report.scenarios.filter(({ result }) => result.uri === file.uri).map((scenario) => scenarioCase(scenario, report, places)),
+        ...statements.filter(({ kind }) => isCase[kind]).map((statement) => statementCase(statement, report)),
       ],
     };
   });
@@ -93,16 +95,18 @@ function caseLines(testCase: Case, { className, file }: Suite): string[] {
     body.push(
       `      <failure message="${escapeXml(failure.message)}" type="${escapeXml(failure.type)}">${escapeXml(failure.text)}</failure>`,
     );
-  else if (error !== null) body.push(`      <error message="${escapeXml(error)}" type="stopped"/>`);
+  else if (error !== null) body.push(`      <error message="${escapeXml(error.message)}" type="${error.type}"/>`);
   else if (skipped !== undefined) body.push(`      <skipped message="${escapeXml(skipped)}"/>`);
   if (output !== '') body.push(`      <system-out>${escapeXml(output)}</system-out>`);
   return body.length === 0 ? [`${head}/>`] : [`${head}>`, ...body, '    </testcase>'];
 }
 
-function statementCase(statement: Statement, strict: boolean): Case {
-  const message = statementSentence(statement);
-  const outcome = strict ? { failure: { message, type: statement.kind, text: '' } } : { failure: null, skipped: message };
-  return { name: message, ...outcome, error: null, output: '', seconds: 0 };
+function statementCase(statement: Statement, { strict, allowsOpen }: Report): Case {
+  const passed: Case = { name: statementSentence(statement), failure: null, error: null, output: '', seconds: 0 };
+  const message = adviseInSentences(statement);
+  if (strict) return { ...passed, failure: { message, type: statement.kind, text: '' } };
+  if (isOpenPromise(statement) && !allowsOpen) return { ...passed, error: { message, type: 'open' } };
+  return { ...passed, skipped: message };
 }
 
 function checkCase(file: FileReport, statements: readonly Statement[], places: SourceLocator): Case {
@@ -117,15 +121,14 @@ function checkCase(file: FileReport, statements: readonly Statement[], places: S
   };
 }
 
-function scenarioCase({ result, repeat, shrunk = [], seconds = 0 }: ScenarioReport, places: SourceLocator): Case {
+function scenarioCase(scenario: ScenarioReport, report: Report, places: SourceLocator): Case {
+  const { result, repeat, shrunk = [], seconds = 0 } = scenario;
+  const error = errorOf(scenario, report);
   const errors = result.findings.filter((finding) => finding.severity === 'error');
   const failed = result.verdicts.filter((verdict) => !verdict.passed);
-  const verdicts = result.verdicts.map(
-    (verdict) => `${isOpen(verdict) ? 'open' : verdict.passed ? 'pass' : 'FAIL'} ${verdict.text}: ${verdict.detail}`,
-  );
-  const { isWarning, sentence, detail } = result.summary ?? {};
+  const words = { ...resultWords, skip: 'skip', hint: 'hint' };
+  const verdicts = result.verdicts.map((verdict) => `${words[nameVerdict(verdict, scenario)]} ${verdict.text}: ${verdict.detail}`);
   const output = [
-    ...(isWarning && resultOfScenario(result) === 'holds' ? [`warning: ${sentence} ${detail}`.trim()] : []),
     ...verdicts,
     `seeds: ${result.seeds.count}`,
     ...(result.shown ? [`seed ${result.shown.seed} has digest ${result.shown.digest}`] : []),
@@ -147,11 +150,17 @@ function scenarioCase({ result, repeat, shrunk = [], seconds = 0 }: ScenarioRepo
   return {
     name: scenarioName(result),
     failure: failure && { ...failure, text: `${failure.text}\nrepeat: ${repeat}`.trim() },
-    error: result.stopped === 'no' ? null : result.stopped === 'limit' ? 'stopped by a limit' : 'stopped early',
-    skipped: result.stopped === 'no' && resultOfScenario(result) === 'not-checked' ? 'nothing was checked' : undefined,
+    error,
+    skipped: error === null && resultOfScenario(result) === 'not-checked' ? 'nothing was checked' : undefined,
     output: output.join('\n'),
     seconds,
   };
+}
+
+function errorOf(scenario: ScenarioReport, { allowsOpen }: Report): Case['error'] {
+  const { stopped } = scenario.result;
+  if (stopped !== 'no') return { message: stopped === 'limit' ? 'stopped by a limit' : 'stopped early', type: 'stopped' };
+  return markOfScenario(scenario) === 'not-checked' && !allowsOpen ? { message: 'a promise is open', type: 'open' } : null;
 }
 
 function failureOf(errors: readonly Finding[], places: SourceLocator): Case['failure'] {

@@ -10,6 +10,8 @@ import {
   type YearlyOverview,
 } from '../../analysis/views/overview/system-overview.ts';
 import { uniqueBy } from '../../base/group-by.ts';
+import { isHint, isOpenPromise } from '../../base/mark.ts';
+import type { Statement } from '../../base/statement.ts';
 import { counted, formatSpacedTime } from '../../base/units.ts';
 import { joined } from '../../words/grammar.ts';
 import { withProductsFolded } from './statement-lines.ts';
@@ -34,11 +36,38 @@ export function byVerdict(overviews: readonly SystemOverview[]): SystemOverview[
 /** The overview of a command that fails leads with the reason, unless it leads with an error already. */
 export function withFailure(overview: SystemOverview, failure: CommandFailure | null): SystemOverview {
   const { headline, others, span } = overview;
-  if (failure === null || (headline.verdict === 'breaks' && failure.kind !== 'unread')) return overview;
+  if (failure === null || failure.kind === 'open' || (headline.verdict === 'breaks' && failure.kind !== 'unread')) return overview;
   const reason: Headline = { ...plainHeadline, verdict: failure.kind === 'stopped' ? 'not-checked' : 'breaks', text: failure.text, span };
   return headline.verdict === 'breaks'
     ? { ...overview, others: [reason, ...others] }
     : { ...overview, headline: reason, others: [headline, ...others] };
+}
+
+/** The overview with the mark of its system: it has a `?` only if a promise is open, and then no ✓. */
+export function withOpenPromises(overview: SystemOverview, statements: readonly Statement[]): SystemOverview {
+  const open = statements.filter(isOpenPromise);
+  const [first] = open;
+  const [replaced, verdict] = first ? (['holds', 'not-checked'] as const) : (['not-checked', 'at-risk'] as const);
+  const remark = (each: Headline): Headline => (each.verdict === replaced ? { ...each, verdict } : each);
+  const headline = remark(overview.headline);
+  const others = overview.others.map(remark);
+  if (!first || headline.verdict === 'breaks') return { ...overview, headline, others };
+  const helps = new Map(open.map(({ text, help }) => [text, help]));
+  const notChecked = overview.notChecked.map((each) => {
+    const help = each.text === first.text ? undefined : helps.get(each.text);
+    return help ? { ...each, text: `${each.text}. ${help.slice(0, -1)}` } : each;
+  });
+  const help = first.help ?? null;
+  if (headline.verdict === 'not-checked')
+    return { ...overview, headline: { ...headline, help: help ?? headline.help }, others, notChecked };
+  const text = `\`${overview.system}\` has ${counted(open.length, 'open promise')}`;
+  const lead: Headline = { ...plainHeadline, verdict: 'not-checked', text, namesSystem: true, help, span: overview.span };
+  return { ...overview, headline: lead, others: [headline, ...others], notChecked };
+}
+
+export function withoutHints(overview: SystemOverview, statements: readonly Statement[]): SystemOverview {
+  const hints = new Set(statements.filter(isHint).map(({ text }) => text));
+  return { ...overview, notChecked: overview.notChecked.filter(({ text }) => !hints.has(text)) };
 }
 
 export const shortLimits = { others: 3, rows: 12, downtimes: 3, causes: 4, premises: 6 };

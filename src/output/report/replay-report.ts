@@ -1,6 +1,7 @@
 import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
 import type { ReplayEvent } from '../../base/explanation/replay-events.ts';
 import type { Finding } from '../../base/finding.ts';
+import type { Mark } from '../../base/mark.ts';
 import { printableLine } from '../../base/printable.ts';
 import { predictsHarm, type Replay } from '../../base/replay.ts';
 import type { Replayed } from '../../base/replayed.ts';
@@ -52,13 +53,15 @@ export interface ReplayTextOptions {
 const results = {
   harm: { head: 'FAIL', color: 'red', summary: 'with harm' },
   harmless: { head: 'pass', color: 'green', summary: 'without harm' },
-  unseen: { head: 'open', color: 'yellow', summary: "with no harm seen, which doesn't rule it out" },
-  unreproduced: { head: 'open', color: 'yellow', summary: "not reproduced, which doesn't rule out the harm" },
+  unseen: { head: 'ran ', color: 'yellow', summary: "with no harm seen, which doesn't rule it out" },
+  unreproduced: { head: 'ran ', color: 'yellow', summary: "not reproduced, which doesn't rule out the harm" },
   unchecked: { head: 'skip', color: 'yellow', summary: 'not replayed' },
+  stopped: { head: 'open', color: 'yellow', summary: 'stopped by a limit' },
 } as const;
 
-function classify({ outcome, replay }: ReplayReport): keyof typeof results {
+function classify({ outcome, replay, limit }: ReplayReport): keyof typeof results {
   if (outcome === 'harm') return 'harm';
+  if (limit) return 'stopped';
   if (outcome === 'not-checked') return 'unchecked';
   if (replay.isOpen) return 'unseen';
   return predictsHarm(replay.measure) ? 'unreproduced' : 'harmless';
@@ -158,7 +161,7 @@ export function renderReplaySummary(reports: readonly ReplayReport[], planned: n
   return `${isConfirmed ? confirmation : `${counted(planned, 'replay')}: ${parts.join('; ')}`}.${advice}\n`;
 }
 
-export function replayJson(reports: readonly ReplayReport[], places: SourceLocator, version: string): string {
+export function replayJson(reports: readonly ReplayReport[], mark: Mark, places: SourceLocator, version: string): string {
   const replays = reports.map(({ system, finding, replay, scenario, outcome, measured, detail, explanation: { facts } }) => ({
     system,
     finding: finding && { code: finding.code, message: finding.message, ...locationOf(finding.span, places) },
@@ -173,5 +176,5 @@ export function replayJson(reports: readonly ReplayReport[], places: SourceLocat
     measured,
     detail: facts.length > 0 && outcome !== 'not-checked' ? `${detail}: ${phraseFacts(facts)}` : detail,
   }));
-  return `${JSON.stringify({ format: 'dsys-replays', version: 1, tool: { name: 'dsys', version }, replays }, null, 2)}\n`;
+  return `${JSON.stringify({ format: 'dsys-replays', version: 1, tool: { name: 'dsys', version }, mark, replays }, null, 2)}\n`;
 }

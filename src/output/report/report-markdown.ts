@@ -1,23 +1,14 @@
 import type { Finding, Severity } from '../../base/finding.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { insertedLines } from '../../base/inserted-lines.ts';
+import { isOpenPromise, type Mark } from '../../base/mark.ts';
 import { printable } from '../../base/printable.ts';
 import type { ByKind } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
-import { resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import { markdownCell, markdownCellCode, markdownCode, markdownFence, markdownHtml, markdownText } from './markdown.ts';
-import {
-  allFindings,
-  countFindings,
-  countScenarios,
-  countWarnedScenarios,
-  type Report,
-  type ReportedFinding,
-  type ScenarioReport,
-  scenarioName,
-  scenariosText,
-} from './report.ts';
+import { allFindings, countFindings, type Report, type ReportedFinding, type ScenarioReport, scenarioName } from './report.ts';
 import { listRunTables, listTableRows } from './run-table.ts';
+import { countScenarios, markOfScenario, scenariosText } from './scenario-mark.ts';
 import type { SourceLocator } from './sources.ts';
 import { type StatementLine, statementLines } from './statement-lines.ts';
 import { failureOf, statementsOf } from './statements.ts';
@@ -26,13 +17,14 @@ import { describeCounts } from './text.ts';
 /** The maximum number of rows in a table, because CI services truncate long summaries. */
 const maxRows = 50;
 const signs: Partial<Record<Severity, string>> = { error: '❌', warning: '⚠️' };
+const markEmojis: Readonly<Record<Mark, string>> = { holds: '✅', breaks: '❌', 'not-checked': '❔' };
 
 /** Renders a report as Markdown for a job summary or a comment: the problems by severity, then the summary and the scenarios. */
 export function renderMarkdown(report: Report, places: SourceLocator): string {
   const findings = allFindings(report);
   const problems = (['error', 'warning'] as const).flatMap((severity) => findings.filter(({ finding }) => finding.severity === severity));
-  const byResult = groupBy(report.scenarios, ({ result }) => resultOfScenario(result));
-  const scenarios = (['breaks', 'not-checked', 'holds'] as const).flatMap((kind) => byResult.get(kind) ?? []);
+  const byResult = groupBy(report.scenarios, markOfScenario);
+  const scenarios = (['breaks', 'not-checked', 'holds', null] as const).flatMap((kind) => byResult.get(kind) ?? []);
   const statements = statementsOf(report);
   const blocks = [
     `## dsys: ${titleOf(report)}`,
@@ -62,34 +54,36 @@ export function statementList(lines: readonly StatementLine[], strict: boolean):
     risk: strict ? '❌' : '⚠️',
     accepted: '☑️',
     assumed: 'ℹ️',
-    'not-checked': strict ? '❌' : '❔',
+    'not-checked': strict ? '❌' : '💡',
   };
-  const items = [...groupBy(lines, ({ kind }) => kind)].flatMap(([kind, same]) =>
-    [
-      ...same
-        .slice(0, maxRows)
-        .map(({ text, list }) => (list ? [list.title, ...list.items].map(markdownText).join('\n  - ') : markdownText(text))),
-      ...(same.length > maxRows ? [`${same.length - maxRows} more aren't shown.`] : []),
-    ].map((text) => `- ${marks[kind]} ${text}`),
-  );
+  const signOf = ({ kind, mark }: StatementLine): string => (mark && !(strict && kind === 'not-checked') ? markEmojis[mark] : marks[kind]);
+  const writeItem = (line: StatementLine): string => {
+    const { text, list, help = [] } = line;
+    const parts = list ? [list.title, ...list.items] : [text, ...help];
+    return `- ${signOf(line)} ${parts.map(markdownText).join('\n  - ')}`;
+  };
+  const items = [...groupBy(lines, (line) => `${line.kind} ${signOf(line)}`).values()].flatMap((same) => [
+    ...same.slice(0, maxRows).map(writeItem),
+    ...same.slice(maxRows, maxRows + 1).map((first) => `- ${signOf(first)} ${same.length - maxRows} more aren't shown.`),
+  ]);
   return items.length === 0 ? [] : [items.join('\n')];
 }
 
 function titleOf(report: Report): string {
   const { error, warning } = countFindings(allFindings(report).map(({ finding }) => finding));
   const failure = failureOf(report);
-  const isIncomplete = failure !== null || report.files.some(({ statements }) => statements.some(({ lacksVerdict }) => lacksVerdict));
-  const reason = failure?.kind === 'unread' || failure?.kind === 'strict' ? failure.text.replace(/^F/, 'f') : '';
-  const warned = countWarnedScenarios(report);
-  const problems =
-    [describeCounts({ error, warning, information: 0, hint: 0 }), warned > 0 && `${counted(warned, 'scenario')} with a warning`, reason]
-      .filter(Boolean)
-      .join(', ') || (isIncomplete ? 'no findings, but the check is incomplete' : 'no problems');
-  const scenarios = scenariosText(report);
-  const { breaks: failed, 'not-checked': open } = countScenarios(report);
+  const isIncomplete = failure !== null || report.files.some(({ statements }) => statements.some(isOpenPromise));
+  const isTold = failure?.kind === 'unread' || failure?.kind === 'strict' || failure?.kind === 'open';
+  const reason = isTold ? failure.text.replace(/^F/, 'f') : '';
+  const found = [describeCounts({ error, warning, information: 0, hint: 0 }), reason].filter(Boolean).join(', ');
+  const problems = found || (isIncomplete ? 'no findings, but the check is incomplete' : 'no problems');
   if (report.scenarios.length === 0) return problems;
-  if (failed === 0 && open > 0) return `${error + warning > 0 || reason ? `${problems}, ` : ''}${open} of ${scenarios} without a result`;
-  return `${problems}, ${failed === 0 ? `${scenarios} passed` : `${failed} of ${scenarios} failed`}`;
+  const scenarios = scenariosText(report);
+  const failed = countScenarios(report, 'breaks');
+  if (failed > 0) return `${problems}, ${failed} of ${scenarios} failed`;
+  const open = countScenarios(report, 'not-checked');
+  if (open > 0) return `${found && `${found}, `}${open} of ${scenarios} open`;
+  return `${problems}, ${scenarios} ${countScenarios(report, null) > 0 ? 'ran' : 'passed'}`;
 }
 
 function findingCells({ finding, home }: ReportedFinding, places: SourceLocator): string[] {
@@ -113,19 +107,25 @@ function manifestLines({ code, fixes }: Finding, places: SourceLocator): string[
   });
 }
 
-function scenarioCells({ result, repeat }: ScenarioReport): string[] {
-  const kind = resultOfScenario(result);
-  if (kind === 'not-checked') return ['❔', markdownCell(scenarioName(result)), 'no result'];
+function scenarioCells(scenario: ScenarioReport): string[] {
+  const mark = markOfScenario(scenario);
+  return [
+    mark === null ? '' : markEmojis[mark],
+    markdownCell(scenarioName(scenario.result)),
+    describeScenario(scenario, mark).join('<br>'),
+  ];
+}
+
+function describeScenario({ result, repeat }: ScenarioReport, mark: Mark | null): string[] {
+  if (mark === 'not-checked') return ['open'];
+  const seeds = counted(result.seeds.count, 'seed');
+  if (mark === 'holds') return result.explored?.claims.map(markdownCell) ?? [`passed with ${seeds}`];
+  const told = result.summary ? [markdownCell(result.summary.sentence)] : [];
+  if (mark === null) return [...told, result.explored ? 'ran' : `ran with ${seeds}`];
   const broken = result.verdicts
     .filter(({ passed }) => !passed)
     .map(({ text, detail }) => `${markdownCellCode(text)}: ${markdownCell(detail)}`);
-  const outcome = result.passed
-    ? (result.explored?.claims.map(markdownCell) ?? [`passed with ${counted(result.seeds.count, 'seed')}`])
-    : [...broken, `Repeat: ${markdownCellCode(repeat)}`];
-  const { sentence = '', detail = '', isWarning } = result.summary ?? {};
-  const told = isWarning ? [`${sentence} ${detail}`] : result.passed || sentence === '' ? [] : [sentence];
-  const sign = !result.passed ? '❌' : isWarning ? '⚠️' : '✅';
-  return [sign, markdownCell(scenarioName(result)), [...told.map(markdownCell), ...outcome].join('<br>')];
+  return [...told, ...broken, `Repeat: ${markdownCellCode(repeat)}`];
 }
 
 function smallestRuns({ result, shrunk }: ScenarioReport): string[] {

@@ -3,9 +3,7 @@ import type { ServiceSummary } from '../../analysis/views/summary/service-summar
 import type { Finding } from '../../base/finding.ts';
 import type { Span } from '../../base/source.ts';
 import type { Result, Statement } from '../../base/statement.ts';
-import { counted } from '../../base/units.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
-import { resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { Alternative } from '../../language/model/alternative.ts';
 import type { Schedule } from '../../language/model/builtins/schedules.ts';
 import type { AcceptedGap } from '../../language/model/system-code.ts';
@@ -20,8 +18,10 @@ export interface Report {
   readonly scenarios: readonly ScenarioReport[];
   /** Whether a limit or the user stopped the command before it was complete. */
   readonly stopped: 'no' | 'limit' | 'cancelled';
-  /** Whether anything that was not checked is a failure. */
+  /** Whether hints, risks and open promises count as broken. */
   readonly strict: boolean;
+  /** Set for an audit, an exploration and a merge. They list all that they didn't check, and an open promise doesn't fail them. */
+  readonly allowsOpen?: boolean;
   /** The number of inputs that could not be read. */
   readonly unread?: number;
 }
@@ -103,28 +103,6 @@ export function countFindings(findings: readonly Finding[]): Counts {
   const counts = { error: 0, warning: 0, information: 0, hint: 0 };
   for (const finding of findings) counts[finding.severity]++;
   return counts;
-}
-
-/** How many scenarios and explorations of a report have each result. */
-export function countScenarios({ scenarios }: Report): Readonly<Record<Result['kind'], number>> {
-  const counts = { holds: 0, breaks: 0, 'not-checked': 0 };
-  for (const { result } of scenarios) counts[resultOfScenario(result)]++;
-  return counts;
-}
-
-/** "2 scenarios and 1 exploration", counting only those with this result. It names each kind that the report has, unless `omitsZero`. */
-export function scenariosText({ scenarios }: Report, kind?: Result['kind'], omitsZero = false): string {
-  const parts = ['scenario', 'exploration'].flatMap((noun) => {
-    const all = scenarios.filter(({ result }) => (result.explored ? 'exploration' : 'scenario') === noun);
-    const { length } = all.filter(({ result }) => !kind || resultOfScenario(result) === kind);
-    return (omitsZero ? length : all.length) > 0 ? [counted(length, noun)] : [];
-  });
-  return parts.join(' and ');
-}
-
-/** The number of scenarios that passed with a warning. */
-export function countWarnedScenarios({ scenarios }: Report): number {
-  return scenarios.filter(({ result }) => resultOfScenario(result) === 'holds' && result.summary?.isWarning).length;
 }
 
 /** `Bank.LeaderCrash [n = 4]` */

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Finding, Fix, Label, Severity } from '../../base/finding.ts';
+import { isOpenPromise } from '../../base/mark.ts';
 import { jsonText } from '../../base/printable.ts';
 import type { Span } from '../../base/source.ts';
 import { type ByKind, failsStrict, type Statement } from '../../base/statement.ts';
@@ -8,8 +9,8 @@ import { listNotes, writeWhy } from '../../words/findings.ts';
 import { lineHashes } from './line-hashes.ts';
 import { allFindings, type Report, type ReportedFinding, reducedRunOf, scenarioName } from './report.ts';
 import type { SourceLocator } from './sources.ts';
-import { statementSentence } from './statement-lines.ts';
-import { statementsOf } from './statements.ts';
+import { adviseInSentences } from './statement-lines.ts';
+import { markOfReport, statementsOf } from './statements.ts';
 import { eventsBefore } from './trace-text.ts';
 import { describeWitness } from './witness.ts';
 
@@ -33,11 +34,11 @@ const notificationLevels: ByKind<'warning' | 'note'> = {
   'not-checked': 'warning',
 };
 
-/** With `--strict`, what was not checked fails the command, so it is also a result of this rule. */
+/** An open promise fails the command, so it is also a result of this rule. With `--strict`, so is a hint. */
 const notCheckedRule = {
   id: 'not-checked',
   shortDescription: { text: 'something that was not checked' },
-  fullDescription: { text: 'dsys could not check this part of the system, and --strict makes that a failure.' },
+  fullDescription: { text: 'dsys could not check this part of the system.' },
   help: { text: 'Add what the message says is missing, or acknowledge it with an `accept unchecked` line.' },
   defaultConfiguration: { level: 'error' },
 } as const;
@@ -66,8 +67,8 @@ export function renderSarif(report: Report, places: SourceLocator, documentation
   const codes = [...new Set(findings.map(({ finding }) => finding.code))].sort();
   const fingerprints = new Fingerprints(places);
   const statements = statementsOf(report);
-  const failing = report.strict ? statements.filter(failsStrict) : [];
-  const strictRules = [notCheckedRule, riskRule].filter(({ id }) => failing.some(({ kind }) => kind === id));
+  const failing = statements.filter((each) => (report.strict ? failsStrict(each) : isOpenPromise(each) && !report.allowsOpen));
+  const statementRules = [notCheckedRule, riskRule].filter(({ id }) => failing.some(({ kind }) => kind === id));
   const log = {
     $schema: 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json',
     version: '2.1.0',
@@ -78,9 +79,10 @@ export function renderSarif(report: Report, places: SourceLocator, documentation
             name: 'dsys',
             version: report.version,
             semanticVersion: report.version,
-            rules: [...codes.map((code) => ruleOf(code, documentation(code), findings)), ...strictRules],
+            rules: [...codes.map((code) => ruleOf(code, documentation(code), findings)), ...statementRules],
           },
         },
+        properties: { mark: markOfReport(report) },
         columnKind: 'utf16CodeUnits',
         originalUriBaseIds: { '%SRCROOT%': { description: { text: 'The root of the repository.' } } },
         invocations: [
@@ -97,8 +99,8 @@ export function renderSarif(report: Report, places: SourceLocator, documentation
           ...findings.map((reported) => resultOf(reported, report, places, { codes, fingerprints })),
           ...failing.map((each) => ({
             ruleId: each.kind,
-            ruleIndex: codes.length + strictRules.findIndex(({ id }) => id === each.kind),
-            level: 'error',
+            ruleIndex: codes.length + statementRules.findIndex(({ id }) => id === each.kind),
+            level: report.strict ? 'error' : 'warning',
             ...placedMessage(each, places),
           })),
         ],
@@ -150,7 +152,7 @@ function resultOf(
 
 function placedMessage(statement: Statement, places: SourceLocator): object {
   return {
-    message: toMessage(statementSentence(statement)),
+    message: toMessage(adviseInSentences(statement)),
     locations: [{ physicalLocation: physical(statement.span, places) }],
   };
 }

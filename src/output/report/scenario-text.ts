@@ -16,6 +16,7 @@ import { coverageLines } from './coverage-text.ts';
 import { explorationLines, searchText } from './exploration-text.ts';
 import { type ScenarioReport, scenarioName } from './report.ts';
 import { resultMark } from './result-mark.ts';
+import { markOfScenario, nameVerdict } from './scenario-mark.ts';
 import type { SourceLocator } from './sources.ts';
 import type { Style } from './style.ts';
 import { historyLines, summaryLines, zoneLines } from './summary-text.ts';
@@ -39,7 +40,7 @@ export function renderScenario(report: ScenarioReport, places: SourceLocator, st
   const place = places.of(result.span);
   const under = result.faultModel === null ? '' : ` under ${result.faultModel}`;
   const kind = resultOfScenario(result);
-  const mark = scenarioMark(result, style);
+  const mark = scenarioMark(report, style);
   const { summary } = result;
   const bars = summary?.picture?.kind === 'history' ? historyLines(summary.picture, style) : [];
   const isRepeated = !verbose && isToldByFinding(result);
@@ -57,7 +58,7 @@ export function renderScenario(report: ScenarioReport, places: SourceLocator, st
   ];
   const steps = result.shown && !verbose ? lastSteps(result.shown, result, style) : [];
   if (!isRepeated) lines.push(...steps);
-  if (result.seeds.count > 0 || kind === 'breaks') lines.push(...verdictLines(result, style, verbose));
+  if (result.seeds.count > 0 || kind === 'breaks') lines.push(...verdictLines(report, style, verbose));
   lines.push(...zoneLines(result, style));
   if (searched && verbose) lines.push(style.dim(`  ${searchedText(searched, report)}`));
   if (result.coverage) lines.push(...coverageLines(result.coverage, places, style));
@@ -75,17 +76,17 @@ function stopLines({ stopped, isStale }: ScenarioResult, style: Style): string[]
   return stopped === 'cancelled' && !isStale ? [`  ${style.yellow('stopped early')}`] : [];
 }
 
-function verdictLines(result: ScenarioResult, style: Style, verbose: boolean): string[] {
+function verdictLines(report: ScenarioReport, style: Style, verbose: boolean): string[] {
+  const { result } = report;
   const rows = result.verdicts.filter((verdict) => verbose || needsRow(verdict, result));
   const width = Math.min(maxTextWidth, Math.max(0, ...rows.map((verdict) => stringWidth(printable(verdict.text)))));
   const lines = rows.map((verdict) => {
     const text = printable(oneLine(verdict.text));
     const fill = ' '.repeat(Math.max(0, width - stringWidth(text)));
-    const judged = verdict.passed ? 'holds' : 'breaks';
     // The finding lists the calls that the picture shows.
     const isDrawn = result.summary?.picture?.kind === 'history' && !verdict.passed;
     const detail = isDrawn ? verdict.detail.replace(/:\n.*/s, '') : verdict.detail;
-    return `  ${resultMark(isOpen(verdict) ? 'not-checked' : judged, style)}  ${text}${fill}  ${printable(detail)}${howOften(verdict, result, style)}`;
+    return `  ${verdictMark(verdict, report, style)}  ${text}${fill}  ${printable(detail)}${howOften(verdict, result, style)}`;
   });
   const held = result.verdicts.filter((verdict) => verdict.passed && !rows.includes(verdict) && isWorthNaming(verdict, result));
   if (!held[0]) return lines;
@@ -132,9 +133,16 @@ function lastSteps(run: RunResult, { cause, summary }: ScenarioResult, style: St
   return [...told, ...eventLines(run, violation.event, violation.time, style, cause?.hasHashes)];
 }
 
-function scenarioMark(result: ScenarioResult, style: Style): string {
-  const kind = resultOfScenario(result);
-  return kind === 'holds' && result.summary?.isWarning ? style.yellow('warn') : resultMark(kind, style);
+function scenarioMark(report: ScenarioReport, style: Style): string {
+  const mark = markOfScenario(report);
+  if (mark !== null) return resultMark(mark, style);
+  const { seeds, explored } = report.result;
+  return seeds.count === 0 && !explored ? 'skip' : 'ran ';
+}
+
+function verdictMark(verdict: Verdict, report: ScenarioReport, style: Style): string {
+  const word = nameVerdict(verdict, report);
+  return word === 'skip' || word === 'hint' ? style.dim(word) : resultMark(word, style);
 }
 
 function shrunkRuns({ result, shrunk: commands }: ScenarioReport, style: Style, verbose: boolean): string[] {
@@ -162,21 +170,21 @@ function shrunkRun(report: ShrinkReport, command: string | undefined, style: Sty
 }
 
 /** A scenario that didn't fail, for use in long lists: what happened, and one line for each expectation. */
-export function renderScenarioBriefly({ result, searched, seconds }: ScenarioReport, style: Style): string {
+export function renderScenarioBriefly(report: ScenarioReport, style: Style): string {
+  const { result, searched, seconds } = report;
   const { explored, summary } = result;
   if (explored) {
     const proof = [`${explored.claims.join('; ')} (${searchText(explored, seconds)})`, ...explored.growth].join('. ');
-    return `${style.green('pass')} ${printable(scenarioName(result))} ${style.dim(printable(proof))}\n`;
+    return `${scenarioMark(report, style)} ${printable(scenarioName(result))} ${style.dim(printable(proof))}\n`;
   }
   const { count, first } = result.seeds;
   const runs = `${count > 1 && first === 1 ? counted(count, 'seed') : seedsOf(result)}${searched ? `, plus ${searched} ${adversarial}` : ''}`;
-  const lines = [`${scenarioMark(result, style)} ${printable(scenarioName(result))} ${style.dim(runs)}`];
+  const lines = [`${scenarioMark(report, style)} ${printable(scenarioName(result))} ${style.dim(runs)}`];
   const seed = `seed ${summary?.seed ?? result.shown?.seed}`;
   const origin = count > 1 && !summary?.namesSeed ? style.dim(` (${seed})`) : '';
   if (summary) lines.push(`  ${printableLine(writeGist(summary))}${origin}`);
-  if (summary?.isWarning && summary.detail) lines.push(`  ${printableLine(summary.detail)}`);
   for (const verdict of count === 0 ? [] : result.verdicts.filter(({ kind }) => kind === 'expectation')) {
-    const sign = resultMark(isOpen(verdict) ? 'not-checked' : 'holds', style);
+    const sign = verdictMark(verdict, report, style);
     lines.push(`  ${sign}  ${printable(oneLine(verdict.text))}  ${style.dim(printable(briefDetail(verdict, count)))}`.trimEnd());
   }
   return `${lines.join('\n')}\n`;

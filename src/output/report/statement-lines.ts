@@ -1,4 +1,5 @@
 import { groupBy } from '../../base/group-by.ts';
+import { isOpenPromise, type Mark, markOfStatement } from '../../base/mark.ts';
 import type { RecoveryRow } from '../../base/recovery-row.ts';
 import type { ByKind, Statement, StatementKind } from '../../base/statement.ts';
 import { counted, enumerated, listed } from '../../base/units.ts';
@@ -7,6 +8,10 @@ import { counted, enumerated, listed } from '../../base/units.ts';
 export interface StatementLine {
   readonly kind: StatementKind;
   readonly text: string;
+  /** Absent or null for a hint or a premise. */
+  readonly mark?: Mark | null;
+  /** The ways to close the open promises that it names. */
+  readonly help?: readonly string[];
   /** The table that follows the claim about a service with a `survives` line. */
   readonly recovery?: readonly RecoveryRow[];
   /** Set if the sentence is too long for one line. Formats that can show a list show these parts instead. */
@@ -29,6 +34,11 @@ export function statementSentence({ kind, text, subject }: Pick<Statement, 'kind
   return sentence(kind, text, subject === null ? '' : ` in \`${subject}\``);
 }
 
+/** The same, followed by the ways to close an open promise. */
+export function adviseInSentences(statement: Statement): string {
+  return [statementSentence(statement), statement.help ?? []].flat().join(' ');
+}
+
 function sentence(kind: StatementKind, text: string, scope: string): string {
   const label = labels[kind];
   return `${label === null ? '' : `${label}${scope}: `}${text}.`;
@@ -40,21 +50,22 @@ function sentence(kind: StatementKind, text: string, scope: string): string {
  */
 export function statementLines(statements: readonly Statement[], pathOf: ((uri: string) => string) | null): StatementLine[] {
   const subjects = new Subjects(statements, pathOf);
-  return order.flatMap((kind) => {
+  return order.flatMap((kind): StatementLine[] => {
     const own = statements.filter((statement) => statement.kind === kind);
     if (labels[kind] === null) {
-      return own.map(({ text, span, recovery }) => ({
-        kind,
-        ...(recovery && { recovery }),
-        text: `${pathOf ? `${pathOf(span.uri)}: ` : ''}${sentence(kind, text, '')}`,
-      }));
+      return own.map((statement) => {
+        const { text, span, recovery } = statement;
+        const file = pathOf ? `${pathOf(span.uri)}: ` : '';
+        return { kind, mark: markOfStatement(statement), ...(recovery && { recovery }), text: `${file}${sentence(kind, text, '')}` };
+      });
     }
     const merged = [...groupBy(kind === 'risk' ? withSameRisksOnce(own) : own, ({ text }) => text)].map(([text, same]) => ({
       text,
       same,
       scope: subjects.scopeOf(same),
     }));
-    if (kind !== 'assumed') return merged.map(({ text, scope }) => ({ kind, text: sentence(kind, text, scope) }));
+    if (kind !== 'assumed')
+      return merged.map(({ text, same, scope }) => ({ kind, text: sentence(kind, text, scope), ...markMerged(same) }));
     return [...groupBy(merged, ({ same }) => same.map(subjectKey).join('\n')).values()].map((group) => {
       const [items, scope] = [group.map(({ text }) => text), group[0]?.scope ?? ''];
       const text = sentence(kind, items.join('; '), scope);
@@ -64,6 +75,11 @@ export function statementLines(statements: readonly Statement[], pathOf: ((uri: 
 }
 
 const maxLineLength = 120;
+
+function markMerged(same: readonly Statement[]): Pick<StatementLine, 'mark' | 'help'> {
+  if (!same.some((each) => markOfStatement(each) === 'not-checked')) return {};
+  return { mark: 'not-checked', help: [...new Set(same.flatMap(({ help }) => help ?? []))] };
+}
 
 export function withSameRisksOnce(risks: readonly Statement[]): Statement[] {
   const groups = groupBy(risks, (risk) => (risk.parts ? `${subjectKey(risk)} ${risk.parts.predicate}` : risk));
@@ -95,7 +111,7 @@ export function foldedStatements(statements: readonly Statement[]): Statement[] 
 
 /**
  * Summarizes many files in a few lines, with counts and the sentences that apply to the most systems. With
- * `listsNotChecked`, all risks and unchecked items are still listed.
+ * `listsNotChecked`, all risks and unchecked items are still listed. Open promises always are.
  */
 export function compactLines(statements: readonly Statement[], pathOf: (uri: string) => string, listsNotChecked: boolean): StatementLine[] {
   const subjects = new Subjects(statements, pathOf, 3);
@@ -104,12 +120,12 @@ export function compactLines(statements: readonly Statement[], pathOf: (uri: str
     const groups = [...groupBy(own, ({ text }) => text)].sort(([, a], [, b]) => b.length - a.length);
     const more = groups.slice(most).flatMap(([, same]) => same);
     return [
-      ...groups.slice(0, most).map(([text, same]) => sentence(kind, text, subjects.scopeOf(same))),
-      ...(more.length === 0 ? [] : [sentence(kind, `${more.length} more`, '')]),
-    ].map((text) => ({ kind, text }));
+      ...groups.slice(0, most).map(([text, same]) => ({ kind, text: sentence(kind, text, subjects.scopeOf(same)), ...markMerged(same) })),
+      ...(more.length === 0 ? [] : [{ kind, text: sentence(kind, `${more.length} more`, '') }]),
+    ];
   };
   const systems = (kind: StatementKind, text: (count: number) => string): StatementLine[] => {
-    const count = new Set(statements.filter((statement) => statement.kind === kind).map(subjectKey)).size;
+    const count = new Set(statements.filter((statement) => statement.kind === kind && !statement.isPartial).map(subjectKey)).size;
     return count === 0 ? [] : [{ kind, text: text(count) }];
   };
   const lines: ByKind<StatementLine[]> = {
@@ -121,7 +137,7 @@ export function compactLines(statements: readonly Statement[], pathOf: (uri: str
     risk: merged('risk', listsNotChecked ? Number.POSITIVE_INFINITY : 5),
     accepted: merged('accepted', 3),
     assumed: merged('assumed', 1),
-    'not-checked': merged('not-checked', listsNotChecked ? Number.POSITIVE_INFINITY : 5),
+    'not-checked': merged('not-checked', listsNotChecked || statements.some(isOpenPromise) ? Number.POSITIVE_INFINITY : 5),
   };
   return order.flatMap((kind) => lines[kind]);
 }

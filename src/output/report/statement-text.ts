@@ -1,4 +1,5 @@
 import { groupBy } from '../../base/group-by.ts';
+import { isOpenPromise, markSigns } from '../../base/mark.ts';
 import { printableLine } from '../../base/printable.ts';
 import { type ByKind, failsStrict, type Statement } from '../../base/statement.ts';
 import { briefStatements } from './brief-statements.ts';
@@ -6,7 +7,7 @@ import { recoveryTable } from './recovery-text.ts';
 import type { Report } from './report.ts';
 import type { SourceLocator } from './sources.ts';
 import { compactLines, type StatementLine, statementLines, subjectKey } from './statement-lines.ts';
-import { statementsOf } from './statements.ts';
+import { failureOf, statementsOf } from './statements.ts';
 import type { Style } from './style.ts';
 import { systemLines } from './system-lines.ts';
 import type { TextOptions } from './text.ts';
@@ -16,8 +17,8 @@ const maxSummaryLines = 20;
 
 /** What holds, and what was accepted, assumed and not checked. With `--quiet`, only what makes the command fail. */
 export function renderStatements(report: Report, places: SourceLocator, { style, quiet, verbose, isOneSystem }: TextOptions): string {
-  const wanted = statementsOf(report).filter((each) => !quiet || (report.strict && failsStrict(each)));
-  const statements = verbose ? wanted : briefStatements(wanted, report.strict);
+  const wanted = quiet ? listFailing(report) : statementsOf(report);
+  const statements = verbose ? wanted : briefStatements(wanted, report.strict, report.strict || report.allowsOpen);
   const { pathOf } = places.sources;
   const hasSeveral = report.files.length > 1 && !isOneSystem;
   const nameFile = hasSeveral ? pathOf : null;
@@ -27,15 +28,22 @@ export function renderStatements(report: Report, places: SourceLocator, { style,
   return isLong ? `${text}${style.dim('For the summary of each system, add --verbose.')}\n` : text;
 }
 
+function listFailing(report: Report): Statement[] {
+  if (report.strict) return statementsOf(report).filter(failsStrict);
+  return failureOf(report)?.kind === 'open' ? statementsOf(report).filter(isOpenPromise) : [];
+}
+
 /** Each checked system with its verdict, and then what concerns files and runs. */
 function groupLines({ files }: Report, statements: readonly Statement[], pathOf: ((uri: string) => string) | null): StatementLine[] {
   const checked = files.flatMap((file) => file.statements).filter(({ subject }) => subject !== null);
   const systems = groupBy(checked, subjectKey);
   const isSkipped = ({ kind, gap }: Statement): boolean => kind === 'not-checked' && gap?.name === 'skipped-runs';
   const bySystem = groupBy(statements, (each) => (systems.has(subjectKey(each)) && !isSkipped(each) ? subjectKey(each) : null));
-  const grouped = [...systems].flatMap(([key, [first]]) => {
-    const { subject, span } = first as Statement;
-    return systemLines(bySystem.get(key) ?? [], { system: `${subject}`, path: pathOf?.(span.uri) ?? null, isAlone: systems.size === 1 });
+  const grouped = [...systems].flatMap(([key, own]) => {
+    const { subject, span } = own[0] as Statement;
+    const shown = bySystem.get(key) ?? [];
+    if (shown.length === 0 && own.some(({ gap }) => gap?.name === 'errors')) return [];
+    return systemLines(shown, { system: `${subject}`, path: pathOf?.(span.uri) ?? null, isAlone: systems.size === 1 });
   });
   return [...grouped, ...statementLines(bySystem.get(null) ?? [], pathOf)];
 }
@@ -49,7 +57,12 @@ export function paintedLines(lines: readonly StatementLine[], style: Style, stri
     assumed: style.dim,
     'not-checked': strict ? style.red : style.yellow,
   };
-  const partsOf = ({ text, list, recovery }: StatementLine): string[] =>
-    list ? [list.title, ...list.items.map((item) => `  - ${item}`)] : [text, ...(recovery ? recoveryTable(recovery) : [])];
-  return lines.flatMap((line) => partsOf(line).map((part) => `${paints[line.kind](printableLine(part))}\n`)).join('');
+  const paint = ({ kind, mark }: StatementLine): ((text: string) => string) => paints[mark ?? kind];
+  return lines.flatMap((line) => listParts(line).map((part) => `${paint(line)(printableLine(part))}\n`)).join('');
+}
+
+function listParts({ text, list, recovery, help = [] }: StatementLine): string[] {
+  if (list) return [list.title, ...list.items.map((item) => `  - ${item}`)];
+  if (help.length > 0) return [`${markSigns['not-checked']} ${text}`, ...help.map((each) => `    ${each}`)];
+  return [text, ...(recovery ? recoveryTable(recovery) : [])];
 }

@@ -1,29 +1,53 @@
-import { withAcceptedGaps } from '../../analysis/views/summary/accepted-gaps.ts';
 import { idealTransport } from '../../analysis/views/summary/performance.ts';
-import { gapId } from '../../base/gap-names.ts';
+import { type GapName, gapId } from '../../base/gap-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { nameValues } from '../../base/ignored-value.ts';
-import { writeName } from '../../base/item-names.ts';
-import { stringLiteral } from '../../base/source-text.ts';
+import { asPartial, isOpenPromise, type Mark, markOf } from '../../base/mark.ts';
 import { distinct, failsStrict, type Statement } from '../../base/statement.ts';
 import { counted, listed } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
-import { describeOpen, listOpenItems } from '../../execution/simulator/verdicts/not-checked.ts';
+import { describeOpen } from '../../execution/simulator/verdicts/not-checked.ts';
 import { describeAccuracy, describeLoadBound } from './accuracy.ts';
+import { addWaysOut, writeAcceptance } from './gap-advice.ts';
 import { allFindings, isTabled, type Report, type ScenarioReport, scenarioName } from './report.ts';
+import { listUnchecked, markOfScenario } from './scenario-mark.ts';
 
 /** The summary that every format shows: the statements of each file's static checks, corrected and extended by the runs. */
-export function statementsOf({ files, scenarios, stopped }: Report): readonly Statement[] {
+export function statementsOf(report: Report): readonly Statement[] {
+  return addWaysOut(dropBookkeeping(gatherStatements(report), report));
+}
+
+/** Items that a finding or another command covers. Only `--strict` still fails on them. */
+const bookkeeping: readonly (GapName | undefined)[] = [
+  'no-system',
+  'idle-nodes',
+  'proofs',
+  'skipped-runs',
+  'blocked-runs',
+  'exceeded-budget',
+  'spread-estimate',
+];
+
+function dropBookkeeping(statements: readonly Statement[], report: Report): readonly Statement[] {
+  if (report.strict || report.allowsOpen) return statements;
+  const hasErrors = allFindings(report).some(({ finding }) => finding.severity === 'error');
+  return statements.filter(({ gap }) => !bookkeeping.includes(gap?.name) && !(hasErrors && gap?.name === 'errors'));
+}
+
+function gatherStatements({ files, scenarios, stopped }: Report): Statement[] {
   const results = scenarios.map(({ result }) => result);
   const failed = groupBy(
     results.filter(({ passed, stopped }) => !passed && stopped === 'no'),
     ({ uri, system }) => `${uri} ${system}`,
   );
+  const open = new Set(
+    scenarios.filter((each) => markOfScenario(each) === 'not-checked').map(({ result }) => `${result.uri} ${result.system}`),
+  );
   const ofChecks = files.flatMap(({ uri, statements }) =>
     statements.map((statement): Statement => {
       const names = statement.kind === 'holds' ? failed.get(`${uri} ${statement.subject}`)?.map(({ scenario }) => scenario) : undefined;
       // A failing run overrides the static result that the requirements hold.
-      if (!names) return statement;
+      if (!names) return open.has(`${uri} ${statement.subject}`) ? asPartial(statement) : statement;
       const { subject, span } = statement;
       return { kind: 'breaks', text: `\`${subject}\` fails in ${listed([...new Set(names)])}`, namesSystem: true, subject, span };
     }),
@@ -31,20 +55,10 @@ export function statementsOf({ files, scenarios, stopped }: Report): readonly St
   const judged = new Set(
     results.flatMap((result) => result.verdicts.filter((each) => isProperty(each) && !each.notChecked).map((each) => keyOf(result, each))),
   );
-  const ofRuns = scenarios.flatMap(({ result, acceptedGaps = [] }) => {
-    const open = withAcceptedGaps(
-      listOpenItems(result, (verdict) => judged.has(keyOf(result, verdict))).map(
-        (item): Statement => ({
-          kind: 'not-checked',
-          ...item,
-          subject: scenarioName(result),
-          span: result.span,
-          ...(result.isStale && { isStale: true }),
-        }),
-      ),
-      acceptedGaps.filter(({ scenario }) => scenario === result.scenario),
-    );
-    return joinDeadlines(open, result);
+  const ofRuns = scenarios.flatMap((scenario) => {
+    const { result } = scenario;
+    const unchecked = listUnchecked(scenario, (verdict) => judged.has(keyOf(result, verdict)));
+    return joinDeadlines(unchecked, result);
   });
   const bounds = results.flatMap((result) =>
     (result.explored?.assumed ?? describeLeftOut(result)).map(
@@ -100,21 +114,52 @@ export function describeLeftOut({ leftOut = [] }: ScenarioResult): string[] {
   return everyday.length === 0 ? [] : [`it is safe for the run to leave out ${nameValues(everyday)}`];
 }
 
+/** The worst mark of a report. With `--strict`, whatever is neither ruled out nor accepted counts as broken. */
+export function markOfReport(report: Report): Mark {
+  const statements = statementsOf(report);
+  const mark = markOfFailure(failureOfMark(markOfPromises(report, statements), statements, report));
+  return mark === 'holds' && report.unread ? 'not-checked' : mark;
+}
+
+export function markOfFailure(failure: CommandFailure | null): Mark {
+  if (failure === null) return 'holds';
+  return failure.kind === 'problems' || failure.kind === 'strict' ? 'breaks' : 'not-checked';
+}
+
+function markOfPromises(report: Report, statements: readonly Statement[]): Mark {
+  const findings = allFindings(report).map(({ finding }) => finding);
+  return markOf({ findings, runs: report.scenarios.map(markOfScenario), statements });
+}
+
 /** Why a command fails. The exit code, the closing line, the heading in Markdown and the verdict of a page all follow from it. */
 export interface CommandFailure {
-  readonly kind: 'unread' | 'stopped' | 'problems' | 'strict';
+  readonly kind: 'unread' | 'stopped' | 'problems' | 'strict' | 'open';
   readonly text: string;
 }
 
-export const problemsFailure: CommandFailure = { kind: 'problems', text: 'The check has failed' };
-export const stoppedFailure: CommandFailure = { kind: 'stopped', text: 'dsys stopped before it had checked everything' };
+const problemsFailure: CommandFailure = { kind: 'problems', text: 'The check has failed' };
+const stoppedFailure: CommandFailure = { kind: 'stopped', text: 'dsys stopped before it had checked everything' };
 
 export function failureOf(report: Report): CommandFailure | null {
   if (report.unread) return { kind: 'unread', text: `${counted(report.unread, 'input')} could not be read` };
-  if (report.stopped !== 'no') return stoppedFailure;
-  if (allFindings(report).some(({ finding }) => finding.severity === 'error') || report.scenarios.some(({ result }) => !result.passed))
-    return problemsFailure;
-  return report.strict ? strictFailureOf(statementsOf(report)) : null;
+  const isStopped = report.stopped !== 'no';
+  // For these, exit code 3 says that there is work to resume.
+  if (isStopped && (report.allowsOpen || report.scenarios.some(({ result }) => result.search))) return stoppedFailure;
+  const statements = statementsOf(report);
+  const failure = failureOfMark(markOfPromises(report, statements), statements, report);
+  return failure?.kind === 'open' && report.allowsOpen ? null : failure;
+}
+
+export function failureOfMark(
+  mark: Mark,
+  statements: readonly Statement[],
+  { stopped, strict }: Pick<Report, 'stopped' | 'strict'>,
+): CommandFailure | null {
+  if (mark === 'breaks') return problemsFailure;
+  if (stopped !== 'no') return stoppedFailure;
+  if (strict && statements.some(failsStrict)) return strictFailureOf(statements);
+  if (mark === 'holds') return null;
+  return { kind: 'open', text: counted(statements.filter(isOpenPromise).length, 'open promise') };
 }
 
 export function strictFailureOf(statements: readonly Statement[]): CommandFailure | null {
@@ -138,19 +183,14 @@ function notCheckedFailure(statements: readonly Statement[]): string[] {
   const open = statements.filter((each) => each.kind === 'not-checked');
   if (open.length === 0) return [];
   const failed = `Failed because of --strict: ${counted(open.length, 'item was', 'items were')} not checked.`;
-  // An audit has no system to which a line could be added.
-  const first = open.find(
-    ({ subject, span, isStale, gap }) => subject !== null && !isStale && gap.name !== 'errors' && !/\.(ya?ml|json)$/i.test(span.uri),
-  );
+  const first = open.find((each) => writeAcceptance(each, statements) !== null);
   if (!first?.subject) return [failed];
-  if (first.gap.name === 'skipped-runs') return [failed, 'Run `dsys test --strict` instead, which also runs scenarios and explorations.'];
-  const [system, scenario] = first.subject.split(/[. ]/);
-  // A line is matched against the items that other lines accept, too.
-  const items = statements
-    .filter(({ subject }) => subject === first.subject)
-    .flatMap(({ text, openText = text, gap }) => (gap ? { text: openText, gap } : []));
-  const line = `accept unchecked ${stringLiteral(writeName(first, items))}${scenario ? ` in ${scenario}` : ''} because "…"`;
-  return [failed, `To accept ${open.length === 1 ? 'it' : 'one'}, add a line like this to \`${system?.split('/')[0]}\`: ${line}`];
+  if (first.gap.name === 'skipped-runs') return [failed, 'Run `dsys test` instead, which also runs scenarios and explorations.'];
+  const [system] = first.subject.split(/[. /]/);
+  return [
+    failed,
+    `To accept ${open.length === 1 ? 'it' : 'one'}, add a line like this to \`${system}\`: ${writeAcceptance(first, statements)}`,
+  ];
 }
 
 /** A property belongs to the system, so one scenario that judges it is enough. An expectation belongs to its scenario. */

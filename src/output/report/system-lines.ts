@@ -1,5 +1,6 @@
 import { adviseOnRisk } from '../../analysis/harms/accept-lines.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { isHint, markOf, markSigns } from '../../base/mark.ts';
 import type { ByKind, Statement } from '../../base/statement.ts';
 import { adviseOnGap } from './gap-advice.ts';
 import { type StatementLine, withSameRisksOnce } from './statement-lines.ts';
@@ -28,21 +29,19 @@ export function systemLines(statements: readonly Statement[], { system, path, is
   const file = path === null ? '' : `${path}: `;
   if (statements.length === 1 && statements[0]?.gap?.name === 'errors')
     return [{ kind: 'not-checked', text: `? ${file}\`${system}\` is not checked until its errors are fixed.` }];
-  const isOpen = statements.some(({ kind, gap, lacksVerdict }) => lacksVerdict || (kind === 'not-checked' && gap?.name === 'no-faults'));
+  const isPartial = statements.some((each) => each.isPartial);
+  const mark = markOf({ statements, runs: isPartial ? ['not-checked'] : [] });
   const verdicts = statements
     .filter(({ kind }) => labels[kind] === null)
-    .map((statement): StatementLine => {
-      const { kind, text, recovery, namesSystem } = statement;
+    .map(({ kind, text, recovery, namesSystem }): StatementLine => {
       const scope = isAlone || namesSystem ? '' : `\`${system}\`: `;
-      return { kind, text: `${chooseMark(statement, isOpen)} ${file}${scope}${text}.`, ...(recovery && { recovery }) };
+      return { kind, mark, text: `${markSigns[mark]} ${file}${scope}${text}.`, ...(recovery && { recovery }) };
     });
-  const unknown: StatementLine = { kind: 'not-checked', text: `? ${file}No guarantee is established for \`${system}\`.` };
-  return [...(verdicts.length > 0 ? verdicts : [unknown]), ...listLimits(statements)];
-}
-
-function chooseMark({ kind, unmetGoals }: Statement, isOpen: boolean): string {
-  if (kind === 'breaks') return '✗';
-  return isOpen || unmetGoals ? '?' : '✓';
+  const unclaimed: StatementLine =
+    mark === 'holds'
+      ? { kind: 'assumed', text: `${file}No guarantee is established for \`${system}\`, and no promise is broken or open.` }
+      : { kind: 'not-checked', mark, text: `? ${file}No guarantee is established for \`${system}\`.` };
+  return [...(verdicts.length > 0 ? verdicts : [unclaimed]), ...listLimits(statements)];
 }
 
 function listLimits(statements: readonly Statement[]): StatementLine[] {
@@ -52,12 +51,13 @@ function listLimits(statements: readonly Statement[]): StatementLine[] {
     return (label === labels.risk ? withSameRisksOnce(own) : own).flatMap((statement): StatementLine[] => {
       const { kind, text } = statement;
       const advice = advise(statement);
-      return [{ kind, text: `${indent}${label}: ${text}` }, ...(advice ? [{ kind, text: `${indent}  ${advice}` }] : [])];
+      const lead = isHint(statement) ? `hint, ${label}` : label;
+      return [{ kind, text: `${indent}${lead}: ${text}` }, ...(advice ? [{ kind, text: `${indent}  ${advice}` }] : [])];
     });
   });
 }
 
-function advise({ kind, gap, risk, trigger }: Statement): string | null {
-  if (kind === 'not-checked') return adviseOnGap(gap);
+function advise({ kind, gap, help, risk, trigger }: Statement): string | null {
+  if (kind === 'not-checked') return help ?? adviseOnGap(gap);
   return kind === 'risk' && risk ? adviseOnRisk(risk, trigger) : null;
 }

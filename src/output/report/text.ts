@@ -1,19 +1,12 @@
 import type { Finding, Severity } from '../../base/finding.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { isOpenPromise } from '../../base/mark.ts';
 import { printable, printableLine } from '../../base/printable.ts';
 import { counted } from '../../base/units.ts';
 import { briefFindings } from './brief-findings.ts';
 import { briefRunFindings } from './brief-run.ts';
-import {
-  allFindings,
-  type Counts,
-  countFindings,
-  countScenarios,
-  countWarnedScenarios,
-  type FileReport,
-  type Report,
-  scenariosText,
-} from './report.ts';
+import { allFindings, type Counts, countFindings, type FileReport, type Report } from './report.ts';
+import { countScenarios, scenariosText } from './scenario-mark.ts';
 import { failureOf, statementsOf, strictFailure } from './statements.ts';
 import type { Style } from './style.ts';
 
@@ -52,49 +45,35 @@ export function renderSummary(report: Report, options: TextOptions): string {
   const lines: string[] = [];
   const worst = order.flatMap((severity) => findings.filter((finding) => finding.severity === severity && isShown(finding, options)))[0];
   if (worst) lines.push(style.dim(`To learn more, run: dsys explain ${worst.code}`));
-  const noun = report.scenarios.every(({ result }) => result.explored) ? 'exploration' : 'scenario';
-  const warned = countWarnedScenarios(report);
-  if (report.scenarios.length > 0) {
-    const { breaks: failed, 'not-checked': open } = countScenarios(report);
-    const warnings = warned > 0 ? ` (${warned} with a warning)` : '';
-    const text = `${scenariosText(report, 'holds')} passed${warnings}, ${failed} failed${open > 0 ? `, ${open} without a result` : ''}`;
-    lines.push(failed > 0 ? style.red(text) : open + warned > 0 ? style.yellow(text) : style.green(text));
-  }
+  if (report.scenarios.length > 0) lines.push(tallyScenarios(report, style));
   const statements = statementsOf(report);
   const risks = statements.filter(({ kind, code }) => kind === 'risk' && code === undefined).length;
   const decisions = new Set(statements.flatMap(({ because, isDetail }) => (isDetail && because) || [])).size;
   if ((report.command !== 'run' && report.command !== 'explore') || report.files.length > 0) {
     const failure = failureOf(report);
-    const passedWithWarning = warned > 0 ? `${counted(warned, noun)} passed with a warning` : '';
+    const isOpen = failure?.kind === 'open';
     const problems = [
-      failure?.kind === 'unread' ? failure.text : '',
+      failure?.kind === 'unread' || isOpen ? failure.text : '',
       describeCounts(counts),
-      passedWithWarning,
       risks > 0 ? counted(risks, 'risk') : '',
     ]
       .filter((part) => part !== '')
       .join(', ');
-    const open = countScenarios(report)['not-checked'];
-    const isIncomplete = failure !== null || open > 0 || statements.some((each) => each.lacksVerdict);
-    const verdict =
-      open > 0
-        ? `${problems || 'no findings'}, but ${scenariosText(report, 'not-checked', true)} ${open === 1 ? 'has' : 'have'} no result`
-        : warned > 0 && problems === passedWithWarning
-          ? `no findings, but ${problems}`
-          : problems ||
-            (isIncomplete ? 'no findings, but the check is incomplete' : `no ${accepted.length + decisions > 0 ? 'open ' : ''}problems`);
+    const isIncomplete = failure !== null || statements.some(isOpenPromise);
+    const hasAccepted = accepted.length > 0 || statements.some(({ because }) => because !== undefined);
+    const verdict = problems || (isIncomplete ? 'no findings, but the check is incomplete' : `no ${hasAccepted ? 'open ' : ''}problems`);
     const hidden = decisions > 0 && !options.verbose ? ` (${counted(decisions, 'accepted decision')}; see --verbose)` : '';
     const text = `${counted(options.judgedFiles ?? report.files.length, 'file')} checked: ${verdict}${hidden}`;
     lines.push(
       counts.error > 0 || failure?.kind === 'unread'
         ? style.red(text)
-        : counts.warning + risks + warned > 0 || isIncomplete
+        : counts.warning + risks > 0 || isIncomplete
           ? style.yellow(text)
           : style.green(text),
     );
   }
   if (report.strict) lines.push(...strictFailure(statements).map((line) => style.red(printableLine(line))));
-  const { breaks } = countScenarios(report);
+  const breaks = countScenarios(report, 'breaks');
   const incomplete = `the ${report.command === 'explore' && report.stopped === 'limit' ? 'search' : 'output'} is incomplete.${breaks > 0 ? ` It already shows ${counted(breaks, 'failure')}.` : ''}`;
   // An exploration that has tried every run can leave a property undecided, but its output is complete.
   const stopped = report.scenarios.filter(({ result }) => result.stopped === 'limit');
@@ -102,6 +81,18 @@ export function renderSummary(report: Report, options: TextOptions): string {
   if (report.stopped === 'limit' && !isOnlyUndecided) lines.push(style.yellow(`Stopped by a limit: ${incomplete}`));
   if (report.stopped === 'cancelled') lines.push(style.yellow(`Stopped: ${incomplete}`));
   return `${lines.join('\n')}\n`;
+}
+
+/** "2 scenarios passed, 0 failed, 1 open" */
+function tallyScenarios(report: Report, style: Style): string {
+  const failed = countScenarios(report, 'breaks');
+  const open = countScenarios(report, 'not-checked');
+  const ran = countScenarios(report, null);
+  if (ran === report.scenarios.length) return `${scenariosText(report)} ran without a promise`;
+  const rest = `${open > 0 ? `, ${open} open` : ''}${ran > 0 ? `, ${ran} without a promise` : ''}`;
+  const text = `${scenariosText(report, 'holds')} passed, ${failed} failed${rest}`;
+  if (failed > 0) return style.red(text);
+  return open > 0 ? style.yellow(text) : style.green(text);
 }
 
 export function describeCounts(counts: Counts): string {

@@ -1,10 +1,12 @@
-import type { ByKind, Result, Statement, StatementKind } from '../../../base/statement.ts';
+import { isHint, type Mark } from '../../../base/mark.ts';
+import type { ByKind, Statement, StatementKind } from '../../../base/statement.ts';
 import { counted } from '../../../base/units.ts';
 import { resultWords } from '../../../output/report/result-mark.ts';
-import { statementLines } from '../../../output/report/statement-lines.ts';
+import { type StatementLine, statementLines } from '../../../output/report/statement-lines.ts';
 
 /** The parts of `dsys … --format json` that an agent needs. */
 interface JsonReport {
+  readonly mark: Mark;
   readonly stopped: string;
   readonly summary: {
     readonly error: number;
@@ -12,7 +14,7 @@ interface JsonReport {
     readonly scenariosPassed: number;
     readonly scenariosFailed: number;
   };
-  readonly statements: readonly (Omit<Statement, 'span'> & { readonly path: string })[];
+  readonly statements: readonly (Omit<Statement, 'span'> & { readonly path: string; readonly mark: Mark | null })[];
   readonly findings: readonly {
     readonly code: string;
     readonly severity: string;
@@ -29,7 +31,7 @@ interface JsonReport {
     readonly system: string;
     readonly scenario: string;
     readonly variant: string | null;
-    readonly result: Result['kind'];
+    readonly mark: Mark | null;
     readonly verdicts: readonly { readonly text: string; readonly passed: boolean; readonly detail: string }[];
     readonly repeat: string;
     readonly explored?: { readonly claims: readonly string[] } | null;
@@ -42,16 +44,16 @@ const maxEntries = 12;
 
 /** Condenses a JSON report to each problem, its location and its first fix. The worst come first, because long answers are truncated. */
 export function shortReport(json: string): string {
-  const { findings, files, scenarios, statements, stopped } = JSON.parse(json) as JsonReport;
+  const { mark, findings, files, scenarios, statements, stopped } = JSON.parse(json) as JsonReport;
   const findingsOf = (wanted: string): string[] => findings.filter(({ severity }) => severity === wanted).map(findingText);
   const survived = files
     .flatMap(({ deployments }) => deployments)
     .map(({ protocol, faultModel, summary }) => `${protocol}${faultModel === null ? '' : ` under ${faultModel}`}: ${summary}`);
-  const placed = statements.map(({ path, ...statement }) => ({ ...statement, span: { uri: path, start: 0, end: 0 } }) as Statement);
-  const summary = statementLines(placed, files.length > 1 ? (path) => path : null);
-  const said = (wanted: StatementKind): string[] => summary.filter(({ kind }) => kind === wanted).map(({ text }) => text);
+  const withoutHints = statements.map(readStatement).filter((each) => !isHint(each));
+  const summary = statementLines(withoutHints, files.length > 1 ? (path) => path : null);
+  const said = (wanted: StatementKind): string[] => summary.filter(({ kind }) => kind === wanted).map(lineText);
   const sections: ByKind<readonly string[]> = {
-    'not-checked': limited(said('not-checked'), 'unchecked item'),
+    'not-checked': limited(said('not-checked'), 'open promise'),
     // These would only repeat the errors and the failed scenarios.
     breaks: [],
     holds: limited(said('holds'), 'result'),
@@ -60,18 +62,36 @@ export function shortReport(json: string): string {
     assumed: limited(said('assumed'), 'assumption'),
   };
   const problems = [
+    ...(mark === 'not-checked' && stopped === 'no' ? ['Not every promise is checked.'] : []),
     ...(stopped === 'no' ? [] : ['Stopped early: incomplete.']),
     ...limited(findingsOf('error'), 'error'),
-    ...limited(scenarios.filter(({ result }) => result === 'breaks').map(scenarioText), 'failed scenario'),
-    ...limited(scenarios.filter(({ result }) => result === 'not-checked').map(scenarioText), 'open scenario'),
+    ...limited(scenarios.filter((each) => each.mark === 'breaks').map(scenarioText), 'failed scenario'),
+    ...limited(scenarios.filter((each) => each.mark === 'not-checked').map(scenarioText), 'open scenario'),
     ...limited(findingsOf('warning'), 'warning'),
   ];
   return [
     ...(problems.length === 0 && sections.risk.length === 0 ? ['No problems.'] : problems),
     ...Object.values(sections).flat(),
     ...limited(survived, 'deployment'),
-    ...limited(scenarios.filter(({ result }) => result === 'holds').map(scenarioText), 'passed scenario'),
+    ...limited(scenarios.filter((each) => each.mark === 'holds').map(scenarioText), 'passed scenario'),
+    ...limited(scenarios.filter((each) => each.mark === null).map(scenarioText), 'scenario'),
   ].join('\n');
+}
+
+/** JSON has the mark of a statement, but not what that follows from. */
+function readStatement({ path, mark, gap, ...rest }: JsonReport['statements'][number]): Statement {
+  const isOpen = mark === 'not-checked';
+  const span = { uri: path, start: 0, end: 0 };
+  return {
+    ...rest,
+    span,
+    ...(gap && { gap: { ...gap, fate: isOpen ? 'line' : 'hint' } }),
+    ...(isOpen && { isPartial: true }),
+  } as Statement;
+}
+
+function lineText({ text, mark, help = [] }: StatementLine): string {
+  return [...(mark === 'not-checked' ? ['?'] : []), text, ...help].join(' ');
 }
 
 function limited(entries: readonly string[], kind: string): readonly string[] {
@@ -85,11 +105,12 @@ function findingText({ severity, code, message, path, range: { start }, fixes, h
   return `${path}:${start.line}:${start.column} ${severity} ${code}: ${message}${fix ? ` Fix: ${fix}` : ''}`;
 }
 
-function scenarioText({ system, scenario, variant, result, verdicts, repeat, shrunk, explored }: JsonReport['scenarios'][number]): string {
+function scenarioText({ system, scenario, variant, mark, verdicts, repeat, shrunk, explored }: JsonReport['scenarios'][number]): string {
   const name = `${system}.${scenario}${variant === null ? '' : ` (${variant})`}`;
-  if (result === 'holds') return `pass ${name}${explored ? `: ${explored.claims.join('; ')}` : ''}`;
+  if (mark === null) return `ran ${name}`;
+  if (mark === 'holds') return `pass ${name}${explored ? `: ${explored.claims.join('; ')}` : ''}`;
   const failed = verdicts.filter((verdict) => !verdict.passed).map(({ text, detail }) => `  ${text}: ${detail.split('\n', 1)[0]}`);
   const smallest = shrunk?.find(({ text }) => text !== undefined)?.text;
   const shrunkRun = smallest === undefined ? [] : [`  smallest failing run:\n${smallest}`];
-  return [`${resultWords[result]} ${name}`, ...failed, `  again: ${repeat}`, ...shrunkRun].join('\n');
+  return [`${resultWords[mark]} ${name}`, ...failed, `  again: ${repeat}`, ...shrunkRun].join('\n');
 }

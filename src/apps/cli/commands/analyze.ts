@@ -1,7 +1,8 @@
 import type { Finding } from '../../../base/finding.ts';
+import { isHint, markOf } from '../../../base/mark.ts';
 import { printableLine } from '../../../base/printable.ts';
 import { contains } from '../../../base/source.ts';
-import type { ByKind } from '../../../base/statement.ts';
+import type { ByKind, Statement } from '../../../base/statement.ts';
 import { isSelected } from '../../../language/model/alternative.ts';
 import { expand } from '../../../language/model/expand/expand.ts';
 import { displayName } from '../../../language/model/product.ts';
@@ -11,13 +12,14 @@ import { type AnalysisReport, type AnalyzedFile, besideOverviews } from '../../.
 import { renderAnalysisJson } from '../../../output/report/analysis-json.ts';
 import { renderAnalysisMarkdown } from '../../../output/report/analysis-markdown.ts';
 import { type AnalysisTextOptions, CardPrinter, renderAnalysisSummary } from '../../../output/report/analysis-text.ts';
-import { withFailure } from '../../../output/report/overview-parts.ts';
+import { addWaysOut } from '../../../output/report/gap-advice.ts';
+import { withFailure, withOpenPromises, withoutHints } from '../../../output/report/overview-parts.ts';
 import { overviewsText } from '../../../output/report/overview-text.ts';
 import { overviewText } from '../../../output/report/service-overview-text.ts';
 import { SourceLocator } from '../../../output/report/sources.ts';
 import { statementLines } from '../../../output/report/statement-lines.ts';
 import { paintedLines } from '../../../output/report/statement-text.ts';
-import { problemsFailure, stoppedFailure, strictFailure, strictFailureOf } from '../../../output/report/statements.ts';
+import { failureOfMark, markOfFailure, strictFailure, strictFailureOf } from '../../../output/report/statements.ts';
 import { type CheckedSystem, type CheckReport, type DeploymentCard, type GrowingCard, thorough } from '../../../pipeline/api.ts';
 import { type CheckOptions, errorsIn } from '../../../pipeline/check.ts';
 import type { MappedOverview } from '../../../pipeline/mapped-overview.ts';
@@ -26,9 +28,11 @@ import type { ServiceOverview } from '../../../pipeline/services.ts';
 import { summaryOf, systemSummary } from '../../../pipeline/summary.ts';
 import { AnalysisClient, type OnCard } from '../../../pipeline/workers/analysis-client.ts';
 import type { AnalysisRequest, AnalysisResult } from '../../../pipeline/workers/analysis-worker.ts';
+import { LazyPool, playIn } from '../../api/check.ts';
 import { type Checker, suggestion } from '../../api/checker.ts';
-import { ExitCode, UsageError } from '../../api/exit-code.ts';
+import { UsageError } from '../../api/exit-code.ts';
 import { installed, toolVersion } from '../../api/installation.ts';
+import { exitCodeOf } from '../exit-code-of.ts';
 import type { ReportedSystem } from '../html-report.ts';
 import { checkerWithMaps } from '../map-input.ts';
 import type { AnalyzeOptions } from '../options.ts';
@@ -62,10 +66,11 @@ export async function analyze(terminal: Terminal, paths: readonly string[], opti
     analysis.end();
   }
   const { files, stopped } = analysis;
-  const report: AnalysisReport = { version: toolVersion(), effort: options.effort, files, stopped };
-  const statements = options.strict ? files.flatMap((file) => file.statements) : [];
-  const hasErrors = files.some((file) => file.errors > 0);
-  const failure = stopped !== 'no' ? stoppedFailure : hasErrors ? problemsFailure : strictFailureOf(statements);
+  const { strict = false } = options;
+  const statements = files.flatMap((file) => file.statements);
+  const mark = files.some(({ errors }) => errors > 0) ? 'breaks' : markOf({ statements });
+  const failure = failureOfMark(mark, statements, { stopped, strict });
+  const report: AnalysisReport = { version: toolVersion(), effort: options.effort, mark: markOfFailure(failure), files, stopped };
   if (options.format === 'html') {
     const { htmlOf } = await import('../html-report.ts');
     terminal.print(htmlOf(analysis.systems, new SourceLocator(checker.sources), 'analyze', failure));
@@ -73,8 +78,8 @@ export async function analyze(terminal: Terminal, paths: readonly string[], opti
     const { diagramSvg } = await import('../../../output/report/diagram-svg.ts');
     terminal.print(diagramSvg(analysis.systems));
   } else terminal.print(documentOf(report, checker, terminal, options));
-  for (const line of strictFailure(statements)) terminal.complain(`${printableLine(line)}\n`);
-  process.exitCode = stopped !== 'no' ? ExitCode.stopped : failure ? ExitCode.specification : ExitCode.good;
+  for (const line of strict ? strictFailure(statements) : []) terminal.complain(`${printableLine(line)}\n`);
+  process.exitCode = exitCodeOf(failure);
 }
 
 /**
@@ -86,6 +91,7 @@ class Analysis {
   /** Only for HTML and SVG. */
   readonly systems: ReportedSystem[] = [];
   stopped: AnalysisReport['stopped'] = 'no';
+  private readonly pool = new LazyPool();
   private readonly client = new AnalysisClient(installed('dist/worker/analysis.cjs'));
   readonly constants: Readonly<Record<string, Value>>;
 
@@ -102,6 +108,11 @@ class Analysis {
   /** Whether the check and the overview have the work limits of `dsys check`. A worker would then double their cost. */
   private get isQuick(): boolean {
     return this.options.effort <= thorough;
+  }
+
+  /** A worker checks the system again, and would forget what its runs have shown. */
+  private needsWorker({ system, runs }: CheckedSystem): boolean {
+    return system !== null && !this.isQuick && !runs;
   }
 
   async file(uri: string, wanted: ReadonlySet<SystemCode>): Promise<void> {
@@ -123,12 +134,15 @@ class Analysis {
     const errors = checked ? errorsIn(checked.findings) : checker.languageErrorsOf(uri);
     const names = new Set<string | null>([null, ...[...wanted].map(({ name }) => name)]);
     const summary = checked ? summaryOf(checked, { scenarios: 'apart', isImported: () => checker.isImported(uri) }) : [];
-    const statements = summary.filter(
+    const statements = addWaysOut(summary).filter(
       ({ kind, subject }) =>
         (isBesideCards[kind] || (kind === 'assumed' && services.some(({ system }) => system === subject))) && names.has(subject),
     );
     if (checked && isPicture) await this.addSystems(checked, wanted);
-    const rest = statementLines(besideOverviews({ statements, overviews }), null);
+    const rest = statementLines(
+      besideOverviews({ statements, overviews }).filter((each) => showsHints(options) || !isHint(each)),
+      null,
+    );
     if (isText) terminal.print(paintedLines(rest, terminal.style(options.color), options.strict ?? false));
     const hasRuns = systems.some(({ scenarios, explorations }) => scenarios.length + explorations.length > 0);
     if (isText && hasRuns && !isDetailed(options)) terminal.print(`${terminal.style(options.color).dim(notRun)}\n`);
@@ -152,7 +166,9 @@ class Analysis {
     for (const checked of systems.filter((each) => wanted.has(each.code))) {
       if (this.stopped !== 'no') break;
       const view = await this.view({ ...report, systems }, checked);
-      if (view) this.systems.push({ ...view, system: checked.system });
+      if (!view) continue;
+      const overview = withOpenPromises(view.overview, summarize({ ...report, systems }, checked));
+      this.systems.push({ ...view, overview, system: checked.system });
     }
     // The overview of a system that can't be checked has the errors of its file.
     if (systems.some(({ code, system }) => system === null && wanted.has(code))) return;
@@ -163,7 +179,7 @@ class Analysis {
 
   private async view({ systems, ...report }: CheckReport, checked: CheckedSystem): Promise<MappedOverview | null | undefined> {
     if (!checked.system) return { overview: systemOverview({ ...report, systems }, checked), map: null };
-    if (!this.isQuick) return (await this.ask('view', checked.code, { report }))?.view;
+    if (this.needsWorker(checked)) return (await this.ask('view', checked.code, { report }))?.view;
     const { advisedMappedOverview } = await import('../../../pipeline/mapped-overview.ts');
     return advisedMappedOverview({ ...report, systems }, checked, this.checkOptions);
   }
@@ -173,14 +189,16 @@ class Analysis {
     for (const checked of systems.filter(({ code }) => wanted.has(code))) {
       if (this.stopped !== 'no') break;
       const overview = await this.overview({ ...report, systems }, checked);
-      const open = this.options.strict ? systemSummary({ ...report, systems }, checked, { scenarios: 'apart' }) : [];
-      if (overview) overviews.push(withFailure(overview, strictFailureOf(open)));
+      if (!overview) continue;
+      const statements = summarize({ ...report, systems }, checked);
+      const shown = showsHints(this.options) ? overview : withoutHints(overview, statements);
+      overviews.push(withFailure(withOpenPromises(shown, statements), this.options.strict ? strictFailureOf(statements) : null));
     }
     return overviews;
   }
 
   private async overview({ systems, ...report }: CheckReport, checked: CheckedSystem): Promise<SystemOverview | null | undefined> {
-    if (checked.system && !this.isQuick) return (await this.ask('overview', checked.code, { report }))?.overview;
+    if (this.needsWorker(checked)) return (await this.ask('overview', checked.code, { report }))?.overview;
     return advisedOverview({ ...report, systems }, checked, this.checkOptions);
   }
 
@@ -214,12 +232,16 @@ class Analysis {
 
   end(): void {
     this.client.close();
+    this.pool.close();
   }
 
   /** Checks a file as `dsys check` does. Returns null if the analysis was stopped. */
   private async check(uri: string): Promise<CheckReport | null> {
     const report = await this.checkSystems(uri);
-    return report && this.options.strict ? this.checker.vary(report, false) : report;
+    if (!report) return null;
+    const { checker, terminal } = this;
+    const checked = this.options.strict ? await checker.vary(report, false) : report;
+    return checker.addRuns(checked, 'check', playIn(this.pool.open, terminal, `analyzing ${checker.sources.pathOf(uri)}`));
   }
 
   private async checkSystems(uri: string): Promise<CheckReport | null> {
@@ -270,6 +292,14 @@ class Analysis {
       signal.removeEventListener('abort', cancel);
     }
   }
+}
+
+function summarize(report: CheckReport, checked: CheckedSystem): Statement[] {
+  return addWaysOut(systemSummary(report, checked, { scenarios: 'apart' }));
+}
+
+function showsHints({ verbose, strict, format }: AnalyzeOptions): boolean {
+  return verbose || strict === true || format === 'json';
 }
 
 /** The systems that the options select. An unknown name is a usage error. */

@@ -6,11 +6,15 @@ import { renderFinding } from '../../../output/report/finding-text.ts';
 import { lineDiff } from '../../../output/report/line-diff.ts';
 import { repairLines } from '../../../output/report/repair-words.ts';
 import { SourceLocator } from '../../../output/report/sources.ts';
-import { thorough } from '../../../pipeline/api.ts';
-import { errorsIn } from '../../../pipeline/check.ts';
+import { renderStatements } from '../../../output/report/statement-text.ts';
+import { failureOf } from '../../../output/report/statements.ts';
+import type { TextOptions } from '../../../output/report/text.ts';
+import { checkFiles } from '../../api/check.ts';
 import { Checker } from '../../api/checker.ts';
 import { ExitCode, Stopped, UsageError } from '../../api/exit-code.ts';
 import { collectFiles, displayPath, isInput } from '../../api/files.ts';
+import { Results } from '../../api/results.ts';
+import { exitCodeOf } from '../exit-code-of.ts';
 import type { CommonOptions, FixOptions } from '../options.ts';
 import { rewrite } from '../rewrite.ts';
 import type { Terminal } from '../terminal.ts';
@@ -59,12 +63,17 @@ export async function fix(terminal: Terminal, paths: readonly string[], options:
   if (unwritten.length > 0) throw new UsageError(unwritten.join('; '));
   if (await terminal.isInterrupted()) throw new Stopped();
   if (!dryRun) return check(terminal, paths, options);
-  const remaining = isSound ? checker.uris.flatMap((uri) => checker.check(uri, thorough, false).findings) : [];
-  const passes = isSound && errorsIn(remaining) === 0;
-  printErrors(remaining);
-  if (passes) tell('Nothing needs a repair.\n');
-  else if (isSound) tell('No change to a system removes these errors.\n');
-  process.exitCode = passes ? ExitCode.good : ExitCode.specification;
+  process.exitCode = ExitCode.specification;
+  if (!isSound) return;
+  const results = new Results('check');
+  await checkFiles(terminal, checker, results);
+  const checked = results.report();
+  const failure = failureOf(checked);
+  printErrors(checked.files.flatMap(({ findings }) => findings));
+  tell(failure?.kind === 'problems' ? 'No change to a system removes these errors.\n' : 'Nothing needs a repair.\n');
+  const text: TextOptions = { style: terminal.style(options.color), verbose: false, brief: false, quiet: true };
+  terminal.print(renderStatements(checked, new SourceLocator(checker.sources), text));
+  process.exitCode = exitCodeOf(failure);
 }
 
 function textOf({ systems }: Repair, isApplied: boolean, prefix: string): string {

@@ -49,7 +49,7 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
     const change = library ? `${library} since these seeds ran` : `\`${path}\` no longer has the code that these seeds ran`;
     terminal.complain(`dsys: ${change}; this report uses the copy in \`${campaign}\`\n`);
   }
-  const output = new Output(terminal, 'run', checker.sources, options);
+  const output = new Output(terminal, 'run', checker.sources, { ...options, allowsOpen: true });
   output.ran(uri, checker.check(uri, 1).systems);
   if (options.out !== undefined) {
     writeCampaign(options.out, { header: { ...header, ...relocate(campaign, header, specification, options.out), shard: null }, record });

@@ -7,10 +7,9 @@ const marks = {
   holds: ['✓', 'passed'],
   breaks: ['✗', 'failed'],
   'not-checked': ['?', 'not checked'],
-  warning: ['⚠', 'passed with a warning'],
 } as const;
 
-export function resultMark(result: RunSummary['result'] | 'warning'): HTMLElement {
+export function resultMark(result: RunSummary['result']): HTMLElement {
   const [mark, label] = marks[result];
   return h('span', { class: `run-${result}`, role: 'img', 'aria-label': label }, mark);
 }

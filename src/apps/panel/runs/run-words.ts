@@ -96,7 +96,7 @@ function findTone(summary: RunSummary | undefined): Tone {
   const isUnjudged = strips.some(({ outages }) => outages.length > 0) && strips.every(({ outageLimit }) => outageLimit === null);
   const { outcome, arrivals } = summary.explanation ?? {};
   const isPartial = outcome?.kind === 'reaches' && outcome.count < outcome.total && !arrivals?.limit;
-  return summary.isWarning || isUnjudged || isPartial ? 'risk' : 'ok';
+  return isUnjudged || isPartial ? 'risk' : 'ok';
 }
 
 function tellFact(fact: Fact, { summary, summaryPlaces, comparison, isGenerated }: RunView, { reveal }: Actions): FactLine {

@@ -27,13 +27,7 @@ export function summaryView(summary: RunSummary, options: SummaryOptions = {}): 
   return h(
     'div',
     { class: 'run-summary' },
-    h(
-      options.heading ?? 'h1',
-      { class: 'run-sentence' },
-      resultMark(result === 'holds' && summary.isWarning ? 'warning' : result),
-      ' ',
-      ...withCode(sentence),
-    ),
+    h(options.heading ?? 'h1', { class: 'run-sentence' }, resultMark(result), ' ', ...withCode(sentence)),
     ...(detail || muted ? [h('p', {}, ...linked(summary, options), ' ', h('span', { class: 'run-muted' }, ...withCode(muted)))] : []),
     ...(summary.zones ? [zoneTable(summary.zones)] : []),
     ...(picture?.kind === 'history' ? [historyFigure(picture)] : []),

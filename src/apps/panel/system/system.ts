@@ -165,12 +165,12 @@ function listPages(
 
 function listRuns({ runs = [] }: SystemView, choices: SystemChoices, isComplete: boolean): HTMLElement[] {
   const failed = runs.filter(({ summary }) => summary.result === 'breaks');
-  const warned = runs.filter(({ summary }) => summary.isWarning);
-  const others = runs.filter(({ summary }) => summary.result !== 'breaks' && !summary.isWarning);
+  const open = runs.filter(({ summary }) => summary.result === 'not-checked');
+  const others = runs.filter(({ summary }) => summary.result === 'holds');
   const opened = isComplete ? runs.length : Number(failed.length === 0);
   return [
     ...runsView('Scenarios that fail', failed, choices, Math.max(1, opened)),
-    ...runsView('Scenarios with warnings', warned, choices, opened),
+    ...runsView('Open scenarios', open, choices, opened),
     ...runsView(others.length < runs.length ? 'Other scenarios' : 'Scenarios', others, choices, opened),
   ];
 }
@@ -182,17 +182,7 @@ function runsView(name: string, runs: readonly NamedRun[], choices: SystemChoice
     fold(
       choices,
       `run ${title}`,
-      [
-        h('b', {}, title),
-        ' ',
-        h(
-          'span',
-          { class: 'when-closed' },
-          mark(summary.isWarning ? 'risk' : toneOfVerdict[summary.result]),
-          ' ',
-          ...rich(summary.sentence),
-        ),
-      ],
+      [h('b', {}, title), ' ', h('span', { class: 'when-closed' }, mark(toneOfVerdict[summary.result]), ' ', ...rich(summary.sentence))],
       () => [
         summaryView(summary, { heading: 'h3' }),
         ...buildServedFigure(summary),

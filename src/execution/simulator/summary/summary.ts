@@ -9,8 +9,6 @@ import type { Result } from '../../../base/statement.ts';
 
 export interface RunSummary {
   readonly result: Result['kind'];
-  /** Set if it passes only because no expectation covers the harm that the sentence describes. */
-  readonly isWarning?: boolean;
   /** What `sentence`, `reason` and `detail` say. */
   readonly explanation?: Explanation | undefined;
   readonly sentence: string;

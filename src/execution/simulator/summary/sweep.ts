@@ -54,12 +54,11 @@ export function sweepSummary(all: readonly ScenarioResult[]): RunSummary | null 
   const failed = crossings.length === 0 && broken.length > 0 ? [explainAll('breaks', broken)] : crossings.slice(0, 3);
   const passed = explainAll(isPartial ? 'partly-checked' : 'holds', valuesWith('holds'));
   const [explanation = passed, ...others] = open.length > 0 ? [...failed, explainAll('not-checked', open)] : failed;
-  const warned = explanation === passed ? results.find(({ summary }) => summary?.isWarning) : undefined;
   const besides = others.map(writeHeadline).map(toSentence).join(' ');
   return {
     result: broken.length > 0 ? 'breaks' : open.length > 0 ? 'not-checked' : 'holds',
-    ...(warned ? { isWarning: true } : { explanation }),
-    sentence: warned ? `With ${warned.variant}: ${warned.summary?.sentence}` : toSentence(writeHeadline(explanation)),
+    explanation,
+    sentence: toSentence(writeHeadline(explanation)),
     detail: besides,
     besides,
     scope: describeScope(results),

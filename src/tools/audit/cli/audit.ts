@@ -137,7 +137,7 @@ export async function audit(terminal: Terminal, given: readonly string[], option
     terminal,
     'check',
     sources,
-    { ...options, isOneSystem: true, judgedFiles, renderText: hasOwnText ? renderText : undefined },
+    { ...options, allowsOpen: true, isOneSystem: true, judgedFiles, renderText: hasOwnText ? renderText : undefined },
     async (report) => (await import('./repository/audit-html.ts')).auditHtml(audits, report, places, library, judge),
   );
   // The goals of a model matter most.

@@ -1,10 +1,8 @@
-// A pass says nothing about what no expectation covers. Such harm leads the summary, and makes it a warning.
+// Chooses what the summary of a run without a failure tells. A harm comes first, even if no expectation covers it.
 
 import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
-import type { UnjudgedHarm } from '../../../base/explanation/run-facts.ts';
 import { asksForOneRun } from '../../../language/model/scenario.ts';
 import { goalUnder } from '../../../language/model/service.ts';
-import { sumEnded } from '../clients/call-record.ts';
 import { beginsIn } from '../clients/caller-outages.ts';
 import { isOpen } from '../result.ts';
 import { metricsOf } from '../verdicts/expectations.ts';
@@ -17,7 +15,6 @@ import { isAbout } from './timeline.ts';
 
 export interface Account {
   readonly explanation: Explanation;
-  readonly isWarning?: boolean;
   /** Set if the explanation is about it. */
   readonly outage?: InferredOutage;
   /** What the run has measured besides. */
@@ -29,42 +26,26 @@ export function accountForPass(run: PassedRun): Account {
   const isDeliberate = run.judged.some(({ expectation }) => asksForOneRun(expectation));
   if (isDeliberate) return findUncheckedOutage(run) ?? { explanation: explainPass(run) };
   const lossy = run.operations.find((operation) => operation.lostWrites && !listWatched(run, operation).includes('lost_writes'));
-  if (lossy) return warn(explainLostWrites(run, lossy), 'lost-writes');
+  if (lossy) return { explanation: explainLostWrites(run, lossy) };
   const unjudged = run.outages.filter((each) => each.isTop && !isMeasured(run, each) && (hasNoGoal || each.isService));
   const outage = unjudged.find((each) => hasNoGoal || !mayStop(run, each));
-  if (outage) return warnOfOutage(run, outage);
+  if (outage) return accountForOutage(run, outage);
   const stuck = run.operations.find(({ isStuck }) => isStuck);
-  if (stuck) return warn(explainFailures(run, stuck), 'stuck-client', stuck.name);
-  if (hasNoGoal) return accountWithoutGoal(run);
+  if (stuck) return { explanation: explainFailures(run, stuck) };
+  if (hasNoGoal) return { explanation: addAsides(explainPass(run), hasCalls(run) ? [] : listExcess(run)) };
   const account = findUncheckedOutage(run) ?? { explanation: explainPass(run) };
   const names = [...new Set(unjudged.map(({ name }) => name))];
   if (names.length === 0) return account;
   return { ...account, explanation: addAsides(account.explanation, [{ kind: 'allowed-outage', names, model: run.faultModel ?? '' }]) };
 }
 
-function warn(explanation: Explanation, harm: UnjudgedHarm, name: string = explanation.subject.name): Account {
-  return { explanation: addAsides(explanation, [{ kind: 'unjudged', harm, name }]), isWarning: true };
-}
-
-function warnOfOutage(run: PassedRun, outage: InferredOutage): Account {
+function accountForOutage(run: PassedRun, outage: InferredOutage): Account {
   const measured = hasCalls(run) || run.judged.length > 0 ? explainPass(run) : undefined;
   const explanation = addAsides(explainInferred(run, outage), listExcess(run));
-  const lack = hasCalls(run) ? 'no-call' : 'no-workload';
-  const harm = outage.isService ? 'service' : lack;
   const isDoubtful = outage.faults.some(({ mayWork, from, to }) => mayWork && from < outage.to && to > outage.from);
-  if (!isDoubtful) return { ...warn(explanation, harm), outage, measured };
+  if (!isDoubtful) return { explanation, outage, measured };
   const asides = explanation.asides?.filter(({ kind }) => kind !== 'outage-period');
-  return { ...warn({ ...explanation, outcome: { kind: 'may-stop' }, asides }, harm), measured };
-}
-
-function accountWithoutGoal(run: PassedRun): Account {
-  const explanation = explainPass(run);
-  if (!hasCalls(run) && run.exceedsModels) return warn(addAsides(explanation, listExcess(run)), 'no-workload');
-  if (!hasCalls(run) && run.faults.length > 0 && run.system.services?.length) return { ...warn(explanation, 'failover'), isWarning: false };
-  const isFailing = run.operations.some(
-    ({ counts, hasOutage, endsInOutage }) => (sumEnded(counts) > 0 && counts.good === 0) || (hasOutage && endsInOutage),
-  );
-  return isFailing ? warn(explanation, 'no-expectation') : { explanation };
+  return { explanation: { ...explanation, outcome: { kind: 'may-stop' }, asides }, measured };
 }
 
 /** An outage whose `downtime` or `success` expectation could not be checked, for example because the run ended during it. */
@@ -74,9 +55,9 @@ function findUncheckedOutage(run: PassedRun): Account | null {
   );
   for (const metric of metrics) {
     const service = run.services.find(({ name }) => 'service' in metric && metric.kind === 'downtime' && metric.name === name);
-    if (service?.outage) return { explanation: explainDowntime(run, service, null), isWarning: true };
+    if (service?.outage) return { explanation: explainDowntime(run, service, null) };
     const operation = run.operations.find((each) => (metric.kind === 'downtime' || metric.kind === 'success') && isAbout(metric, each));
-    if (operation?.hasOutage && operation.endsInOutage) return { explanation: explainStall(run, operation, null), isWarning: true };
+    if (operation?.hasOutage && operation.endsInOutage) return { explanation: explainStall(run, operation, null) };
   }
   return null;
 }
