@@ -2,7 +2,7 @@
 # dsys applies `files` and `exclude` to all tracked files itself. Without `stages`, they would also run after every commit and checkout.
 - id: dsys-check
   name: dsys check
-  description: Finds problems in .dsys files.
+  description: Fails if a promise of a .dsys file is broken or open.
   entry: dsys check
   language: node
   stages: [pre-commit, pre-merge-commit, pre-push, manual]
@@ -12,7 +12,7 @@
   pass_filenames: false
 - id: dsys-test
   name: dsys test
-  description: Finds problems in .dsys files, and runs their scenarios.
+  description: Fails if a promise of a .dsys file or of its scenarios is broken or open.
   entry: dsys test
   language: node
   stages: [pre-commit, pre-merge-commit, pre-push, manual]

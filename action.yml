@@ -16,7 +16,7 @@ inputs:
     description: More options of the command, one per line, such as `--runs=100`.
     default: ''
   strict:
-    description: Whether the job fails if anything was not checked, or a risk isn't accepted. By default, `strict` of dsys.json decides.
+    description: Whether hints and unaccepted risks fail the job, as broken and open promises always do. By default, `strict` of dsys.json decides.
     default: ''
   upload-sarif:
     description: Whether findings go to code scanning. The job needs the permission `security-events` to write.

@@ -28,9 +28,9 @@ const plans = fc.record({
 type Plan = typeof plans extends fc.Arbitrary<infer Drawn> ? Drawn : never;
 
 /** A tick, a tick beside a harm, or no tick. */
-function grade({ result, isWarning, explanation }: RunSummary): number {
-  if (result !== 'holds' || isWarning) return 2;
-  return explanation!.trigger.run!.isHarmless ? 0 : 1;
+function grade({ result, explanation }: RunSummary): number {
+  if (result !== 'holds') return 2;
+  return explanation!.trigger.run?.isHarmless ? 0 : 1;
 }
 
 function measureOutage({ explanation }: RunSummary): number | null {

@@ -54,10 +54,12 @@ export function withOpenPromises(overview: SystemOverview, statements: readonly 
   if (!first || headline.verdict === 'breaks') return { ...overview, headline, others };
   const helps = new Map(open.map(({ text, help }) => [text, help]));
   const notChecked = overview.notChecked.map((each) => {
-    const help = each.text === first.text ? undefined : helps.get(each.text);
+    const help = helps.get(each.text);
     return help ? { ...each, text: `${each.text}. ${help.slice(0, -1)}` } : each;
   });
-  const help = first.help ?? null;
+  // The list leaves out what a headline tells.
+  const told = open.find(({ text }) => overview.notChecked.some((each) => each.isTold && each.text === text));
+  const help = told?.help ?? null;
   if (headline.verdict === 'not-checked')
     return { ...overview, headline: { ...headline, help: help ?? headline.help }, others, notChecked };
   const text = `\`${overview.system}\` has ${counted(open.length, 'open promise')}`;
@@ -111,9 +113,9 @@ export function otherProblems({ headline, others }: SystemOverview, { others: mo
   };
 }
 
-/** The cause of a further problem, unless it is that of the first. The first problem below a goal also has its advice. */
+/** The cause of a further problem, unless it is that of the first. The first problem below a goal or an open promise also has its advice. */
 export function otherCause({ headline, others }: SystemOverview, other: Headline): string[] {
-  const lead = others.find(({ isGoal }) => headline.isGoal && !isGoal) ?? headline;
+  const lead = others.find(({ isGoal }) => (headline.isGoal || headline.verdict === 'not-checked') && !isGoal) ?? headline;
   if (other === lead) return [...causeSentence(other), ...(other.help ? [other.help] : [])];
   return other.cause === lead.cause ? [] : causeSentence(other);
 }

@@ -44,12 +44,10 @@ function gatherStatements({ files, scenarios, stopped }: Report): Statement[] {
     scenarios.filter((each) => markOfScenario(each) === 'not-checked').map(({ result }) => `${result.uri} ${result.system}`),
   );
   const ofChecks = files.flatMap(({ uri, statements }) =>
-    statements.map((statement): Statement => {
-      const names = statement.kind === 'holds' ? failed.get(`${uri} ${statement.subject}`)?.map(({ scenario }) => scenario) : undefined;
-      // A failing run overrides the static result that the requirements hold.
-      if (!names) return open.has(`${uri} ${statement.subject}`) ? asPartial(statement) : statement;
-      const { subject, span } = statement;
-      return { kind: 'breaks', text: `\`${subject}\` fails in ${listed([...new Set(names)])}`, namesSystem: true, subject, span };
+    [...groupBy(statements, ({ subject }) => subject)].flatMap(([subject, own]) => {
+      const failing = failed.get(`${uri} ${subject}`);
+      if (failing) return withFailedRuns(own, failing);
+      return open.has(`${uri} ${subject}`) ? own.map(asPartial) : own;
     }),
   );
   const judged = new Set(
@@ -79,6 +77,15 @@ function gatherStatements({ files, scenarios, stopped }: Report): Statement[] {
         ]
       : [];
   return distinct([...ofChecks, ...scenarios.flatMap(listCaveats), ...bounds, ...ofRuns, ...rest]);
+}
+
+/** The statements of a system whose runs fail, which overrides what the check claims. */
+function withFailedRuns(statements: readonly Statement[], failing: readonly ScenarioResult[]): readonly Statement[] {
+  if (statements.some(({ kind }) => kind === 'breaks')) return statements;
+  const { subject, span } = statements.find(({ kind }) => kind === 'holds') ?? statements[0]!;
+  const names = [...new Set(failing.map(({ scenario }) => scenario))];
+  const failure: Statement = { kind: 'breaks', text: `\`${subject}\` fails in ${listed(names)}`, namesSystem: true, subject, span };
+  return [failure, ...statements.filter(({ kind }) => kind !== 'holds')];
 }
 
 /** The terminal has one line for all properties whose deadlines a run doesn't reach. */

@@ -39,7 +39,7 @@ export function systemLines(statements: readonly Statement[], { system, path, is
     });
   const unclaimed: StatementLine =
     mark === 'holds'
-      ? { kind: 'assumed', text: `${file}No guarantee is established for \`${system}\`, and no promise is broken or open.` }
+      ? { kind: 'assumed', text: `${file}No guarantee is established for \`${system}\`.` }
       : { kind: 'not-checked', mark, text: `? ${file}No guarantee is established for \`${system}\`.` };
   return [...(verdicts.length > 0 ? verdicts : [unclaimed]), ...listLimits(statements)];
 }

@@ -21,7 +21,7 @@ const service = (lines = ''): string => `system Site {
   node web[2] (mtbf: 365d, mttr: 10min)
   node gateway
   faults F { crash 1 of web }
-  service Api { needs gateway, web  requires availability >= 99.9% }
+  service Api { needs gateway, atleast(1, web)  requires availability >= 99.9% }
   scenario X (duration: 1s, seeds: 1) { }
   ${lines}
 }`;
@@ -37,7 +37,7 @@ const inputs: Readonly<Record<string, readonly [text: string, check: number, run
   'error-and-open-line': [raft(openLine, 2), 1, 1, 1],
   'open-goal': [service(), 3, 0, 3],
   'accepted-goal': [service('accept unchecked "availability-inputs: Api" because "the vendor has no figures"'), 0, 0, 0],
-  'no-faults': ['system Site { node web[2]  service Api { needs web }  scenario X (duration: 1s, seeds: 1) { } }', 0, 0, 0],
+  'no-faults': ['system Site { node web[2]  service Api { needs atleast(1, web) }  scenario X (duration: 1s, seeds: 1) { } }', 0, 0, 0],
   'syntax-error': ['system {', 1, 1, 1],
 };
 

@@ -33,11 +33,11 @@ test.each(['needs config', 'needs config, reports'])('only the crashes that cost
 });
 
 test('a drill is about the service with a goal under its fault model', () => {
-  const { sentence, detail, isWarning } = summaryOf('wrong-service');
-  expect([sentence, isWarning]).toEqual(['`Checkout` is down for 3min after zone `east` fails.', undefined]);
+  const { sentence, detail } = summaryOf('wrong-service');
+  expect(sentence).toBe('`Checkout` is down for 3min after zone `east` fails.');
   expect(detail).toMatch(/That meets your goal of at most 6min\..* `Basket` goes down too/);
   const demanding = summaryOf('wrong-service', (text) => text.replace('survives OneCart', 'survives RegionLoss'));
-  expect([demanding.sentence, demanding.isWarning]).toEqual([expect.stringMatching(/^`Basket` is down/), true]);
+  expect([demanding.sentence, demanding.isInferred]).toEqual([expect.stringMatching(/^`Basket` is down/), true]);
 });
 
 test('a chain that has halted is not said to make progress', () => {

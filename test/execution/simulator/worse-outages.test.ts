@@ -61,7 +61,7 @@ test.each([...seedsOf(600, 40), ...closeOutages])('neither a longer outage nor a
     // An outage is measured from one call to another, and those are up to a timeout apart.
     expect(measureToldOutage(worse), worse.sentence).toBeGreaterThanOrEqual(measureToldOutage(before) - 0.5);
     expect(['stalls', 'down-for']).toContain(worse.explanation!.outcome.kind);
-    if (before.isWarning) expect(worse.isWarning || worse.result !== 'holds').toBe(true);
+    if (before.result === 'breaks') expect(worse.result).toBe('breaks');
   }
 });
 

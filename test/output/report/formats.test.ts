@@ -149,28 +149,6 @@ describe('JUnit', () => {
     ]);
   });
 
-  it('marks a scenario that passes with a warning', () => {
-    const summary = {
-      result: 'holds',
-      sentence: 'Writes stopped.',
-      detail: 'No line covers it.',
-      scope: '',
-      links: [],
-      picture: null,
-    } as const;
-    const verdicts = failing.verdicts.map((verdict) => ({ ...verdict, passed: true }));
-    const rendered = (isWarning: boolean) => {
-      const result = { ...failing, verdicts, findings: [], passed: true, summary: { ...summary, isWarning } };
-      return renderJunit(
-        { ...empty, files: [{ uri: bankUri, findings: [], statements: [], cards: [] }], scenarios: [{ result, repeat: '' }] },
-        places,
-      );
-    };
-    expect(rendered(true)).toContain('<system-out>warning: Writes stopped. No line covers it.');
-    expect(rendered(true)).not.toContain('<failure');
-    expect(rendered(false)).not.toContain('warning');
-  });
-
   it('says that a run was stopped, not that it failed', () => {
     const stopped = { ...failing, verdicts: [], findings: [], passed: false, stopped: 'limit' as const };
     expect(renderJunit({ ...report, scenarios: [{ result: stopped, repeat: 'dsys run' }] }, places)).toContain(

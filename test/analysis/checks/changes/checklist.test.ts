@@ -1,3 +1,4 @@
+import { isOpenPromise } from '../../../../src/base/mark.ts';
 import { expect, test } from 'vitest';
 import { summaryOf } from '../../../../src/pipeline/summary.ts';
 import { cluster, crash } from './cases.ts';
@@ -69,7 +70,7 @@ test.each([
   expect(verdict).toMatchObject({ claim: null, headline: expect.stringContaining('only partly checked') });
   for (const { instructions } of verdict.steps) expect(instructions[0]).toMatch(new RegExp(`^Warning: .*${user}`));
   expect(findings.filter(({ code }) => code === 'DS3954')).toHaveLength(stops);
-  expect(summaryOf(report, { scenarios: 'skipped' }).some(({ lacksVerdict }) => lacksVerdict)).toBe(true);
+  expect(summaryOf(report, { scenarios: 'skipped' }).some(isOpenPromise)).toBe(true);
 });
 
 test.each([

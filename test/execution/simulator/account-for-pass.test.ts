@@ -2,12 +2,10 @@ import picocolors from 'picocolors';
 import { describe, expect, it } from 'vitest';
 import { summarizeWorst } from '../../../src/execution/simulator/summary/summarize.ts';
 import type { RunSummary } from '../../../src/execution/simulator/summary/summary.ts';
-import { sweepSummary } from '../../../src/execution/simulator/summary/sweep.ts';
 import { systemMarkdown } from '../../../src/output/report/overview-markdown.ts';
 import { shortLimits } from '../../../src/output/report/overview-parts.ts';
 import { renderScenarioBriefly } from '../../../src/output/report/scenario-text.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
-import { withRunWarnings } from '../../../src/pipeline/mapped-overview.ts';
 import { overviewOfCode } from '../../../src/pipeline/overview.ts';
 import { places } from '../../output/report/made-up-report.ts';
 import { checkedFile } from '../../support/library.ts';
@@ -46,23 +44,16 @@ const outage = (from: number, to: number) => ({ kind: 'outage-period', from, to,
 
 const workload = 'workload w on client { call Write(v: unique) to n with (rate: 10/s, timeout: 100ms) }';
 
-describe('a scenario that passes because nothing judged the harm', () => {
-  it('says that the quorum was lost, and is marked as a warning', () => {
+describe('a harm that no `expect` line covers', () => {
+  it('says that the quorum was lost, and promises nothing', () => {
     const { result, summary } = run('at 5s crash(n[0..1])');
     expect(result.passed).toBe(true);
     expect(summary.sentence).toBe('`Api` is down for at least 5s after `n[0]` and `n[1]` crash.');
     expect(summary.explanation!.facts.at(-1)).toMatchObject({ kind: 'too-few', names: ['Store'], left: 1, needed: 2 });
     expect(summary.picture).toMatchObject({ strips: [{ name: 'Api', outages: [{ from: 5e9, to: 10e9 }] }] });
     const text = renderScenarioBriefly({ result, repeat: '' }, picocolors.createColors(false));
-    expect(text).toMatch(/^warn S\.X.*exceed every fault model\. To measure what clients see/s);
-  });
-
-  it('keeps the verdict of a report from being green', () => {
-    const { code, results } = run('at 5s crash(n[0..1])');
-    const overview = overviewOfCode(code);
-    const green = { ...overview, headline: { ...overview.headline, verdict: 'holds' as const } };
-    expect(withRunWarnings(green, results).headline).toMatchObject({ verdict: 'at-risk', cause: expect.stringMatching(/^`Api` is down/) });
-    expect(withRunWarnings(green, run('at 5s crash(n[0])').results)).toBe(green);
+    expect(text).toMatch(/^ran {2}S\.X.*`Api` is down/s);
+    expect(factsOf(summary)).toContainEqual({ kind: 'beyond-models' });
   });
 
   it('follows recoveries and partitions', () => {
@@ -70,30 +61,29 @@ describe('a scenario that passes because nothing judged the harm', () => {
     expect(factsOf(run('at 2s crash(n[0])  at 4s isolate(n[1])').summary)).toEqual(
       expect.arrayContaining([outage(4e9, 10e9), expect.objectContaining({ kind: 'too-few', part: 'largest' })]),
     );
-    expect(run('at 2s crash(n[0])').summary.isWarning).toBeUndefined();
+    expect(run('at 2s crash(n[0])').summary.isInferred).toBeUndefined();
   });
 
-  it('warns of faults beyond every fault model, even if nothing stops', () => {
+  it('tells of faults beyond every fault model, even if nothing stops', () => {
     expect(run('at 2s crash(n[1])  at 3s crash(client)').summary).toMatchObject({
-      isWarning: true,
       detail: expect.stringContaining('exceed every fault model'),
     });
   });
 
   it('reports a service that is down although all calls are answered, unless an expectation measures it', () => {
     expect(run('at 5s crash(web)', workload).summary).toMatchObject({
-      isWarning: true,
+      isInferred: true,
       sentence: expect.stringMatching(/^`Api` is down for at least 5s/),
     });
-    expect(run('at 5s crash(web, for: 1s)  expect downtime(Api) <= 3s', workload).summary.isWarning).toBeUndefined();
+    expect(run('at 5s crash(web, for: 1s)  expect downtime(Api) <= 3s', workload).summary.isInferred).toBeUndefined();
   });
 
   it.each([
     ['web', 'Api'],
     ['n', 'Write'],
-  ])('warns if the run ends during an outage of %s, so that downtime(%s) is not checked', (nodes, subject) => {
+  ])('is open if the run ends during an outage of %s, so that downtime(%s) is not checked', (nodes, subject) => {
     const { result } = run(`at 9s crash(${nodes})  expect downtime(${subject}) <= 5s  expect messages >= 0`, workload);
-    expect(renderScenarioBriefly({ result, repeat: '' }, picocolors.createColors(false))).toMatch(/^warn S\.X.*wasn't checked/s);
+    expect(renderScenarioBriefly({ result, repeat: '' }, picocolors.createColors(false))).toMatch(/^open S\.X.*open {2}downtime/s);
   });
 
   it('names the measured seed once, and says that no other seed failed', () => {
@@ -105,13 +95,8 @@ describe('a scenario that passes because nothing judged the harm', () => {
     expect(text).toMatch(/\(measured in seed 1; no seed failed\)\.\n/);
   });
 
-  it('warns if calls still fail at the end', () => {
-    expect(run('at 5s crash(n)', workload).summary).toMatchObject({ isWarning: true, detail: expect.stringContaining('no `expect` line') });
-  });
-
-  it('keeps the warning in a sweep', () => {
-    const { results } = run('vary size in [0, 1]  at 5s crash(n[0..size])');
-    expect(sweepSummary(results)).toMatchObject({ isWarning: true, sentence: expect.stringMatching(/^With size = 1: `Api` is down/) });
+  it('tells that calls still fail at the end', () => {
+    expect(run('at 5s crash(n)', workload).summary).toMatchObject({ explanation: { outcome: { kind: 'stalls' } } });
   });
 });
 
@@ -127,11 +112,6 @@ it('an accepted outage opens a Markdown overview with a warning sign', () => {
   expect(systemMarkdown(accepted, places, shortLimits)[1]).toMatch(/^⚠️ /);
 });
 
-it('says that nothing measured a failover, unless an expectation does', () => {
-  expect(run('at 5s crash(n[0])').summary.detail).toContain('what clients see of a failover');
-  expect(run('at 5s crash(n[0])  expect downtime(Api) <= 5s').summary.detail).not.toContain('what clients see');
-});
-
 describe('a metric that leaves out calls', () => {
   const calling = (options: string): string => `workload w on client { call Write(v: unique) to n[0] with (${options}) }`;
 
@@ -143,7 +123,7 @@ describe('a metric that leaves out calls', () => {
     const { result, summary } = run(`at 2s crash(n[0])  expect ${goal}  expect messages >= 0`, calling(options));
     expect(result.passed).toBe(true);
     expect(result.verdicts[0]?.notChecked).toContain('a client stopped calling Write');
-    expect(summary).toMatchObject({ isWarning: true, detail: expect.stringContaining('A client stops calling `Write`') });
+    expect(summary).toMatchObject({ explanation: { subject: { name: 'Write' } } });
   });
 
   it('still fails if the calls that were made miss the goal', () => {
@@ -152,7 +132,7 @@ describe('a metric that leaves out calls', () => {
 
   it('is checked if the client keeps calling', () => {
     const { result, summary } = run('at 2s crash(n[1])  expect success(Write) >= 99%', calling('think: 0s'));
-    expect([result.verdicts[0]?.notChecked, summary.isWarning]).toEqual([undefined, undefined]);
+    expect([result.verdicts[0]?.notChecked, summary.result]).toEqual([undefined, 'holds']);
   });
 
   it('is not checked if the calls that are waiting at the end could change the result', () => {
