@@ -99,7 +99,7 @@ function verdictLines(report: ScenarioReport, style: Style, verbose: boolean): s
 /** Whether a verdict has a figure or a caveat that neither its finding nor a plain "pass" tells. */
 function needsRow(verdict: Verdict, { seeds, findings, shown }: ScenarioResult): boolean {
   const { passed, rate, notChecked, hasCaveats, measured, early } = verdict;
-  // The closing summary names the properties that are left open.
+  // A property that is left open is a hint of the closing summary.
   if (verdict.isNote || (notChecked !== undefined && verdict.property !== undefined)) return false;
   if (notChecked !== undefined || hasCaveats) return true;
   if (!passed) return findings.length === 0 || (rate !== undefined && frequencyText(rate, seeds.count) !== '');

@@ -1,5 +1,5 @@
-import { fateOf } from '../../base/gap-fates.ts';
 import type { Finding, Severity } from '../../base/finding.ts';
+import { fateOf } from '../../base/gap-fates.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { isOpenPromise } from '../../base/mark.ts';
 import { printable, printableLine } from '../../base/printable.ts';
@@ -61,7 +61,8 @@ export function renderSummary(report: Report, options: TextOptions): string {
       .filter((part) => part !== '')
       .join(', ');
     const isIncomplete = failure !== null || statements.some(isOpenPromise);
-    const hasAccepted = accepted.length + decisions > 0 || statements.some(({ kind, gap }) => kind === 'accepted' && gap && fateOf(gap) !== 'hint');
+    const hasAccepted =
+      accepted.length + decisions > 0 || statements.some(({ kind, gap }) => kind === 'accepted' && gap && fateOf(gap) !== 'hint');
     const verdict = problems || (isIncomplete ? 'no findings, but the check is incomplete' : `no ${hasAccepted ? 'open ' : ''}problems`);
     const hidden = decisions > 0 && !options.verbose ? ` (${counted(decisions, 'accepted decision')}; see --verbose)` : '';
     const text = `${counted(options.judgedFiles ?? report.files.length, 'file')} checked: ${verdict}${hidden}`;

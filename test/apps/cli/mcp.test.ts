@@ -81,9 +81,9 @@ it('checks a file or a text, in one line for each finding', async () => {
   const found = /^two\.dsys:7:7 error DS3004: `Raft` stops if zone `a` fails: .* Fix: Add zone/;
   expect(await answer('check', { path: 'two.dsys' })).toMatch(found);
   expect(await answer('check', { text: two })).toMatch(/^stdin\.dsys:7:7 error DS3004/);
-  expect(await answer('check', { text: 'system S { node a[3] }' })).toBe(
-    'No problems.\nNot checked in `S`: what the nodes do, because no protocol runs on them.',
-  );
+  expect(await answer('check', { text: 'system S { node a[3] }' })).toBe('No problems.');
+  const open = 'system S { node a  service Api { needs a  requires availability >= 99% } }';
+  expect(await answer('check', { text: open })).toMatch(/^Not every promise is checked\.\n\? Not checked.*`accept unchecked /);
   expect(await answer('check', {})).toBe('error: Give either `path` or `text`.');
   expect(await answer('check', { path: 'missing.dsys' })).toMatch(/^error: dsys: can't read `missing\.dsys`/);
   expect(await answer('check', { path: '--version' })).toMatch(/^error: dsys: can't read `--version`/);
@@ -111,7 +111,7 @@ it('explains findings, words and protocols, and has whole examples', async () =>
 
 it('lists errors and failed scenarios first, and says what it leaves out', () => {
   const finding = (severity: string) => ({ severity, code: 'DS1', message: 'm', path: 'a', range: { start: { line: 1, column: 1 } } });
-  const scenario = (result: string) => ({ system: 'S', scenario: 'T', variant: null, result, verdicts: [], repeat: 'dsys run' });
+  const scenario = (mark: string) => ({ system: 'S', scenario: 'T', variant: null, mark, verdicts: [], repeat: 'dsys run' });
   const lines = shortReport(
     JSON.stringify({
       stopped: 'limit',

@@ -41,7 +41,7 @@ describe('a violation before a later fault', () => {
     [always, `at 500ms crash(n[1], for: 2s)  ${crash}`, 'was violated at 3.5s'],
     [always, `at 500ms slow(n[1], factor: 2)  ${crash}`, 'was violated at 1.5s'],
   ])('is disclosed for %s with %s', async (property, actions, expected) => {
-    const { code, stdout } = await run(late(property, actions));
+    const { code, stdout } = await run(late(property, actions), '--verbose');
     expect(stdout).toContain(`it ${expected} in seed 1 (2 of 2 seeds), but that doesn't count because a fault followed at 8s`);
     expect(stdout).toContain('No property breaks after the last fault');
     expect(code).toBe(0);
@@ -105,7 +105,8 @@ test.each([
   ['correct', 'm.job == 9', 'crash(w[0])', false],
   ['members', 'm.job == 2', 'crash(w[0], for: 1s)', false],
 ])('an obligation of %s to reach %s that %s drops is disclosed: %s', async (domain, goal, fault, isDisclosed) => {
-  const { code, stdout } = await run(`protocol P {
+  const { code, stdout } = await run(
+    `protocol P {
   var job = 0
   timer t every 1s
   on start { job = 100 }
@@ -113,12 +114,14 @@ test.each([
   on timeout t { job = (job + 1) mod 4 }
   eventually A within 2s { forall m in ${domain}: m.job == 100 leads_to ${goal} }
 }
-system S { node w[1]  run P on w  scenario C (duration: 10s, seeds: 1) { at 500ms ${fault} } }`);
+system S { node w[1]  run P on w  scenario C (duration: 10s, seeds: 1) { at 500ms ${fault} } }`,
+    '--verbose',
+  );
   expect([code, stdout.includes('it was never fulfilled for m = w[0]')]).toEqual([0, isDisclosed]);
 });
 
 test('`chaos` without a fault model is not checked', async () => {
-  expect((await run(late('', 'chaos(rate: 1/s)'))).stdout).toMatch(/Not checked.*chaos.*it injected no faults/);
+  expect((await run(late('', 'chaos(rate: 1/s)'), '--verbose')).stdout).toMatch(/Not checked.*chaos.*it injected no faults/);
 });
 
 test('a history without an answered read is not checked, and `test` names the same seed as `run`', async () => {
@@ -155,37 +158,13 @@ test('a run says that its own scenario is beyond the fault model', async () => {
   expect((await run(text, 'C')).stdout).not.toMatch(/DS2111/);
 });
 
-test.each([
-  ['at 1s isolate(n[0], for: 10ms)', true],
-  ['at 1s isolate(n[0], for: 10ms)  at 2s crash(n[0])', false],
-  ['chaos(rate: 1/s)', false],
-])('after %s, the crashes of the fault model are listed as not checked: %s', async (actions, isListed) => {
-  const text = late('invariant I { forall m in members: not m.done }', actions, 'faults F { crash 1 of n  partition }');
+test.each(['', 'at 1s crash(n[0])', 'chaos(rate: 1/s)'])('a scenario with `%s` keeps no check from judging a property', async (actions) => {
+  const text = late('invariant I { forall m in members: not m.done }', actions, 'faults F { crash 1 of n }');
   const cwd = folderWith({ 'main.dsys': text.replace('scenario C', 'scenario C under F') });
-  const { stdout } = await dsys.runNext(['check', 'main.dsys'], cwd);
+  const { code, stdout } = await dsys.runNext(['check', 'main.dsys', '--format', 'json'], cwd);
   rmSync(cwd, { recursive: true });
-  expect(stdout.includes('under the `crash` faults of `F`, which no scenario injects')).toBe(isListed);
-});
-
-const noCrash = 'under the `crash` faults of `F`, which no scenario injects into';
-const oneCrash = 'under 2 simultaneous `crash` faults of `F`, because no scenario injects more than 1 into';
-
-test.each([
-  ['at 1s crash(other)', noCrash],
-  ['at 1s outage(a)', noCrash],
-  ['at 1s crash(n[0] + other)', oneCrash],
-  ['at 1s crash(any(n))', oneCrash],
-  ['at 1s crash(n[0], for: 1s)  at 3s crash(n[1])', oneCrash],
-  ['at 1s crash(n[0])  at 3s crash(n[1])', null],
-  ['at 1s crash(n)', null],
-])('a budget of two crashes counts as tested only if two of its nodes are down at once: %s', async (actions, gap) => {
-  const more = 'zone a  node other in a  faults F { crash 2 of n }';
-  const cwd = folderWith({ 'main.dsys': late('invariant I { forall m in members: not m.done }', actions, more) });
-  const { stdout } = await dsys.runNext(['check', 'main.dsys'], cwd);
-  rmSync(cwd, { recursive: true });
-  expect(stdout).not.toContain('error[');
-  if (gap === null) expect(stdout).not.toContain('no scenario injects');
-  else expect(stdout).toContain(gap);
+  expect(code).toBe(1);
+  expect(JSON.parse(stdout).findings).toContainEqual(expect.objectContaining({ code: 'DS5040' }));
 });
 
 test("a property that holds doesn't cover one with the same name in another protocol", async () => {

@@ -9,6 +9,9 @@ const selfExplaining = `proofs skipped-runs programs dead-links unsynced-writes 
   untested-properties quorum-overlap declared-capacity missing-size endless-wait downtime-externals downtime-switch unstated-relays
   omitting-relays`;
 
+/** Generated runs decide these, and their obstacle has the advice. */
+const leftToRuns = 'measured-goal uncovered-attribute uncovered-fault';
+
 /** Limits of the analysis, and gaps with several causes, which no single line closes. */
 const withoutLine = `errors blocked-runs work-limit change moving-attacker undecided-requirement byzantine-relays member-dependencies
   temporary-stops chosen-nodes shard-compromise product-limit quorum-survival unknown-load
@@ -18,7 +21,7 @@ const withoutLine = `errors blocked-runs work-limit change moving-attacker undec
 
 test('every gap names the line that would check it, if there is one', () => {
   const silent = checkGapNames.filter((name) => adviseOnGap(gapId(name, ['a'])) === null);
-  expect(silent.toSorted()).toEqual(`${selfExplaining} ${withoutLine}`.split(/\s+/).sort());
+  expect(silent.toSorted()).toEqual(`${selfExplaining} ${leftToRuns} ${withoutLine}`.split(/\s+/).sort());
 });
 
 test.each([

@@ -9,6 +9,7 @@ import { Session } from '../../../language-server/runs/session.ts';
 import { shortReport } from '../../../src/apps/cli/agent/short-report.ts';
 import type { Severities } from '../../../src/base/finding.ts';
 import { openItem } from '../../../src/base/gap-names.ts';
+import { isOpenPromise } from '../../../src/base/mark.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import type { Pages } from '../../../src/language/frontend/pages.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
@@ -63,6 +64,8 @@ const summary = (...given: Parameters<typeof reportOf>) => renderStatements(repo
 const verboseSummary = (...given: Parameters<typeof reportOf>) =>
   renderStatements(reportOf(...given), places, { ...options, verbose: true });
 
+const strictSummary = (...given: Parameters<typeof reportOf>) => renderStatements({ ...reportOf(...given), strict: true }, places, options);
+
 const vote = `protocol Vote {
   quorum Majority = majority(members)
   requires safety intersect(Majority)
@@ -77,17 +80,16 @@ system Bank {
 }`;
 const withArbiter = 'node arbiter in [c]  link db -- arbiter with (latency: 2ms)';
 
-describe('one item that was not checked reaches every format', () => {
+describe('a hint reaches every format', () => {
   const text = bank(`${withArbiter}  faults F { crash 1 of db }  run Vote on db + arbiter`);
   const item = /the failure of `?arbiter`?, which no fault model allows to crash/;
   const formats: Record<string, (report: Report) => string> = {
-    text: (report) => renderStatements(report, places, options),
+    text: (report) => renderStatements(report, places, { ...options, verbose: true }),
     json: (report) => renderJson(report, places),
     sarif: (report) => renderSarif(report, places, () => undefined),
     junit: (report) => renderJunit(report, places),
     github: (report) => renderGithub(report, places),
     markdown: (report) => renderMarkdown(report, places),
-    mcp: (report) => shortReport(renderJson(report, places)),
   };
   const both = (format: string) => [false, true].map((strict) => formats[format]?.({ ...reportOf(text), strict }) ?? '');
 
@@ -101,6 +103,11 @@ describe('one item that was not checked reaches every format', () => {
       result: { ...result, explored: result.explored && { ...result.explored, notChecked: [openItem('hunt', [], 'the second timeout')] } },
     }));
     expect(render({ ...report, scenarios })).toContain('the second timeout');
+  });
+
+  it('but not the short answers', () => {
+    expect(summary(text)).toBe('✓ `Bank` survives 1 crash in `db`.\n');
+    expect(shortReport(renderJson(reportOf(text), places))).not.toMatch(item);
   });
 
   it('the editor', () => {
@@ -215,13 +222,13 @@ describe('what a check says that it covers', () => {
       'the requirement `1 / (n - 3) > 0` of `P`',
     ],
   ])('says what is missing: %s', (_, text, sentence) => {
-    expect(summary(text)).toContain(sentence);
+    expect(strictSummary(text)).toContain(sentence);
   });
 
   it('never says that a fault is survived if no requirement looks at it, or if it reaches no member', () => {
     expect(summary(bank('faults F { crash 3 of db }  run P on db', 'protocol P { requires liveness n > 1 }'))).not.toMatch(/` survives/);
     expect(summary(bank(`${withArbiter}  faults F { crash 1 of arbiter }  run Vote on db`))).not.toMatch(/` survives/);
-    expect(summary(bank('faults F { crash 1 of db  loss 90% }  run Vote on db'))).toMatch(/^✓ `Bank` survives 1 crash\.\n/);
+    expect(summary(bank('faults F { crash 1 of db  loss 90% }  run Vote on db'))).toMatch(/^\? `Bank` survives 1 crash\.\n/);
   });
 
   it('does not contradict a warning that something stops', () => {
@@ -251,18 +258,19 @@ describe('what a check says that it covers', () => {
   });
 
   it('merges equal sentences, and is compact for many files unless it is verbose', () => {
-    const files = Array.from({ length: 20 }, (_, n) => {
+    const files = Array.from({ length: 21 }, (_, n) => {
       return reportOf(bank('run Vote on db').replace('Bank', `B${n}`), { at: `file:///work/${n}.dsys` }).files;
     }).flat();
     const report = { ...reportOf(vote), files };
-    expect(renderStatements(report, places, options).split('\n')).toEqual([
-      '20 systems meet their requirements, within the limits below.',
-      'Not checked in `B0`, `B1`, `B2` and 17 more: any faults, because there is no `faults` block.',
+    expect(renderStatements(report, places, options)).toMatch(/^21 systems meet/);
+    expect(renderStatements({ ...report, strict: true }, places, options).split('\n')).toEqual([
+      '21 systems meet their requirements, within the limits below.',
+      'Not checked in `B0`, `B1`, `B2` and 18 more: any faults, because there is no `faults` block.',
       'For the summary of each system, add --verbose.',
       '',
     ]);
     expect(renderStatements(report, places, { ...options, verbose: true })).toMatch(
-      /^\? 19\.dsys: `B19` meets.*\n.*not checked: any faults/m,
+      /^✓ 19\.dsys: `B19` meets.*\n.*not checked: any faults/m,
     );
   });
 });
@@ -281,7 +289,7 @@ protocol P {
     reportOf(`${store} system S { node db[2]  node c  faults F { crash 1 of db ${faults} }  run P on db\n${body} }`, {
       runs: true,
     });
-  const said = (...given: Parameters<typeof tested>) => renderStatements(tested(...given), places, options);
+  const said = (...given: Parameters<typeof tested>) => renderStatements(tested(...given), places, { ...options, verbose: true });
 
   it.each([
     ['at 1s crash(db[0])', "crash(db[0])`: it never happened, because it isn't due until 1s and the run ends at 1s"],
@@ -295,7 +303,7 @@ protocol P {
   it("a property of the library that was never triggered, unless the scenario's own expectations were checked", () => {
     const gap = '`leads_to ReadAnswered`: its condition never held once the faults were over and the network was stable';
     const etcd = (expectation: string, more = '') =>
-      summary(
+      verboseSummary(
         `import Etcd from "dsys/products"
         system S { node s[3]  run Etcd as kv on s  service W { needs kv }  scenario A (duration: 15s) { ${expectation} }  ${more} }`,
         { runs: true },
@@ -317,10 +325,9 @@ protocol P {
     expect(views).toEqual([[expect.stringContaining('no call was answered')]]);
   });
 
-  it('a scenario that injects a kind of fault covers it', () => {
-    expect(said('scenario A under F (duration: 1s) { }', 'loss 5%')).not.toContain('message loss');
-    expect(said('scenario A (duration: 1s) { }', 'loss 5%')).toContain('message loss, which no requirement or scenario covers');
-    expect(said('scenario A under F (duration: 1s) { at 0s chaos(rate: 1/s) }', 'loss 5%')).not.toContain('message loss');
+  it('a scenario that injects a kind of fault leaves it open', () => {
+    const gaps = statementsOf(tested('scenario A under F (duration: 1s) { at 0s chaos(rate: 1/s) }', 'loss 5%')).filter(isOpenPromise);
+    expect(gaps.map(({ gap }) => gap?.name)).toContain('uncovered-fault');
   });
 
   it('a failing scenario takes back what the requirements promised', () => {
@@ -357,8 +364,14 @@ describe('`accept unchecked`', () => {
     expect(of('accepted', report)).toEqual([
       'not checking the failure of `arbiter`, which no fault model allows to crash. Reason: "It is a managed service"',
     ]);
-    expect(of('not-checked', report)).toEqual(['the scenarios, which `dsys test` runs']);
+    expect(of('not-checked', report)).toEqual([]);
+    expect(of('not-checked', { ...report, strict: true })).toEqual(['the scenarios, which `dsys test` runs']);
     expect(warnings(report)).toEqual([]);
+  });
+
+  it('is harmless for an item that only --strict reports', () => {
+    const report = reportOf(spared(`${line}  scenario Calm (duration: 1s) { }  accept unchecked "skipped-runs" because "Nightly."`));
+    expect([...warnings(report), ...of('not-checked', { ...report, strict: true })]).toEqual([]);
   });
 
   it('stops matching, and says so, when the gap grows', () => {
@@ -396,13 +409,14 @@ describe('`accept unchecked`', () => {
   });
 
   it('suggests no line for a system that has errors', () => {
-    expect(strictFailure(statementsOf(reportOf(bank('run on')))).join()).toBe('Failed because of --strict: 1 item was not checked.');
+    expect(strictFailure(statementsOf({ ...reportOf(bank('run on')), strict: true })).join()).toBe(
+      'Failed because of --strict: 1 item was not checked.',
+    );
   });
 
   it.each([
     'etcd-cluster',
     'kafka-racks',
-    'own-protocol',
     'patroni-etcd',
     'redis-sentinel',
     'checkout',
@@ -416,7 +430,7 @@ describe('`accept unchecked`', () => {
 
 describe('what the fault models leave out', () => {
   const summaryWith = (faults: string, node = '') =>
-    summary(bank(`faults F { ${faults} }  run Vote on db`).replace('in [a, b, c]', `in [a, b, c] ${node}`));
+    strictSummary(bank(`faults F { ${faults} }  run Vote on db`).replace('in [a, b, c]', `in [a, b, c] ${node}`));
 
   it('names a zone with members that no outage includes', () => {
     expect(summaryWith('outage 1 of [b, c]  crash 0 of db')).not.toContain('the outage of zone `a`');
