@@ -1,8 +1,9 @@
 import type { Statement } from '../../src/base/statement.ts';
 import { counted } from '../../src/base/units.ts';
-import { statementList } from '../../src/output/report/report-markdown.ts';
+import { promiseBlocks, statementList } from '../../src/output/report/report-markdown.ts';
 import { statementLines } from '../../src/output/report/statement-lines.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
+import { listPromiseTables } from '../../src/pipeline/promises/table.ts';
 import { systemSummary } from '../../src/pipeline/summary.ts';
 import { touches } from '../host/convert.ts';
 import type { Session } from '../runs/session.ts';
@@ -25,5 +26,8 @@ export function listCounts(statements: readonly Statement[]): string[] {
 /** The summary of the system whose name is at an offset, as Markdown; empty elsewhere. */
 export function summaryAt(session: Session, uri: string, offset: number): readonly string[] {
   const systems = session.report(uri).systems.filter(({ code: { nameSpan } }) => touches(nameSpan, offset));
-  return systems.flatMap((checked) => statementList(statementLines(summaryOf(session, uri, checked), null), false));
+  return systems.flatMap((checked) => {
+    const summary = summaryOf(session, uri, checked);
+    return [...listPromiseTables([checked], summary).flatMap(promiseBlocks), ...statementList(statementLines(summary, null), false)];
+  });
 }

@@ -1,5 +1,3 @@
-import type { GapId } from './gap-names.ts';
-
 /** What one subject promises. A goal for load is named by its metric, and one that only runs judge by its text. */
 export interface Promised {
   readonly subject: string;
@@ -18,7 +16,8 @@ export interface ScoredCell extends Promised {
 export type PromiseCell =
   | { readonly mark: 'breaks' | 'withdrawn' }
   | { readonly mark: 'holds'; readonly isByRuns: boolean }
-  | { readonly mark: 'open'; readonly reasons: readonly number[] };
+  /** The reasons are items that were not checked, as `identifyGap` names them. */
+  | { readonly mark: 'open'; readonly reasons: readonly string[] };
 
 export interface PromiseRow extends Promised {
   /** One for each fault model, or a single one for all together. Null where nothing is promised. */
@@ -30,6 +29,4 @@ export interface PromiseTable {
   readonly system: string;
   readonly faultModels: readonly string[];
   readonly rows: readonly PromiseRow[];
-  /** Why cells are open. They refer to these by index. */
-  readonly reasons: readonly { readonly text: string; readonly gap: GapId }[];
 }

@@ -1,10 +1,11 @@
-import stringWidth from 'fast-string-width';
+import { markSigns } from '../../base/mark.ts';
 import type { PromiseCell, Promised, PromiseTable } from '../../base/promise-table.ts';
+import type { Report } from './report.ts';
 
 const phrases: Readonly<Record<Promised['kind'], (detail: string) => string>> = {
   safe: () => 'is safe',
   runs: () => 'runs',
-  served: () => 'is served',
+  served: () => 'can call',
   properties: () => 'keeps its properties',
   downtime: () => 'downtime',
   availability: () => 'availability',
@@ -13,34 +14,36 @@ const phrases: Readonly<Record<Promised['kind'], (detail: string) => string>> = 
   measured: (goal) => goal.replace(/\s+/g, ' '),
 };
 
-/** A sentence or two say as much about a smaller system. */
-export function isWorthATable({ rows, faultModels }: PromiseTable): boolean {
-  return faultModels.length > 1 && new Set(rows.map(({ subject }) => subject)).size > 3;
+/** The other commands don't judge the promises of the check. */
+export function listShownTables({ command, files }: Report, uri: string): readonly PromiseTable[] {
+  return command === 'check' || command === 'test' ? (files.find((file) => file.uri === uri)?.tables ?? []) : [];
 }
 
-function writeCell(cell: PromiseCell | null): string {
+function writeCell(cell: PromiseCell | null, numbered: readonly string[]): string {
   if (cell === null) return '';
-  if (cell.mark === 'open') return `?${cell.reasons.slice(0, 2).map((at) => at + 1)}`;
-  if (cell.mark === 'holds') return cell.isByRuns ? '✓r' : '✓';
-  return cell.mark === 'breaks' ? '✗' : 'a';
+  if (cell.mark === 'withdrawn') return 'a';
+  if (cell.mark !== 'open') return `${markSigns[cell.mark]}${cell.mark === 'holds' && cell.isByRuns ? 'r' : ''}`;
+  const numbers = numbered.flatMap((reason, at) => (cell.reasons.includes(reason) ? at + 1 : []));
+  return `${markSigns['not-checked']}${numbers.slice(0, 3).join(',')}`;
 }
 
-/** The heading, and a row for each promise. Further promises of a subject leave out its name. */
-export function listTableRows({ rows, faultModels }: PromiseTable): string[][] {
+/**
+ * The heading, and a row for each promise. Further promises of a subject leave out its name.
+ * @param numbered the reasons that are listed below the table.
+ */
+export function listPromiseRows({ rows, faultModels }: PromiseTable, numbered: readonly string[] = []): string[][] {
   const body = rows.map(({ subject, kind, detail = '', cells }, at) => {
     const name = rows[at - 1]?.subject === subject ? ' ' : subject;
-    return [`${name} ${phrases[kind](detail)}`, ...cells.map(writeCell)];
+    return [`${name} ${phrases[kind](detail)}`, ...cells.map((cell) => writeCell(cell, numbered))];
   });
   return [['', ...faultModels], ...body];
 }
 
-export function describeLegend({ rows }: PromiseTable): string {
-  const written = new Set(rows.flatMap(({ cells }) => cells.map(writeCell)));
-  return [written.has('✓r') && '✓r: in generated runs.', written.has('a') && 'a: accepted, or left to other goals.'].filter(Boolean).join(' ');
+/** One line, or none if the table has only the three marks. */
+export function describeLegend({ rows }: PromiseTable): string[] {
+  const written = new Set(rows.flatMap(({ cells }) => cells.map((cell) => writeCell(cell, []))));
+  const parts = Object.entries(legend).flatMap(([sign, meaning]) => (written.has(sign) ? `${sign}: ${meaning}.` : []));
+  return parts.length > 0 ? [parts.join(' ')] : [];
 }
 
-export function alignTable(table: PromiseTable): string[] {
-  const rows = listTableRows(table);
-  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((cells) => stringWidth(cells[column] ?? ''))));
-  return rows.map((cells) => cells.map((cell, column) => cell + ' '.repeat(widths[column]! - stringWidth(cell))).join('  ').trimEnd());
-}
+const legend = { '✓r': 'in generated runs', a: 'accepted, or left to other goals' } as const;

@@ -3,9 +3,11 @@ import { groupBy } from '../../base/group-by.ts';
 import { insertedLines } from '../../base/inserted-lines.ts';
 import { isOpenPromise, type Mark } from '../../base/mark.ts';
 import { printable } from '../../base/printable.ts';
+import type { PromiseTable } from '../../base/promise-table.ts';
 import type { ByKind } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
 import { markdownCell, markdownCellCode, markdownCode, markdownFence, markdownHtml, markdownText } from './markdown.ts';
+import { describeLegend, listPromiseRows, listShownTables } from './promise-table.ts';
 import { allFindings, countFindings, type Report, type ReportedFinding, type ScenarioReport, scenarioName } from './report.ts';
 import { listRunTables, listTableRows } from './run-table.ts';
 import { countScenarios, markOfScenario, scenariosText } from './scenario-mark.ts';
@@ -33,6 +35,7 @@ export function renderMarkdown(report: Report, places: SourceLocator): string {
       problems.map((reported) => findingCells(reported, places)),
     ),
     ...problems.slice(0, maxRows).flatMap(({ finding }) => manifestLines(finding, places)),
+    ...report.files.flatMap(({ uri }) => listShownTables(report, uri)).flatMap(promiseBlocks),
     ...statementList(statementLines(statements, report.files.length > 1 ? places.sources.pathOf : null), report.strict),
     ...listRunTables(report.scenarios).flatMap((each) => {
       const [head = [], ...rows] = listTableRows(each).map((row) => row.map((cell) => markdownCell(cell)));
@@ -44,6 +47,11 @@ export function renderMarkdown(report: Report, places: SourceLocator): string {
     `<sub>dsys ${report.version}, ${counted(report.files.length, 'file')} checked</sub>`,
   ];
   return `${blocks.join('\n\n')}\n`;
+}
+
+export function promiseBlocks(promises: PromiseTable): string[] {
+  const [[, ...faultModels] = [], ...rows] = listPromiseRows(promises).map((row) => row.map((cell) => markdownCell(cell)));
+  return [...table([markdownCell(promises.system), ...faultModels], rows), ...describeLegend(promises)];
 }
 
 /** Renders the summary as a list. Each kind of statement has its own limit, so that passing items can't crowd out unchecked ones. */

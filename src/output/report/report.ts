@@ -1,6 +1,7 @@
 import type { ResilienceCard } from '../../analysis/checks/resilience.ts';
 import type { ServiceSummary } from '../../analysis/views/summary/service-summary.ts';
 import type { Finding } from '../../base/finding.ts';
+import type { PromiseTable } from '../../base/promise-table.ts';
 import type { Span } from '../../base/source.ts';
 import type { Result, Statement } from '../../base/statement.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
@@ -32,6 +33,7 @@ export interface FileReport {
   readonly findings: readonly Finding[];
   /** The summary of the static checks. Renderers use `statementsOf`, which adds the results of the runs. */
   readonly statements: readonly Statement[];
+  readonly tables?: readonly PromiseTable[];
   /** Only for JSON and verbose text. */
   readonly cards: readonly { readonly system: string; readonly card: ResilienceCard }[];
   readonly services?: readonly { readonly system: string; readonly verdict: ServiceSummary }[];

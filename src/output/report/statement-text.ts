@@ -3,6 +3,7 @@ import { isOpenPromise, markSigns } from '../../base/mark.ts';
 import { printableLine } from '../../base/printable.ts';
 import { type ByKind, failsStrict, type Statement } from '../../base/statement.ts';
 import { briefStatements } from './brief-statements.ts';
+import { listShownTables } from './promise-table.ts';
 import { recoveryTable } from './recovery-text.ts';
 import type { Report } from './report.ts';
 import type { SourceLocator } from './sources.ts';
@@ -34,8 +35,8 @@ function listFailing(report: Report): Statement[] {
 }
 
 /** Each checked system with its verdict, and then what concerns files and runs. */
-function groupLines({ files }: Report, statements: readonly Statement[], pathOf: ((uri: string) => string) | null): StatementLine[] {
-  const checked = files.flatMap((file) => file.statements).filter(({ subject }) => subject !== null);
+function groupLines(report: Report, statements: readonly Statement[], pathOf: ((uri: string) => string) | null): StatementLine[] {
+  const checked = report.files.flatMap((file) => file.statements).filter(({ subject }) => subject !== null);
   const systems = groupBy(checked, subjectKey);
   const isSkipped = ({ kind, gap }: Statement): boolean => kind === 'not-checked' && gap?.name === 'skipped-runs';
   const bySystem = groupBy(statements, (each) => (systems.has(subjectKey(each)) && !isSkipped(each) ? subjectKey(each) : null));
@@ -43,7 +44,8 @@ function groupLines({ files }: Report, statements: readonly Statement[], pathOf:
     const { subject, span } = own[0] as Statement;
     const shown = bySystem.get(key) ?? [];
     if (shown.length === 0 && own.some(({ gap }) => gap?.name === 'errors')) return [];
-    return systemLines(shown, { system: `${subject}`, path: pathOf?.(span.uri) ?? null, isAlone: systems.size === 1 });
+    const table = listShownTables(report, span.uri).find(({ system }) => system === subject);
+    return systemLines(shown, { system: `${subject}`, path: pathOf?.(span.uri) ?? null, isAlone: systems.size === 1, table });
   });
   return [...grouped, ...statementLines(bySystem.get(null) ?? [], pathOf)];
 }

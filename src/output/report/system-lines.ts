@@ -1,8 +1,12 @@
 import { adviseOnRisk } from '../../analysis/harms/accept-lines.ts';
+import { alignColumns } from '../../base/columns.ts';
+import { identifyGap } from '../../base/gap-names.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { isHint, markOf, markSigns } from '../../base/mark.ts';
+import { isHint, isOpenPromise, markOf, markSigns } from '../../base/mark.ts';
+import type { PromiseTable } from '../../base/promise-table.ts';
 import type { ByKind, Statement } from '../../base/statement.ts';
 import { adviseOnGap } from './gap-advice.ts';
+import { describeLegend, listPromiseRows } from './promise-table.ts';
 import { type StatementLine, withSameRisksOnce } from './statement-lines.ts';
 
 /** In display order. Verdicts need no label. */
@@ -22,10 +26,11 @@ export interface SystemPlace {
   /** Null if there is only one file. */
   readonly path: string | null;
   readonly isAlone: boolean;
+  readonly table?: PromiseTable | undefined;
 }
 
 /** The verdict on one system, and below it what limits that. */
-export function systemLines(statements: readonly Statement[], { system, path, isAlone }: SystemPlace): StatementLine[] {
+export function systemLines(statements: readonly Statement[], { system, path, isAlone, table }: SystemPlace): StatementLine[] {
   const file = path === null ? '' : `${path}: `;
   if (statements.length === 1 && statements[0]?.gap?.name === 'errors')
     return [{ kind: 'not-checked', text: `? ${file}\`${system}\` is not checked until its errors are fixed.` }];
@@ -41,10 +46,21 @@ export function systemLines(statements: readonly Statement[], { system, path, is
     mark === 'holds'
       ? { kind: 'assumed', text: `${file}No guarantee is established for \`${system}\`.` }
       : { kind: 'not-checked', mark, text: `? ${file}No guarantee is established for \`${system}\`.` };
-  return [...(verdicts.length > 0 ? verdicts : [unclaimed]), ...listLimits(statements)];
+  const numbered = table ? statements.filter(isOpenPromise) : [];
+  return [
+    ...(verdicts.length > 0 ? verdicts : [unclaimed]),
+    ...(table ? drawTable(table, numbered) : []),
+    ...listLimits(statements, numbered),
+  ];
 }
 
-function listLimits(statements: readonly Statement[]): StatementLine[] {
+function drawTable(table: PromiseTable, numbered: readonly Statement[]): StatementLine[] {
+  const reasons = numbered.map(({ gap }) => identifyGap(gap!));
+  const rows = alignColumns(listPromiseRows(table, reasons)).map((cells) => cells.join('  '));
+  return ['', ...rows, ...describeLegend(table), ''].map((row) => ({ kind: 'accepted', text: `${indent}${row}`.trimEnd() }));
+}
+
+function listLimits(statements: readonly Statement[], numbered: readonly Statement[]): StatementLine[] {
   const byLabel = groupBy(statements, ({ kind }) => labels[kind]);
   return Object.values(labels).flatMap((label) => {
     const own = label === null ? [] : (byLabel.get(label) ?? []);
@@ -52,7 +68,8 @@ function listLimits(statements: readonly Statement[]): StatementLine[] {
       const { kind, text } = statement;
       const advice = advise(statement);
       const lead = isHint(statement) ? `hint, ${label}` : label;
-      return [{ kind, text: `${indent}${lead}: ${text}` }, ...(advice ? [{ kind, text: `${indent}  ${advice}` }] : [])];
+      const number = numbered.includes(statement) ? `?${numbered.indexOf(statement) + 1} ` : '';
+      return [{ kind, text: `${indent}${number}${lead}: ${text}` }, ...(advice ? [{ kind, text: `${indent}  ${advice}` }] : [])];
     });
   });
 }

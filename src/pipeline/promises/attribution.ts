@@ -75,7 +75,9 @@ export function listUnexplained({ code, cells = [] }: CheckedSystem, system: Sys
   const isWithdrawn = ({ subject, kind, faultModel }: ScoredCell): boolean =>
     kind === 'runs' &&
     (isExcused(system, subject, ['stops'], faultModel) ||
-      code.acceptances.some((line) => line.outcome === 'stops' && line.deployment === subject && (line.faultModel ?? faultModel) === faultModel));
+      code.acceptances.some(
+        (line) => line.outcome === 'stops' && line.deployment === subject && (line.faultModel ?? faultModel) === faultModel,
+      ));
   const isExplained = (cell: ScoredCell): boolean => items.some(({ gap }) => fateOf(gap) !== 'hint' && mayExplain(system, gap, cell));
   const left = cells.filter((cell) => cell.verdict === 'open' && !isWithdrawn(cell) && !isExplained(cell));
   return [...groupBy(left, ({ subject }) => subject)].map(([subject, own]) => {

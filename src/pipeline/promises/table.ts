@@ -2,7 +2,7 @@
 
 import type { Finding, FindingCode } from '../../base/finding.ts';
 import { fateOf } from '../../base/gap-fates.ts';
-import type { GapId } from '../../base/gap-names.ts';
+import { type GapId, identifyGap } from '../../base/gap-names.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import type { PromiseCell, Promised, PromiseTable, ScoredCell } from '../../base/promise-table.ts';
 import type { Statement } from '../../base/statement.ts';
@@ -17,13 +17,27 @@ type Column = string | undefined;
 const keyOf = ({ subject, kind, detail }: Promised): string => JSON.stringify([subject, kind, detail]);
 
 /** These findings are about a goal, whose cells the scorecard has. */
-const kindsOfCodes: Readonly<Partial<Record<FindingCode, Promised['kind']>>> = { DS3903: 'availability', DS3904: 'downtime', DS3907: 'load' };
+const kindsOfCodes: Readonly<Partial<Record<FindingCode, Promised['kind']>>> = {
+  DS3903: 'availability',
+  DS3904: 'downtime',
+  DS3907: 'load',
+};
 
-function listHarmed({ code, service, deployment, caller, outcomes = [] }: Finding): Promised[] {
+function listHarmed({ code, service, deployment, caller, outcomes }: Finding): Promised[] {
   if (caller !== undefined) return [{ subject: caller, kind: 'served' }];
   const subject = service ?? deployment;
   if (subject === undefined || kindsOfCodes[code]) return [];
-  return outcomes.map((outcome) => ({ subject, kind: outcome === 'stops' ? 'runs' : 'safe' }));
+  return (outcomes ?? []).map((outcome) => ({ subject, kind: outcome === 'stops' ? 'runs' : 'safe' }));
+}
+
+/** The tables of those systems of a file that have several fault models and subjects. A sentence or two say as much about others. */
+export function listPromiseTables(systems: readonly CheckedSystem[], summary: readonly Statement[]): PromiseTable[] {
+  return systems.flatMap((checked) => {
+    const { system, code, cells = [] } = checked;
+    if (!system || system.faultModels.length < 2 || new Set(cells.map(({ subject }) => subject)).size < 4) return [];
+    const own = summary.filter(({ subject }) => subject === code.name);
+    return buildPromiseTable(checked, system, own);
+  });
 }
 
 /** @param statements the summary of this system. */
@@ -32,7 +46,7 @@ export function buildPromiseTable(checked: CheckedSystem, system: System, statem
   const scored = groupBy(cells, keyOf);
   const findings = checked.findings.filter(({ severity, expected }) => severity === 'error' || expected);
   const isOpen = (gap: GapId): boolean => fateOf(gap) !== 'hint';
-  const reasons = statements.flatMap(({ kind, text, gap }) => (kind === 'not-checked' && isOpen(gap) ? { text, gap } : []));
+  const reasons = statements.flatMap(({ kind, gap }) => (kind === 'not-checked' && isOpen(gap) ? gap : []));
   const accepted = statements.flatMap(({ kind, gap }) => (kind === 'accepted' && gap && isOpen(gap) ? gap : []));
   const calculated = notCheckedIn(checked, 'apart').flatMap(({ gap }) => (isOpen(gap) ? gap : []));
 
@@ -46,8 +60,9 @@ export function buildPromiseTable(checked: CheckedSystem, system: System, statem
     if (has('breaks')) return { mark: harms.length === 0 && isReported(findings, promise, column) ? 'breaks' : 'withdrawn' };
     const names = (gap: GapId): boolean => concernsModel(gap, column) && listNamedPromises(system, gap).some((each) => keyOf(each) === key);
     const isNamed = calculated.some(names);
-    const leavesOpen = (gap: GapId): boolean => (isNamed ? names(gap) : has('open') && mayExplain(system, gap, { ...promise, faultModel: column }));
-    const open = [...reasons.keys()].filter((at) => leavesOpen(reasons[at]!.gap));
+    const leavesOpen = (gap: GapId): boolean =>
+      isNamed ? names(gap) : has('open') && mayExplain(system, gap, { ...promise, faultModel: column });
+    const open = reasons.filter(leavesOpen).map(identifyGap);
     if (open.length > 0) return { mark: 'open', reasons: open };
     if (harms.length > 0 || accepted.some(leavesOpen)) return { mark: 'withdrawn' };
     if (calculated.some(leavesOpen)) return { mark: 'holds', isByRuns: true };
@@ -57,16 +72,22 @@ export function buildPromiseTable(checked: CheckedSystem, system: System, statem
 
   const faultModels = system.faultModels.map(({ name }) => name);
   const promised = [...cells, ...findings.flatMap(listHarmed), ...calculated.flatMap((gap) => listNamedPromises(system, gap))];
-  const rows = [...groupBy(uniqueBy(promised, keyOf), ({ subject }) => subject).values()].flat().map(({ subject, kind, detail }) => {
+  const rows = [...groupBy(uniqueBy(promised, keyOf), ({ subject }) => subject).values()].flatMap(putSafetyFirst).map(({ subject, kind, detail }) => {
     const promise = { subject, kind, ...(detail !== undefined && { detail }) };
     const columns = kind === 'availability' || kind === 'cut-off' ? [undefined] : faultModels;
     return { ...promise, cells: columns.map((column) => judge(promise, column)) };
   });
-  return { system: code.name, faultModels, rows: rows.filter((row) => row.cells.some(Boolean)), reasons };
+  return { system: code.name, faultModels, rows: rows.filter((row) => row.cells.some(Boolean)) };
+}
+
+function putSafetyFirst(ofSubject: readonly Promised[]): Promised[] {
+  return [...ofSubject.filter(({ kind }) => kind === 'safe'), ...ofSubject.filter(({ kind }) => kind !== 'safe')];
 }
 
 /** One error can stand for all that the same faults do to others. An error without a fault model is about all. */
 function isReported(findings: readonly Finding[], { subject }: Promised, column: Column): boolean {
-  const errors = findings.filter(({ severity, faultModel }) => severity === 'error' && (column === undefined || (faultModel ?? column) === column));
+  const errors = findings.filter(
+    ({ severity, faultModel }) => severity === 'error' && (column === undefined || (faultModel ?? column) === column),
+  );
   return errors.some(({ service, deployment, affected = [] }) => [service, deployment, ...affected].includes(subject));
 }

@@ -44,7 +44,9 @@ export function listDeploymentCells(card: Scorecard, deployment: Deployment): Sc
 
 export function listServiceCells(card: Scorecard, service: Service): ScoredCell[] {
   const subject = service.name;
-  const ofLoad = card.get(loadGoal, service).flatMap(({ part, cases }) => cases.map((each) => toCell({ subject, kind: 'load', detail: part }, each)));
+  const ofLoad = card
+    .get(loadGoal, service)
+    .flatMap(({ part, cases }) => cases.map((each) => toCell({ subject, kind: 'load', detail: part }, each)));
   return [...goalKinds.service.flatMap((kind) => (kind === loadGoal ? [] : listCells(card, kind, service, subject))), ...ofLoad];
 }
 
