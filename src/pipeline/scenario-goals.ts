@@ -3,15 +3,11 @@
 import { findDemand } from '../analysis/goals/staying-up/cases.ts';
 import { listCallers } from '../analysis/needs/callers.ts';
 import { listOwners } from '../analysis/needs/goal-owners.ts';
-import { serviceGraphOf } from '../analysis/needs/service-graph.ts';
 import { findAllowedReroute } from '../analysis/rules/whole-network.ts';
-import { componentAt } from '../analysis/services/graph.ts';
-import { reliedOnBy } from '../analysis/services/stores.ts';
 import type { FindingCode } from '../base/finding.ts';
 import { uniqueBy } from '../base/group-by.ts';
 import type { Span } from '../base/source.ts';
 import { formatQuantity } from '../base/units.ts';
-import { ifDecided } from '../base/work.ts';
 import { metricsOf } from '../execution/simulator/verdicts/expectations.ts';
 import type { Expression } from '../language/model/code.ts';
 import { conjuncts } from '../language/model/conjuncts.ts';
@@ -46,7 +42,7 @@ export interface Case {
 /** If the file expects one of these findings, its scenarios aren't held to such a goal. */
 const findingsAbout: Readonly<Record<'network' | 'stops' | 'downtime' | 'recovery' | 'load', readonly FindingCode[]>> = {
   network: ['DS3002', 'DS3005'],
-  stops: ['DS3002', 'DS3004', 'DS3007', 'DS3013', 'DS3901', 'DS3902', 'DS3905', 'DS3908', 'DS3910'],
+  stops: ['DS3002', 'DS3004', 'DS3007', 'DS3013', 'DS3403', 'DS3901', 'DS3902', 'DS3905', 'DS3908', 'DS3910'],
   downtime: ['DS3904'],
   recovery: ['DS3906'],
   load: ['DS3907', 'DS3909'],
@@ -148,7 +144,7 @@ function listDowntimeGoals(judged: Case, owner: GoalOwner, { workloads }: Scenar
 function mayStop(judged: Case, owner: GoalOwner): boolean {
   const { system } = judged;
   const callers = listCallers(system).flatMap(({ workload, callee }) => (callee === owner.index && workload) || []);
-  return isExpected(judged, 'stops') || isAccepted(judged, 'stops', [...listNeeded(system, owner), ...callers]);
+  return isExpected(judged, 'stops') || isAccepted(judged, 'stops', [owner.name, ...callers]);
 }
 
 function listServiceGoals(judged: Case, service: Service, { workloads }: Scenario): Expectation[] {
@@ -169,12 +165,6 @@ function listServiceGoals(judged: Case, service: Service, { workloads }: Scenari
     if (measure === 'failures') goals.push(compare({ ...of, kind: 'success' }, 1 - most, span));
   }
   return goals;
-}
-
-/** The names of a service and of all that it relies on. */
-function listNeeded(system: System, { index, name }: GoalOwner): string[] {
-  const graph = ifDecided(() => serviceGraphOf(system));
-  return [name, ...(graph ? [...reliedOnBy(graph, [index])].map((component) => componentAt(graph, component).name) : [])];
 }
 
 function compare(metric: Metric, value: number, span: Span): Expectation {

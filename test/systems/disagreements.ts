@@ -45,6 +45,9 @@ function caseText({ disaster, courses }: Case): string {
 /** Overlapping failures, which the reference leaves out, add less than this to a share of the year. */
 const overlaps = 1e-7;
 
+/** In s. */
+const minute = 60;
+
 class Comparer {
   constructor(
     private readonly design: Design,
@@ -151,12 +154,29 @@ class Comparer {
     const { name, downtime, survives } = service;
     const said = this.answers.service(name);
     if (said.servesCutOff === true && !this.reference.mayServeCutOff(service)) yield `wrongly serves: ${name} when cut off`;
-    if (downtime === null || survives.length > 0) return;
+    if (survives.length > 0) return;
+    if (downtime === null) return yield* this.ofPauses(name);
     const verdict = said.downtime?.holds;
-    const { low, high } = this.reference.worstOutage(name);
+    const outages = [this.reference.worstOutage(name), this.reference.worstExternalOutage(name)];
+    const low = Math.max(...outages.map((each) => each.low));
+    const high = Math.max(...outages.map((each) => each.high));
     if (verdict === true && low > downtime) yield `wrongly met downtime goal: ${name} is down for at least ${low}`;
     const isKnown = !hasRestartWaits(this.design) && this.design.models.every((model) => this.reference.doubtsUnder(model).length === 0);
     if (verdict === false && isKnown && high <= downtime) yield `wrongly missed downtime goal: ${name} is down for at most ${high}`;
+  }
+
+  /** Without a goal, no failover takes over a minute. */
+  private *ofPauses(name: string): Generator<string> {
+    const { design, answers, reference } = this;
+    const isKnown = !hasRestartWaits(design) && design.models.every((model) => reference.doubtsUnder(model).length === 0);
+    const isReported = answers.errorsOf(name).some(({ code }) => code === 'DS3902');
+    if (isReported && isKnown && reference.worstOutage(name).high <= minute) yield `wrongly too slow: ${name} is down for at most a minute`;
+    const hasGoals = design.services.some(({ downtime, survives }) => downtime !== null || survives.length > 0);
+    if (hasGoals || answers.service(name).holds !== true) return;
+    // A partition or a pause of up to a minute is tolerated together with the failover after it.
+    const crashes = design.models.filter(({ budgets }) => budgets.every(({ kind }) => kind === 'crash' || kind === 'outage'));
+    const { low } = reference.worstOutage(name, crashes);
+    if (low > minute) yield `wrongly brief: ${name} is down for at least ${low}`;
   }
 
   *ofYear(): Generator<string> {

@@ -21,7 +21,7 @@ import type { SystemCheck, SystemUnderCheck } from './system-check.ts';
 import { systemLintChecks } from './system-lint/index.ts';
 import { systemQuorums } from './system-quorums.ts';
 import { temporaryStops } from './temporary-stops.ts';
-import { timingFindings } from './timing/index.ts';
+import { timingErrors, timingFindings } from './timing/index.ts';
 import { unmodelledFaults } from './unmodelled-faults.ts';
 
 /** Checks of which faults a deployment survives. They have their own budget for trying out fixes. */
@@ -36,7 +36,7 @@ export const faultToleranceChecks: readonly SystemCheck[] = [
   cutLinks,
 ];
 
-export const untimedChecks: readonly SystemCheck[] = [
+const untimedChecks: readonly SystemCheck[] = [
   ({ code, system, withFixes }) => structuralFindings(system, !hasLeftOutCalls(code, system), withFixes),
   // Keep one check per line, to avoid merge conflicts.
   nodesOfZones,
@@ -52,6 +52,9 @@ export const untimedChecks: readonly SystemCheck[] = [
 ];
 
 export const otherChecks: readonly SystemCheck[] = [...untimedChecks, timingFindings];
+
+/** They report the same errors as `otherChecks`. */
+export const checksForErrors: readonly SystemCheck[] = [...untimedChecks, timingErrors];
 
 /** Runs the checks and collects their findings. A check that exceeds its work limit is reported as not checked. */
 export function systemFindings(checked: SystemUnderCheck, checks: readonly SystemCheck[]): Finding[] {

@@ -15,10 +15,13 @@ import type { TemporaryStop } from '../engine/index.ts';
 import { listFaults, listNodeFaults, partitionFault } from '../facts/named-faults.ts';
 import { boundRetries } from '../facts/pauses.ts';
 import { pauseBound } from '../facts/worst-pause.ts';
+import { type Advice, acceptHead, narrowest, orAccept } from '../harms/accept-lines.ts';
 import { explainSplit } from '../harms/network.ts';
 import { explainQuorumLoss } from '../harms/quorums.ts';
 import { createTrigger } from '../harms/trigger.ts';
 import { nameDeployment, nameQuorum } from '../harms/violation.ts';
+import { componentOf } from '../needs/service-graph.ts';
+import { rateLongStop } from '../needs/stated-outages.ts';
 import { stopReplay } from '../replay/replays.ts';
 import { maxBriefStop } from '../rules/disruptions.ts';
 import { shortName } from '../wording/names.ts';
@@ -74,8 +77,7 @@ export function reportStop({ system, assumedHere }: SystemUnderCheck, subject: S
   return [
     {
       code: 'DS3013',
-      // Without a partition or a pause that ends, the faults themselves leave no route.
-      severity: causes.length === 0 ? 'error' : 'warning',
+      severity: rateStop(system, subject, stop),
       span: subject.span,
       ...(subject.deployment && consequence(subject.deployment, ['stops'], model)),
       ...tell({
@@ -84,7 +86,7 @@ export function reportStop({ system, assumedHere }: SystemUnderCheck, subject: S
         trigger,
         facts: explainQuorums(system, subject, stop),
       }),
-      help: helpOf(stop),
+      ...advise(system, subject, stop),
       witness: isSplit ? { kind: 'cut', nodes, sides: breach.sides.map((side) => nodeNames(system, side)) } : { kind: 'nodes', nodes },
       ...(subject.deployment && {
         replay: stopReplay(system, { kind: 'deployment', name: subject.deployment.called }, model, breach, length ?? Infinity),
@@ -92,6 +94,19 @@ export function reportStop({ system, assumedHere }: SystemUnderCheck, subject: S
       numbers: length === null ? {} : { longest_stop: length },
     },
   ];
+}
+
+/** Nobody calls a quorum that no `run` uses. */
+function rateStop(system: System, { deployment }: Subject, { disruption }: TemporaryStop): Finding['severity'] {
+  // Without a partition or a pause that ends, the faults themselves leave no route.
+  if (disruption.causes.length === 0) return 'error';
+  return deployment ? rateLongStop(system, componentOf(system, deployment), disruption.model) : 'warning';
+}
+
+function advise(system: System, { deployment }: Subject, stop: TemporaryStop): Advice {
+  const remedy = findRemedy(stop);
+  if (!deployment) return { help: `${remedy}.` };
+  return orAccept(remedy, acceptHead('stops', deployment.called, narrowest(system, stop.disruption.model)));
 }
 
 function explainDisruption(system: System, { breach: { faults, how }, disruption }: TemporaryStop): Trigger {
@@ -112,9 +127,9 @@ function explainQuorums(system: System, { deployment }: Subject, { quorums, brea
   return explainQuorumLoss(system, quorum, name, { ...breach, left: nodesOfQuorum(quorum).filter((node) => !gone.has(node)) });
 }
 
-function helpOf({ breach, quorums }: TemporaryStop): string {
-  if (breach.how === 'apart') return "Add links or relays, so that a few faults can't cut the members off from each other.";
-  if (breach.how !== 'partition') return 'Add members, so that a quorum is left without the paused ones.';
-  if (quorums.length > 1) return 'Run all roles on the same nodes, so that the side with one quorum has the others too.';
-  return 'Change the members so that one side always keeps a quorum. For a majority, an odd number of members must be up.';
+function findRemedy({ breach, quorums }: TemporaryStop): string {
+  if (breach.how === 'apart') return "Add links or relays, so that a few faults can't cut the members off from each other";
+  if (breach.how !== 'partition') return 'Add members, so that a quorum is left without the paused ones';
+  if (quorums.length > 1) return 'Run all roles on the same nodes, so that the side with one quorum has the others too';
+  return 'Change the members so that one side always keeps a quorum (for a majority, an odd number must be up)';
 }

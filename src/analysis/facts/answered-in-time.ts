@@ -44,9 +44,15 @@ const workOfFlow = 12_000_000;
 /**
  * Detects a call that usually times out, by averaging over reference executions. Returns null if its timeout is long,
  * if the result is unknown, or if about half of the attempts or more are answered in time. Throws Cancelled.
+ * @param timeout how long an attempt has, in ns.
  */
-export function mostlyLate(system: System, workload: Workload, call: WorkloadCall, shouldStop: (() => boolean) | undefined): InTime | null {
-  const { timeout } = call;
+export function mostlyLate(
+  system: System,
+  workload: Workload,
+  call: WorkloadCall,
+  shouldStop: (() => boolean) | undefined,
+  timeout: number | null = call.timeout,
+): InTime | null {
   if (timeout === null || isLeftToRuns(call)) return null;
   return ifDecided(() => {
     const work = (): Work => new Work(workOfFlow, shouldStop);

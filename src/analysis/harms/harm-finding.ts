@@ -7,6 +7,7 @@ import { tell } from '../../words/findings.ts';
 import { phraseSuggestion } from '../../words/suggestions.ts';
 import type { Engine, Harm } from '../engine/index.ts';
 import { deploymentAt } from '../needs/service-graph.ts';
+import { rateLongStop } from '../needs/stated-outages.ts';
 import { harmReplay } from '../replay/replays.ts';
 import { componentAt } from '../services/graph.ts';
 import type { Timeline } from '../services/timeline/timeline.ts';
@@ -46,7 +47,7 @@ const remedies: Partial<Record<Harm['cause']['kind'], string>> = {
   leader: 'Let this dependency survive the failure, stop a member while it lacks this dependency (`needs` instead of `leader needs`)',
 };
 
-/** DS3901 for a harm that has no more detailed finding. One that ends by itself is the warning DS3902. */
+/** DS3901 for a harm that has no more detailed finding. One that ends by itself is DS3902. */
 export function harmFinding(engine: Engine, component: number, under: FaultModel | null, harm: Harm): Finding {
   const isWithoutFaults =
     harm.cause.kind === 'timeline' &&
@@ -67,7 +68,8 @@ export function harmFinding(engine: Engine, component: number, under: FaultModel
     remedies[harm.cause.kind] ||
     'Give that dependency an alternative';
   return {
-    ...(harm.cause.kind === 'disruption' ? { code: 'DS3902', severity: 'warning' } : { code: 'DS3901', severity: 'error' }),
+    code: harm.cause.kind === 'disruption' ? 'DS3902' : 'DS3901',
+    severity: harm.cause.kind === 'disruption' ? rateLongStop(system, component, harm.cause.disruption.model) : 'error',
     span: (deployment ?? system.services[component] ?? system).nameSpan,
     ...tell(explanation),
     ...(deployment ? { deployment: name } : { service: name }),

@@ -14,10 +14,14 @@ export function findUse(system: System, graph: ServiceGraph, component: number):
   if (!reachedByServices(graph).has(component)) return 'own';
   const outage = new Outage(graph, { components: [component] });
   if (system.services.some(({ index }) => !outage.isUp(index))) return 'essential';
-  const isCalled = system.workloads.some(({ calls }) =>
-    calls.some(({ deployment }) => componentOf(system, { index: deployment }) === component),
-  );
-  return !isCalled && listChoices(graph).has(component) ? 'spare' : 'own';
+  return !isCalled(system, component) && listChoices(graph).has(component) ? 'spare' : 'own';
+}
+
+/** Whether a workload calls this service, or an operation of this deployment. */
+export function isCalled(system: System, component: number): boolean {
+  const { traffic = [], workloads } = system;
+  if (traffic.some(({ callee }) => callee.kind === 'service' && callee.service === component)) return true;
+  return workloads.some(({ calls }) => calls.some(({ deployment }) => componentOf(system, { index: deployment }) === component));
 }
 
 /** What the lines of services name, with its standbys and what its protocols use. A `dependencies` line speaks for no service. */

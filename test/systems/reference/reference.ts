@@ -114,12 +114,12 @@ export class Reference {
   }
 
   /** How long the worst outage lasts, if failures are repaired unless their budget forbids it, and no store is replaced. */
-  worstOutage(service: string): Range {
+  worstOutage(service: string, models: readonly Model[] = this.design.models): Range {
     const repaired = (model: Model): Model => ({
       ...model,
       budgets: model.budgets.map((each) => ({ ...each, recovers: each.recovers ?? true })),
     });
-    const disasters = this.design.models.flatMap((model) => disastersOf(this.design, repaired(model)).disasters);
+    const disasters = models.flatMap((model) => disastersOf(this.design, repaired(model)).disasters);
     const timesAfter = (disaster: Disaster) =>
       coursesOf(this.layout, disaster).flatMap(({ plan, outcomes }) => (plan === 'wait' ? outcomes.get(service)!.time : []));
     const times = disasters.map(timesAfter);
@@ -129,6 +129,18 @@ export class Reference {
       low: Math.max(0, ...own.map((sides) => Math.min(...sides.map(({ low }) => low)))),
       high: Math.max(0, ...times.flat().map(({ high }) => high)),
     };
+  }
+
+  /** The longest outage that an external service causes within its `mttr`, unless a line accepts that. */
+  worstExternalOutage(service: string): Range {
+    const { externals, accepts } = this.design;
+    const counted = externals.filter(({ name, rates }) => rates && !accepts.some((line) => line.name === name && !line.under));
+    const times = counted.flatMap(({ name }) => {
+      const fault: Fault = { target: name, effect: 'stopped', end: repairTimeOf(this.design, name), origin: 'outage true null null' };
+      const courses = coursesOf(this.layout, { faults: [fault], partition: null });
+      return courses.flatMap(({ plan, outcomes }) => (plan === 'wait' ? outcomes.get(service)!.time : []));
+    });
+    return { low: Math.max(0, ...times.map(({ low }) => low)), high: Math.max(0, ...times.map(({ high }) => high)) };
   }
 
   /** Whether the service can come to serve on its side of `requires serves`. */

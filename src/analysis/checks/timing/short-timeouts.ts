@@ -10,6 +10,8 @@ import { knownBounds } from '../../facts/cost/index.ts';
 import { legParts, type PairGroup, pairGroups } from '../../facts/pairs.ts';
 import { callAt, longerTimeouts } from '../../fixes/call-fixes.ts';
 import { maxTimerWork } from '../../fixes/timer-fixes.ts';
+import { acceptHead, orAccept } from '../../harms/accept-lines.ts';
+import { acceptanceOf } from '../../rules/accept.ts';
 import type { FixSearch } from '../../scorecard/check-findings.ts';
 import { deploymentName } from '../../wording/words.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
@@ -20,15 +22,18 @@ import { findStall } from './long-durations.ts';
 /**
  * DS3403: most attempts of a call time out, because the round trip alone takes longer. Messages between servers count
  * with their minimum delay, so the reported fractions are bounds. If the bounds are inconclusive, the servers' code is
- * run and the fractions are estimates.
+ * run and the fractions are estimates. It is an error if most calls fail in spite of their retries.
  */
 export function shortTimeouts(checked: SystemUnderCheck): Finding[] {
   const { system, withFixes } = checked;
   const findings: Finding[] = [];
   for (const workload of system.workloads) {
     for (const call of workload.calls) {
-      const described = judgeCall(checked, system, workload, call);
-      if (described === null) continue;
+      const found = judgeCall(checked, system, workload, call);
+      if (found === null) continue;
+      const described = failsMostCalls(checked, workload, call)
+        ? toHarm(checked, workload, call, found)
+        : { ...found.finding, help: `${found.remedy}.` };
       const search: FixSearch = (trials) =>
         trials.find([{ candidates: longerTimeouts(checked, call), monotone: true }], (tried) => {
           const same = callAt(tried, workload, call);
@@ -40,13 +45,47 @@ export function shortTimeouts(checked: SystemUnderCheck): Finding[] {
   return findings;
 }
 
-function judgeCall(checked: SystemUnderCheck, system: System, workload: Workload, call: WorkloadCall): Finding | null {
+interface Diagnosis {
+  /** A warning without help. */
+  readonly finding: Finding;
+  /** Without a full stop. */
+  readonly remedy: string;
+}
+
+function judgeCall(checked: SystemUnderCheck, system: System, workload: Workload, call: WorkloadCall): Diagnosis | null {
   const late = lateBy(checked, system, workload, call);
   if (late) return describe(system, workload, call, late);
   const expected = mostlyLate(system, workload, call, checked.shouldStop);
   if (expected) return describeExpected(system, workload, call, expected);
   const stall = findStall(checked, system, call);
   return stall && describeStall(system, workload, call, stall);
+}
+
+/** For a call of which most attempts time out. A late answer still counts while the client retries. */
+function failsMostCalls(checked: SystemUnderCheck, workload: Workload, call: WorkloadCall): boolean {
+  const { system, shouldStop } = checked;
+  if (call.retries === 0) return true;
+  const attempts = call.retries + 1;
+  const patience = attempts * (call.timeout ?? 0);
+  // No attempt has more time than the first.
+  const failMostly = (found: Pick<Late, 'answered'> | null): boolean => found !== null && (1 - found.answered) ** attempts > 0.5;
+  if (failMostly(lateBy(checked, system, workload, { ...call, timeout: patience }))) return true;
+  if (failMostly(mostlyLate(system, workload, call, shouldStop, patience))) return true;
+  return findStall(checked, system, call) !== null;
+}
+
+/** A line that accepts the stops of the called deployment covers its calls too. */
+function toHarm({ code, system }: SystemUnderCheck, workload: Workload, call: WorkloadCall, { finding, remedy }: Diagnosis): Finding {
+  const { called } = system.deployments[call.deployment]!;
+  const isCalleeAccepted = acceptanceOf(code.acceptances, called, ['stops'], [null]).isAccepted;
+  return {
+    ...finding,
+    severity: 'error',
+    ...(isCalleeAccepted ? { deployment: called } : { caller: workload.name }),
+    outcome: 'stops',
+    outcomes: ['stops'],
+    ...orAccept(remedy, acceptHead('stops', workload.name)),
+  };
 }
 
 /** The search gives up beyond this many distinct classes of client-target pairs. */
@@ -119,19 +158,18 @@ function roundTrip(system: System, there: NonNullable<PairGroup['there']>, back:
   return new DelaySum([...legParts(system, there, most), ...legParts(system, back, most)]);
 }
 
-function describe(system: System, workload: Workload, call: WorkloadCall, late: Late): Finding {
+function describe(system: System, workload: Workload, call: WorkloadCall, late: Late): Diagnosis {
   const timeout = call.timeout ?? 0;
   const [from, to] = nodeNames(system, [late.from, late.to]);
   const deployment = system.deployments[call.deployment];
   const shared = describeAttempts(call);
-  return {
+  const finding: Finding = {
     ...shared,
     message:
       `Most attempts of \`${call.operation}\` (\`${workload.name}\`) time out after ${formatDuration(timeout)}: ` +
       `the median round trip from \`${from}\` to \`${to}\` is ${formatDuration(late.median)}` +
       `${late.inside > 0 ? `, and the servers need at least ${formatDuration(late.inside)} between them` : ''}. ` +
       `At most ${formatRatio(Math.max(late.answered, 0.0001))} can be answered in time.`,
-    help: `Set the timeout to more than ${formatDuration(late.median + late.inside)}, or to several times that if timeouts must be rare.`,
     notes: [
       ...(late.delays > 0 && deployment !== undefined
         ? [
@@ -143,9 +181,11 @@ function describe(system: System, workload: Workload, call: WorkloadCall, late: 
     witness: { kind: 'nodes', nodes: [from ?? '', to ?? ''] },
     numbers: { timeout, round_trip_median: late.median, answered: late.answered, attempts: call.retries + 1 },
   };
+  const remedy = `Set the timeout to more than ${formatDuration(late.median + late.inside)}, or to several times that if timeouts must be rare`;
+  return { finding, remedy };
 }
 
-function describeExpected(system: System, workload: Workload, call: WorkloadCall, { answered, latency, queueing }: InTime): Finding {
+function describeExpected(system: System, workload: Workload, call: WorkloadCall, { answered, latency, queueing }: InTime): Diagnosis {
   const timeout = call.timeout ?? 0;
   const deployment = system.deployments[call.deployment];
   const time = formatDuration(roundTo(latency, 3));
@@ -153,32 +193,34 @@ function describeExpected(system: System, workload: Workload, call: WorkloadCall
   const cause = isQueued
     ? `of which it spends ${formatDuration(roundTo(queueing, 3))} in queues`
     : 'even if nothing fails and nobody else calls';
-  return {
+  const finding: Finding = {
     ...describeAttempts(call, isQueued),
     message:
       `Most attempts of \`${call.operation}\` (\`${workload.name}\`) time out after ${formatDuration(timeout)}: ` +
       `${deployment ? deploymentName(system, deployment) : 'the protocol'} takes about ${time} to answer, ${cause}. ` +
       `${answered < 0.005 ? 'Hardly any are' : `About ${formatRatio(roundTo(answered, 2))} are`} answered in time.`,
-    help: `Set the timeout to several times ${time}, or ${isQueued ? 'add capacity' : 'place members and clients closer together'}.`,
     numbers: { timeout, latency, answered, attempts: call.retries + 1 },
   };
+  const remedy = `Set the timeout to several times ${time}, or ${isQueued ? 'add capacity' : 'place members and clients closer together'}`;
+  return { finding, remedy };
 }
 
-function describeStall(system: System, workload: Workload, call: WorkloadCall, { name, time, span, getsErrors }: Stall): Finding {
+function describeStall(system: System, workload: Workload, call: WorkloadCall, { name, time, span, getsErrors }: Stall): Diagnosis {
   const timeout = call.timeout ?? 0;
   const [outcome, cause] = getsErrors
     ? ['fail', 'answers with an error']
     : [`time out after ${formatDuration(timeout)}`, "doesn't answer that soon"];
-  return {
+  const finding: Finding = {
     ...describeAttempts(call),
     message:
       `Most attempts of \`${call.operation}\` (\`${workload.name}\`) ${outcome}: ` +
       `${deploymentName(system, system.deployments[call.deployment]!)} ${cause}, even without faults. ` +
       `Its \`${name}\` is ${formatDuration(time)}.`,
-    help: `If the calls wait for \`${name}\`, shorten it${getsErrors ? '' : `, or set the timeout to several times ${formatDuration(time)}`}.`,
     labels: span ? [{ span, message: 'longer than the clients wait' }] : [],
     numbers: { timeout, duration: time, attempts: call.retries + 1 },
   };
+  const remedy = `If the calls wait for \`${name}\`, shorten it${getsErrors ? '' : `, or set the timeout to several times ${formatDuration(time)}`}`;
+  return { finding, remedy };
 }
 
 /** The parts of the finding that don't depend on why the attempts time out. */

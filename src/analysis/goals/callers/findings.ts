@@ -16,7 +16,7 @@ import type { OutageLimit } from './scores.ts';
 
 const codes = { rto: 'DS3906', downtime: 'DS3904' } as const;
 
-/** An error if it misses a goal, and otherwise the warning DS3902. */
+/** DS3904 or DS3906 if it misses a goal, and otherwise DS3902. */
 export function describeOutage(system: System, caller: Caller, model: FaultModel, outage: CallerOutage, limit: OutageLimit): Finding {
   const { goal } = limit;
   const told = explainCallerOutage(system, caller, model, outage);
@@ -24,7 +24,8 @@ export function describeOutage(system: System, caller: Caller, model: FaultModel
     goal && ({ kind: 'too-slow', goal: goal.kind, name: goal.name, takes: outage.time, limit: limit.time, span: goal.span } as const);
   const name = caller.workload ?? system.deployments.find((each) => each.goal)!.called;
   return {
-    ...(goal ? { code: codes[goal.kind], severity: 'error' } : { code: 'DS3902', severity: 'warning' }),
+    code: goal ? codes[goal.kind] : 'DS3902',
+    severity: 'error',
     span: caller.span,
     ...tell(missed ? { ...told, facts: [...told.facts, missed] } : told),
     caller: name,

@@ -5,11 +5,12 @@ import type { System } from '../../../language/model/system.ts';
 import { joined } from '../../../words/grammar.ts';
 import { pausesOf } from '../../facts/pauses.ts';
 import { listOwners } from '../../needs/goal-owners.ts';
-import type { CaveatReporter } from '../../scorecard/caveats.ts';
+import type { Sheet } from '../../scorecard/sheet.ts';
 import { awaitedBy, type ServiceGraph } from '../../services/graph.ts';
+import { DowntimeGoals } from './verdict.ts';
 
 /** Reports what the goals take for granted. `perfect` are the zones and domains that count as never failing. */
-export function reportGoalAssumptions(system: System, graph: ServiceGraph, perfect: readonly number[], { assumed }: CaveatReporter): void {
+export function reportGoalAssumptions(system: System, graph: ServiceGraph, perfect: readonly number[], { card, assumed }: Sheet): void {
   if (perfect.length > 0) {
     const [fail, they] = perfect.length === 1 ? ['fails', 'it has'] : ['fail', 'they have'];
     const names = perfect.toSorted((a, b) => a - b).map((domain) => graph.domains[domain]?.name ?? '');
@@ -25,8 +26,12 @@ export function reportGoalAssumptions(system: System, graph: ServiceGraph, perfe
   }
   if (system.services.every(({ external }) => external === null)) return;
   const awaited = new Set(limited.flatMap(({ index }) => awaitedBy(graph, index)));
+  const goals = card.use(DowntimeGoals);
+  const misses = limited.flatMap((owner) =>
+    listGoals(owner, 'downtime').flatMap((goal) => goals.listExternalMisses(owner.index, goal, card.acceptances)),
+  );
   const externals = system.services.flatMap(({ index, name, external }) => {
-    if (external === null || !awaited.has(index)) return [];
+    if (external === null || !awaited.has(index) || misses.some((miss) => miss.name === name)) return [];
     return [`\`${name}\`${external.mttr === null ? '' : ` (${formatDuration(external.mttr)} each)`}`];
   });
   if (externals.length > 0) assumed(`outages of ${joined(externals)} don't count against downtime goals`);

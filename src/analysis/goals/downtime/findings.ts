@@ -10,6 +10,7 @@ import { tell } from '../../../words/findings.ts';
 import { type Breach, breachOf, type Course, type Engine, type Overrun } from '../../engine/index.ts';
 import { parametersOfPauses } from '../../facts/mentions.ts';
 import { listFaults, listNodeFaults } from '../../facts/named-faults.ts';
+import { acceptHead, orAccept } from '../../harms/accept-lines.ts';
 import { explainBreach, nameComponent } from '../../harms/breach.ts';
 import { explainPath } from '../../harms/course.ts';
 import { explainHarm } from '../../harms/harm.ts';
@@ -23,12 +24,14 @@ import { nameOf } from '../../wording/service-words.ts';
 import { finiteOnes } from '../../wording/words.ts';
 import { breachWitness, disruptionCause } from '../staying-up/findings.ts';
 import { sequenceWitness } from '../staying-up/sequence-findings.ts';
+import { externalReplay } from './replay.ts';
+import type { ExternalOutage } from './uncounted-outages.ts';
 
 type Account = Pick<Explanation, 'trigger' | 'facts' | 'asides'> & Pick<Finding, 'help' | 'witness' | 'sharedCause'>;
 
 /** DS3904: one outage can last longer than the downtime goal. */
 export function downtimeFinding(engine: Engine, service: GoalOwner, goal: Goal, model: FaultModel | null, outage: Overrun): Finding {
-  const { trigger, facts, asides, ...details } = explain(engine, service.index, goal.limit, model, outage);
+  const { trigger, facts, asides, ...details } = explainOverrun(engine, service.index, goal.limit, model, outage);
   const takes = outage.length < openEnded ? outage.length : Infinity;
   return {
     code: 'DS3904',
@@ -48,13 +51,39 @@ export function downtimeFinding(engine: Engine, service: GoalOwner, goal: Goal, 
   };
 }
 
+/** DS3904: a service goes down with an external service, whose outages outlast the downtime goal. */
+export function externalFinding(engine: Engine, service: GoalOwner, goal: Goal, outage: ExternalOutage): Finding {
+  const { system } = engine;
+  const { name, length } = outage;
+  const subject = nameComponent(engine, service.index);
+  return {
+    code: 'DS3904',
+    severity: 'error',
+    span: goal.span,
+    ...identifyOwner(system, service),
+    numbers: { downtime: length, goal: goal.limit },
+    ...tell({
+      subject,
+      outcome: { kind: 'missed-goal', goals: ['downtime'] },
+      trigger: createTrigger(system, null, [{ kind: 'outage', names: [name] }]),
+      facts: [
+        { kind: 'needs', chain: [subject.name], names: [name] },
+        { kind: 'too-slow', goal: 'downtime', takes: length, limit: goal.limit },
+      ],
+    }),
+    ...orAccept(`Give \`${name}\` an alternative, raise the goal`, acceptHead('stops', name)),
+    replay: externalReplay(system, service, outage, goal.limit),
+    sharedCause: `${system.name} external ${name} ${goal.limit}`,
+  };
+}
+
 /** Whether the last thing that the service waits for is a failover, a switch or a backlog, rather than the end of a fault. */
 export function endsByFailover(course: Course): boolean {
   const kind = criticalPath(course).at(-1)?.kind;
   return course.time < openEnded && (kind === 'failover' || kind === 'switch' || kind === 'backlog' || kind === 'reroute');
 }
 
-function explain(engine: Engine, service: number, limit: number, model: FaultModel | null, { cause }: Overrun): Account {
+export function explainOverrun(engine: Engine, service: number, limit: number, model: FaultModel | null, { cause }: Overrun): Account {
   const { system } = engine;
   if (cause.kind === 'sequence')
     return explainWait(explainSequenceTrigger(system, model, cause.sequence), sequenceWitness(system, cause.sequence));

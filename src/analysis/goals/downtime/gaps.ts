@@ -23,7 +23,7 @@ export function describeDowntimeGap(engine: Engine, found: Exclude<DowntimeGap, 
     }
     case 'external': {
       const { name, external } = found.external;
-      const length = external?.mttr ? `last ${formatSpacedTime(external.mttr)} and so miss it` : 'have no `mttr`';
+      const length = external?.mttr ? `last ${formatSpacedTime(external.mttr)} and so may miss it` : 'have no `mttr`';
       const rest = ` during outages of \`${name}\`, which ${length}; to leave them out, write \`${acceptHead('stops', name)} because "…"\``;
       return downtimeItem(gapId('downtime-externals', [name]), rest);
     }

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { formatDuration, listed } from '../../../base/units.ts';
-import { addGaps, gapsOf, harmsOf } from '../../../base/verdict.ts';
+import { addGaps, gapsOf, harmsOf, type Verdict, verdictOn } from '../../../base/verdict.ts';
 import { zonesPhrase } from '../../../language/model/domains.ts';
 import type { GoalOwner } from '../../../language/model/service.ts';
 import { covers, type Goal, listGoals } from '../../../language/model/service-goal.ts';
@@ -23,9 +23,10 @@ import { Stops } from '../staying-up/stops.ts';
 import { riskedStopsOf } from '../staying-up/words.ts';
 import { toMissedCase } from '../staying-up/worst-outage.ts';
 import { type CallsScore, explainCalls, scoreCalls } from './callers.ts';
-import { downtimeFinding, endsByFailover } from './findings.ts';
+import { downtimeFinding, endsByFailover, externalFinding } from './findings.ts';
 import { describeDowntimeGap } from './gaps.ts';
 import { outageReplay } from './replay.ts';
+import type { ExternalOutage } from './uncounted-outages.ts';
 import { type DowntimeGap, DowntimeGoals, type DowntimeVerdict } from './verdict.ts';
 
 interface OutageScore extends Score {
@@ -44,7 +45,14 @@ interface TotalScore extends Score {
   readonly isNearlyMet: boolean;
 }
 
-type DowntimeScore = OutageScore | CallsScore | TotalScore;
+/** Only for a goal that the outages of external services miss. */
+interface ExternalScore extends Score {
+  readonly part: 'externals';
+  readonly goal: Goal;
+  readonly verdict: Verdict<ExternalOutage, never>;
+}
+
+type DowntimeScore = OutageScore | CallsScore | ExternalScore | TotalScore;
 
 interface DowntimeLimit extends Figure, Pick<GoalLimit, 'isInherited'> {
   readonly calls: string;
@@ -67,6 +75,10 @@ export const downtimeGoal: GoalKind<GoalOwner, DowntimeScore> = {
     for (const score of scores) {
       if (score.part === 'callers') {
         explainCalls(sheet, score);
+        continue;
+      }
+      if (score.part === 'externals') {
+        remarks.findings.push(...harmsOf(score.verdict).map((outage) => externalFinding(card.engine, service, score.goal, outage)));
         continue;
       }
       for (const gap of score.part === 'total' ? score.beyond : gapsOf(score.verdict)) {
@@ -129,11 +141,15 @@ function scoreGoal(card: Scorecard, service: GoalOwner, goal: Goal): DowntimeSco
     .map((each): OutageScore => ({ faults: each.faults, part: 'outages', goal, assessment: each, verdict: goals.under(each, goal.limit) }));
   const { calls } = goal;
   const ofCalls = cases.flatMap(({ faults }) => (calls && faults ? scoreCalls(card.engine, goal, calls, faults) : []));
-  const inModels = combineScores([...card.get(restartGoal, service).filter(isCovered), ...outages, ...recoveries, ...ofCalls]);
+  const misses = goals.listExternalMisses(service.index, goal, card.acceptances);
+  const ofExternals: ExternalScore[] =
+    misses.length > 0 ? [{ faults: null, part: 'externals', goal, verdict: verdictOn(goal, misses, []) }] : [];
+  const own = [...outages, ...ofCalls, ...ofExternals];
+  const inModels = combineScores([...card.get(restartGoal, service).filter(isCovered), ...recoveries, ...own]);
   if (inModels === null) return [];
   const beyond = goals.beyond(service.index, goal, cases, inModels, card.acceptances);
   const isNearlyMet = inModels.kind === 'holds' && beyond.every(({ kind }) => kind === 'risks' || kind === 'zones');
-  return [...outages, ...ofCalls, { faults: null, part: 'total', goal, verdict: addGaps(inModels, beyond), beyond, isNearlyMet }];
+  return [...own, { faults: null, part: 'total', goal, verdict: addGaps(inModels, beyond), beyond, isNearlyMet }];
 }
 
 function listMisses(card: Scorecard, service: GoalOwner): { model: FaultModel | null; outage: Overrun; limit: number }[] {

@@ -8,7 +8,14 @@ import { externalFailures } from '../../needs/external-failures.ts';
 import { nodesBehind } from '../../needs/needed-nodes.ts';
 import { componentOf } from '../../needs/service-graph.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
-import { allConditions, awaitedBy, type Condition, componentAt, neededBy } from '../../services/graph.ts';
+import { allConditions, awaitedBy, type Condition, componentAt, hasGrace, neededBy } from '../../services/graph.ts';
+import { copiesOf } from '../../services/stores.ts';
+
+/** An outage of an external service, which keeps a service down for `length` ns. */
+export interface ExternalOutage {
+  readonly name: string;
+  readonly length: number;
+}
 
 /** Finds the outages that the fault models leave out, or that have no stated length. */
 export class UncountedOutages {
@@ -21,6 +28,15 @@ export class UncountedOutages {
       stopped.has(service) ? (system.services[external.index] ?? []) : [],
     );
     return fatal.filter(({ external }) => (external?.mttr ?? Infinity) > goal);
+  }
+
+  /** Null unless the service is surely down for the whole `mttr` of one of its `slowExternals`. A `grace(…)` or a copy may shorten that. */
+  findOutage(service: number, { index, name, external }: Service): ExternalOutage | null {
+    const { graph } = this.engine;
+    const length = external?.mttr ?? null;
+    if (length === null || copiesOf(graph, index).length > 0) return null;
+    const needsIt = (part: number): boolean => neededBy(graph, part).includes(index);
+    return neededBy(graph, service).some((part) => hasGrace(componentAt(graph, part)) && needsIt(part)) ? null : { name, length };
   }
 
   /** The names of the node groups and alternatives among which a service switches without a stated time. */

@@ -6,7 +6,7 @@ import type { Acceptance } from '../../../language/model/system-code.ts';
 import { type Assessment, type Engine, type OutageDoubt, OutageLengths, type Overrun } from '../../engine/index.ts';
 import { acceptsOutagesOf } from '../../needs/external-failures.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
-import { UncountedOutages } from './uncounted-outages.ts';
+import { type ExternalOutage, UncountedOutages } from './uncounted-outages.ts';
 
 /** It would meet any downtime goal, because nothing says how long a switch among these alternatives takes. */
 export interface InstantSwitch {
@@ -17,7 +17,7 @@ export interface InstantSwitch {
 export type DowntimeGap =
   | InstantSwitch
   | { readonly kind: 'outage'; readonly model: FaultModel | null; readonly doubt: OutageDoubt }
-  /** An outage of this external service can outlast the goal. */
+  /** An outage of this external service may outlast the goal. */
   | { readonly kind: 'external'; readonly external: Service }
   /** These deployments risk stops of unknown length. */
   | { readonly kind: 'risks'; readonly deployments: readonly string[] }
@@ -64,11 +64,20 @@ export class DowntimeGoals {
     if (deployments.length > 0) gaps.push({ kind: 'risks', deployments });
     if (zones.length > 0) gaps.push({ kind: 'zones', zones });
     if (inModels.kind !== 'holds') return gaps;
-    const awaited = goal.faultModels ? [] : uncounted.slowExternals(service, goal.limit);
-    const slow = awaited.filter(({ name }) => !acceptances.some((line) => acceptsOutagesOf(line, name)));
+    const slow = this.listSlowExternals(service, goal, acceptances).filter((external) => !uncounted.findOutage(service, external));
     const externals = slow.map((external): DowntimeGap => ({ kind: 'external', external }));
     const hasTimedStop = assessments.some(({ stop, briefStop }) => stop ?? briefStop);
     return [...externals, ...(hasTimedStop ? [] : this.instantSwitches(service)), ...gaps];
+  }
+
+  /** The outages of external services that are known to outlast the goal. */
+  listExternalMisses(service: number, goal: Goal, acceptances: readonly Acceptance[]): ExternalOutage[] {
+    return this.listSlowExternals(service, goal, acceptances).flatMap((external) => this.uncounted.findOutage(service, external) ?? []);
+  }
+
+  private listSlowExternals(service: number, goal: Goal, acceptances: readonly Acceptance[]): Service[] {
+    const awaited = goal.faultModels ? [] : this.uncounted.slowExternals(service, goal.limit);
+    return awaited.filter(({ name }) => !acceptances.some((line) => acceptsOutagesOf(line, name)));
   }
 
   /** A goal that would hold whatever its limit rests on nothing but instant switches. */

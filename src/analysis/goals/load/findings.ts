@@ -10,6 +10,7 @@ import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import { tell } from '../../../words/findings.ts';
 import { breachOf, type Engine, type LoadMiss, type LoadRisk, type LoadSample } from '../../engine/index.ts';
+import { type Advice, acceptHead, narrowest } from '../../harms/accept-lines.ts';
 import { explainTrigger, triggerWithin } from '../../harms/trigger.ts';
 import { figureOf } from '../../needs/load-figures.ts';
 import { WitnessFaults } from '../../replay/witness-faults.ts';
@@ -86,13 +87,13 @@ export class LoadFindings {
   /** DS3909 for requests that links lose. */
   lost({ span }: Source, miss: LoadMiss): Finding {
     const { sample, value } = miss;
+    const about = this.about(sample, miss);
     return {
-      ...this.about(sample, miss),
+      ...about,
       code: 'DS3909',
-      severity: value >= 0.5 ? 'error' : 'warning',
+      ...this.rate(value, about, adviseOnMiss('failures', miss, 0)),
       span,
       ...tell(this.explain(sample, { kind: 'lost-requests', share: value }, this.explainLink(miss) ?? [], miss)),
-      help: adviseOnMiss('failures', miss, 0),
       numbers: { failures: value },
       replay: this.replayOf(this.faultsOf(sample), { metric: 'success', predicted: 1 - value, goal: null }),
     };
@@ -131,7 +132,7 @@ export class LoadFindings {
       return {
         ...common,
         code: 'DS3909',
-        severity: risk.late >= 0.5 ? 'error' : 'warning',
+        ...this.rate(risk.late, common, sample.isDetour ? 'Add a faster backup link, or raise the `timeout`.' : help),
         span,
         ...tell(
           this.explain(sample, { kind: 'timeouts' }, [
@@ -139,7 +140,6 @@ export class LoadFindings {
             { kind: 'timeouts', name, share: risk.late, timeout },
           ]),
         ),
-        help: sample.isDetour ? 'Add a faster backup link, or raise the `timeout`.' : help,
         numbers: { utilization, late: risk.late },
         replay: this.replayOf(faults, { metric: 'success', predicted: 1 - risk.failures, goal: null }),
       };
@@ -170,6 +170,23 @@ export class LoadFindings {
 
   private stallAt({ nodes }: Station, timeout: number, at: number): ReplayFault {
     return { kind: 'slow', nodes: nodeNames(this.engine.system, nodes), amount: stall.factor, at, lasts: stall.timeouts * timeout };
+  }
+
+  /** A service that fails at least half of its requests counts as stopped. */
+  private rate(
+    share: number,
+    { faultModel }: Pick<Finding, 'faultModel'>,
+    help: string,
+  ): Pick<Finding, 'severity' | 'outcome' | 'outcomes'> & Advice {
+    if (share < 0.5) return { severity: 'warning', help };
+    const line = acceptHead('stops', this.service.name, faultModel === undefined ? null : narrowest(this.engine.system, this.model));
+    return {
+      severity: 'error',
+      outcome: 'stops',
+      outcomes: ['stops'],
+      help: `${help} To accept the risk, write \`${line} because "…"\`.`,
+      acceptedHelp: help,
+    };
   }
 
   private about({ faults, sides, cut }: LoadSample, miss?: LoadMiss): Pick<Finding, 'service' | 'faultModel' | 'witness'> {

@@ -18,6 +18,7 @@ import { type Advice, acceptHead, adviseRepair, canGrow, narrowest, orAccept } f
 import { explainBreach, findBrokenRule, nameComponent, traceBreach } from '../../harms/breach.ts';
 import { adviseSharing } from '../../harms/shared-load.ts';
 import { explainViolation } from '../../harms/violation.ts';
+import { rateLongStop } from '../../needs/stated-outages.ts';
 import { failuresIn } from '../../needs/what-if.ts';
 import type { Disruption } from '../../rules/disruptions.ts';
 import { explainNeeds, foldNodeNames } from '../../services/chain-facts.ts';
@@ -273,7 +274,7 @@ export function disruptionFinding(engine: Engine, service: Service, { model, len
   const { system } = engine;
   return {
     code: 'DS3902',
-    severity: 'warning',
+    severity: rateLongStop(system, service.index, model),
     span: service.nameSpan,
     ...tell({ ...explainBreach(engine, service.index, model, breach), outcome: { kind: 'outage', time: length, isBound: true } }),
     ...serviceStops(service, model),

@@ -1,0 +1,144 @@
+import type { Finding } from '../../../base/finding.ts';
+import { durationLiteral, formatDuration } from '../../../base/units.ts';
+import { breaksWith, gapsOf, harmsOf, holdsOn, leaveOpen, type Verdict } from '../../../base/verdict.ts';
+import type { GoalOwner } from '../../../language/model/service.ts';
+import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
+import { tell } from '../../../words/findings.ts';
+import { type Engine, OutageLengths, type Overrun, witnessOf } from '../../engine/index.ts';
+import { boundReroute } from '../../facts/links.ts';
+import { boundRetries } from '../../facts/pauses.ts';
+import { pauseBound } from '../../facts/worst-pause.ts';
+import { acceptHead, narrowest, orAccept } from '../../harms/accept-lines.ts';
+import { nameComponent } from '../../harms/breach.ts';
+import { impliedCompanions } from '../../needs/companions.ts';
+import { findUse, isCalled } from '../../needs/deployment-use.ts';
+import { identifyOwner } from '../../needs/goal-owners.ts';
+import { deploymentAt } from '../../needs/service-graph.ts';
+import { hasStatedOutages } from '../../needs/stated-outages.ts';
+import { acceptanceOf } from '../../rules/accept.ts';
+import { maxBriefStop } from '../../rules/disruptions.ts';
+import type { GoalKind } from '../../scorecard/goal-kind.ts';
+import type { Score, Scorecard } from '../../scorecard/scorecard.ts';
+import { type GapItem, gapUnder, leftToRuns } from '../../scorecard/sheet.ts';
+import { pauseText } from '../../wording/recovery-words.ts';
+import { finiteOnes } from '../../wording/words.ts';
+import { toMissedCase } from '../staying-up/worst-outage.ts';
+import { explainOverrun } from './findings.ts';
+import { outageReplay } from './replay.ts';
+
+interface PauseScore extends Score {
+  readonly faults: FaultModel;
+  /** The gap is an upper bound on the pause, in ns. */
+  readonly verdict: Verdict<Overrun, number>;
+}
+
+/** Without a goal, no failover or switch takes over a minute. */
+export const briefPauseGoal: GoalKind<GoalOwner, PauseScore> = {
+  noun: 'goal of pausing for at most a minute',
+  isImplied: true,
+
+  score(card, { index }) {
+    const { system } = card;
+    const deployment = deploymentAt(system, index);
+    const models = system.faultModels.filter((model) => !hasStatedOutages(system, index, model));
+    const isBrief = deployment !== undefined && !mayPauseLong(system, deployment);
+    return models.map((faults) => ({ faults, part: '', verdict: isBrief ? holdsOn(faults) : judge(card, index, faults) }));
+  },
+
+  explain({ card, remarks }, owner, scores) {
+    for (const { faults, verdict } of scores) {
+      remarks.findings.push(...harmsOf(verdict).map((outage) => describePause(card.engine, owner, faults, outage)));
+      if (acceptanceOf(card.acceptances, owner.name, ['stops'], [faults.name]).isAccepted) continue;
+      remarks.gaps.push(...gapsOf(verdict).map((bound) => describeBound(faults, bound)));
+    }
+  },
+
+  measure(card, owner) {
+    return card
+      .get(briefPauseGoal, owner)
+      .flatMap(({ faults, part, verdict }) => harmsOf(verdict).map(({ length }) => ({ faults, part, value: length, limit: maxBriefStop })));
+  },
+
+  /** The figures of failovers say more. */
+  describeChanges: () => [],
+
+  findMissedCell(card, owner, model, part) {
+    if (!card.get(briefPauseGoal, owner).some(({ faults, verdict }) => faults === model && verdict.kind === 'breaks')) return null;
+    const [outage] = harmsOf(judge(card, owner.index, part));
+    if (outage === undefined) return null;
+    const witness = witnessOf({ outcomes: ['stops'], origin: owner.index, cause: outage.cause });
+    return { code: 'DS3902', text: `${pauseText(outage.length)}, over a minute`, witness };
+  },
+
+  listWorstCases(card, owner, model) {
+    const outages = card.get(briefPauseGoal, owner).flatMap(({ faults, verdict }) => (faults === model ? harmsOf(verdict) : []));
+    return outages.map((outage) => toMissedCase(outageReplay(card.system, owner, model, outage, maxBriefStop)));
+  },
+};
+
+/** A quick bound, which spares most systems without services their graph. */
+function mayPauseLong(system: System, deployment: Deployment): boolean {
+  if (deployment.goal) return false;
+  if (system.dependencies.length + impliedCompanions(system, deployment).length > 0) return true;
+  const canSplit = system.faultModels.some(({ budgets }) => budgets.some(({ kind }) => kind === 'partition'));
+  return boundRetries(system, deployment, () => canSplit) > 0 || pauseBound(system, deployment) + boundReroute(system) > maxBriefStop;
+}
+
+/** The pause of an assessment can be an upper bound, so only a timeline shows a miss. */
+function judge(card: Scorecard, component: number, faults: FaultModel): PauseScore['verdict'] {
+  const assessment = card.engine.assess(component, faults);
+  if (assessment.stop !== null) return holdsOn(faults);
+  const { least } = assessment.pause;
+  if (least <= maxBriefStop || isJudgedElsewhere(card.engine, component, faults)) return holdsOn(faults);
+  const verdict = card.use(OutageLengths).judge(assessment, maxBriefStop);
+  if (verdict.kind === 'breaks') return breaksWith(verdict.harms[0]);
+  return verdict.kind === 'open' ? leaveOpen(least) : verdict;
+}
+
+/** A service answers for the deployments that it can do without, and the goals of callers judge slow routes. */
+function isJudgedElsewhere(engine: Engine, component: number, faults: FaultModel): boolean {
+  const { system, graph } = engine;
+  const isService = deploymentAt(system, component) === undefined;
+  if (!isService && findUse(system, graph, component) === 'spare') return true;
+  return (isService || isCalled(system, component)) && engine.rerouteOf(component, faults) > maxBriefStop;
+}
+
+function describeBound(faults: FaultModel, bound: number): GapItem {
+  const rest = ` pauses for over a minute under \`${faults.name}\`: the calculation gives only an upper bound of ${formatDuration(bound)}`;
+  return { id: leftToRuns(gapUnder('downtime-goal', faults)), lead: 'whether', rest };
+}
+
+function describePause(engine: Engine, owner: GoalOwner, model: FaultModel, outage: Overrun): Finding {
+  const { system } = engine;
+  const { index, name, nameSpan } = owner;
+  const { trigger, facts, asides, witness } = explainOverrun(engine, index, maxBriefStop, model, outage);
+  const accept = acceptHead('stops', name, narrowest(system, model));
+  return {
+    code: 'DS3902',
+    severity: 'error',
+    span: nameSpan,
+    ...tell({
+      subject: nameComponent(engine, index),
+      outcome: { kind: 'outage', time: outage.length, isBound: true },
+      trigger,
+      facts,
+      asides,
+    }),
+    ...identifyOwner(system, owner),
+    outcome: 'stops',
+    outcomes: ['stops'],
+    faultModel: model.name,
+    ...orAccept(`Shorten that to a minute, allow it with \`${writeGoal(system, owner, outage.length)}\``, accept),
+    witness,
+    numbers: finiteOnes({ downtime: outage.length }),
+    replay: outageReplay(system, owner, model, outage, maxBriefStop),
+    sharedCause: `${system.name} ${model.name} pause ${outage.length} ${JSON.stringify(trigger.faults)}`,
+    sharedRank: deploymentAt(system, index) ? 0 : 1,
+  };
+}
+
+/** The line that allows an outage, in whole minutes. */
+function writeGoal(system: System, { index, name }: GoalOwner, length: number): string {
+  const limit = length < Infinity ? durationLiteral(Math.ceil(length / maxBriefStop) * maxBriefStop) : '…';
+  return `requires downtime${deploymentAt(system, index) ? `(${name})` : ''} <= ${limit}`;
+}
