@@ -102,11 +102,12 @@ describe('one side of a partition must have all roles', () => {
     }
   });
 
-  test('a long stop fails --strict until it is accepted', () => {
+  test('a long stop is an error until it is accepted', () => {
     const kafka = 'InSyncReplicas on broker: x, controller: y';
-    expect(split(kafka, ' with (for: 6h)').said('risk')).toContain('stops for up to 6h');
-    expect(split(kafka, ' with (for: 6h)', 'accept stops of InSyncReplicas because "Rare."').said('risk')).toBe('');
-    expect(split(kafka, ' with (for: 30s)').said('risk')).toBe('');
+    const listStops = (heals: string, more = '') => split(kafka, heals, more).report.findings.filter(({ code }) => code === 'DS3013');
+    expect(listStops(' with (for: 6h)')).toMatchObject([{ severity: 'error', numbers: { longest_stop: 6 * 3600e9 } }]);
+    expect(listStops(' with (for: 6h)', 'accept stops of InSyncReplicas because "Rare."')).toMatchObject([{ isAccepted: true }]);
+    expect(listStops(' with (for: 30s)')).toEqual([]);
   });
 
   test('a failed relay separates the roles too', () => {

@@ -139,7 +139,9 @@ test('an external service can have failure rates, but no dependencies', () => {
     service S { needs atleast(1, web), P  requires downtime <= 1min  requires availability >= 90% }`;
   const { verdict, summary } = check(body);
   expect(verdict?.availability?.down.high).toBeCloseTo(0.05, 6);
-  expect(summary).toContain("outages of `P` (5h each) don't count against downtime goals");
+  const uncounted = "outages of `P` (5h each) don't count against downtime goals";
+  expect([verdict?.downtime?.holds, summary.includes(uncounted)]).toEqual([false, false]);
+  expect(check(`${body}  accept stops of P because "Rare."`).summary).toContain(uncounted);
   expect(check(`${body}  dependencies of P { needs web }`).errors).toEqual([expect.stringContaining('service ViaP { needs P, gateway }')]);
 });
 
@@ -193,9 +195,9 @@ test('the worse of two figures counts for an external service', () => {
   expect(verdict?.availability?.holds).toBe(false);
 });
 
-test('a short stop during a partition is part of the claim, and a long one fails --strict', () => {
+test('a short stop during a partition is part of the claim, and a long one is an error', () => {
   const split = (heals: string) =>
     check(`node x  node y  faults F { crash 0 of nodes  partition with (for: ${heals}) }  service S { needs x, y }`);
   expect(split('50s').verdict?.claim).toBe('S stays up under `F` (apart from stops of up to 50s)');
-  expect(split('10h').open).toMatch(/stops for up to 10h/);
+  expect(split('10h').errors).toEqual([expect.stringMatching(/DS3902 .*stops for up to 10h/)]);
 });

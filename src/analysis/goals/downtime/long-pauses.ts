@@ -20,6 +20,7 @@ import { maxBriefStop } from '../../rules/disruptions.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Score, Scorecard } from '../../scorecard/scorecard.ts';
 import { type GapItem, gapUnder, leftToRuns } from '../../scorecard/sheet.ts';
+import { criticalPath } from '../../services/timeline/steps.ts';
 import { pauseText } from '../../wording/recovery-words.ts';
 import { finiteOnes } from '../../wording/words.ts';
 import { toMissedCase } from '../staying-up/worst-outage.ts';
@@ -41,8 +42,12 @@ export const briefPauseGoal: GoalKind<GoalOwner, PauseScore> = {
     const { system } = card;
     const deployment = deploymentAt(system, index);
     const models = system.faultModels.filter((model) => !hasStatedOutages(system, index, model));
-    const isBrief = deployment !== undefined && !mayPauseLong(system, deployment);
-    return models.map((faults) => ({ faults, part: '', verdict: isBrief ? holdsOn(faults) : judge(card, index, faults) }));
+    return models.map((faults): PauseScore => {
+      if (deployment && !mayPauseLong(system, deployment)) return { faults, part: '', verdict: holdsOn(faults) };
+      // If it stops anyway, a version in which it only pauses is no worse.
+      const stops = card.engine.assess(index, faults).stop !== null;
+      return { faults, part: '', verdict: judge(card, index, faults), ...(stops && { isRedundant: true }) };
+    });
   },
 
   explain({ card, remarks }, owner, scores) {
@@ -91,8 +96,17 @@ function judge(card: Scorecard, component: number, faults: FaultModel): PauseSco
   const { least } = assessment.pause;
   if (least <= maxBriefStop || isJudgedElsewhere(card.engine, component, faults)) return holdsOn(faults);
   const verdict = card.use(OutageLengths).judge(assessment, maxBriefStop);
-  if (verdict.kind === 'breaks') return breaksWith(verdict.harms[0]);
-  return verdict.kind === 'open' ? leaveOpen(least) : verdict;
+  if (verdict.kind === 'holds') return verdict;
+  const [outage] = harmsOf(verdict);
+  return outage && isCertain(outage) ? breaksWith(outage) : leaveOpen(least);
+}
+
+/** Callers may notice only a part of a backlog. One that only others cause is a stop if it surely takes over a minute. */
+function isCertain({ cause }: Overrun): boolean {
+  if (cause.kind !== 'timeline') return true;
+  const { course } = cause;
+  const hasOwnPause = criticalPath(course).some(({ kind }) => kind !== 'backlog');
+  return course.range === undefined || (hasOwnPause && course.range().least > maxBriefStop);
 }
 
 /** A service answers for the deployments that it can do without, and the goals of callers judge slow routes. */

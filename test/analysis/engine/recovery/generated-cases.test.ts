@@ -148,11 +148,11 @@ test('no standby takes over for a service that has no `survives` line, and so ga
   expect(errors).toEqual(['DS3904 Crash']);
 });
 
-test.each(['web', 'grace(web, for: 1s)'])('a partition that heals is a warning for a service that needs %s', (need) => {
+test.each(['web', 'grace(web, for: 1s)'])('a partition that heals is an error for a service that needs %s', (need) => {
   const { findings } = check(
     systemOf(`node web  node db  faults Split { partition with (for: 70s) }  service Shop { needs db, ${need} }`),
   ).report;
-  expect(findings.filter(({ service }) => service === 'Shop')).toMatchObject([{ code: 'DS3902', severity: 'warning' }]);
+  expect(findings.filter(({ service }) => service === 'Shop')).toMatchObject([{ code: 'DS3902', severity: 'error' }]);
 });
 
 describe('a pause that is shorter than stated', () => {

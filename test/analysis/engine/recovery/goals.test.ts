@@ -106,8 +106,8 @@ describe('what is unknown meets no goal', () => {
     ],
     ['a switch', 'node s[3] across eu\n service X { needs atleast(1, s) requires downtime <= 1s }', '', 'downtime-switch'],
     [
-      'the outage of a provider',
-      'node s[3] across eu\n external Db (mtbf: 90d, mttr: 90s)\n service X { needs atleast(1, s), Db requires downtime <= 30s }',
+      'the outage of a provider without an `mttr`',
+      'node s[3] across eu\n external Db (availability: 99.9%)\n service X { needs atleast(1, s), Db requires downtime <= 30s }',
       '',
       'downtime-externals',
     ],

@@ -191,7 +191,7 @@ describe('findings about products', () => {
         product(
           'OpenSearch',
           `zone a, b, c  node d[4] in [a, b]  node m[3] in [a, b, c]  faults F { crash 3 of {${crashing}, m[0]} }
-          run OpenSearch(awareness: true) on data: d, cluster_manager: m`,
+          run OpenSearch(awareness: true) on data: d, cluster_manager: m  requires downtime(OpenSearch) <= 2min`,
         ),
       );
     expect(under('d[0], d[2]')).toEqual([]);
@@ -207,14 +207,14 @@ describe('findings about products', () => {
   });
 });
 
-test('an external service whose outage exceeds the downtime goal follows the verdict, unless there is an alternative', () => {
+test('an external service whose outage exceeds the downtime goal misses it, unless there is an alternative', () => {
   const system = (needs: string, mttr: string) =>
     overviewOf(`system S { node web[3]  faults F { crash 1 of web }
       external P (mtbf: 365d, mttr: ${mttr})  external Q (mtbf: 365d, mttr: ${mttr})
       service Api { needs atleast(1, web), ${needs}  requires downtime <= 1min } }`);
   const slow = system('P', '2h');
-  expect(slow.headline.verdict).toBe('not-checked');
-  expect(slow.others[0]).toMatchObject({ verdict: 'at-risk', text: expect.stringContaining('Api stops for 2 h if `P` fails') });
+  expect(slow.headline.code).toBe('DS3904');
+  expect(slow.others).toContainEqual(expect.objectContaining({ verdict: 'at-risk', text: expect.stringContaining('Api stops for 2 h if `P` fails') }));
   expect(cellsOf(slow, 'external:P')).toEqual(['up']);
   expect(system('P', '30s').others[0]?.text).toBe('`Api` goes down with `P`, for 30 s a year');
   expect(system('atleast(1, [P, Q])', '2h').others).toEqual([]);
