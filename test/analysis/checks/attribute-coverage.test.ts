@@ -23,7 +23,8 @@ function check(text: string) {
   workspace.setText(uri, text);
   const report = checkFile(workspace, uri, {});
   const lines = summaryOf(report, { scenarios: 'skipped' }).map(({ kind, text }) => `${kind}: ${text}`);
-  return { report, said: [...report.findings.map(({ code }) => code), ...lines].join('\n') };
+  const found = report.findings.map(({ code, message }) => (code === 'DS3902' ? `${message} [${code}]` : code));
+  return { report, said: [...found, ...lines].join('\n') };
 }
 
 const raft = ({ zone = '', node = '', link = '', timing = '', faults = 'crash 1 of q', call = '', to = 'any(q)', more = '' }) =>
@@ -159,7 +160,7 @@ describe('clients that an allowed fault cuts off', () => {
   const outage = 'outage 1 of [a, b, c]';
   it.each([
     [{ to: 'q[0]' }, 'can stop if `q[0]` crashes'],
-    [{ to: 'q[0]' }, '`app` calls only `q[0]` [DS3902]'],
+    [{ to: 'q[0]' }, '`app` calls only `q[0]`. [DS3902]'],
     [{ to: 'q[1]', faults: outage }, 'can stop if zone `b` fails'],
     [{ to: 'any(q[0] + q[1])', faults: `${outage}  crash 1 of q` }, '[DS3902]', false],
     [{ more: 'link q -- q  link app -- q[2]' }, 'can stop if `q[2]` crashes'],

@@ -35,7 +35,9 @@ test.each(['a * a[0]', 'a[0] + b + a[0]', 'P and Q and P', 'atleast(2, [a, a[0],
 });
 
 test('a system does not "survive" a long partition that stops its service', () => {
-  const { summary } = check('node a[3]  node b  faults F { partition with (for: 10min) }  run Etcd on a  service S { needs b, Etcd }  accept stops of S because "Rare."');
+  const { summary } = check(
+    'node a[3]  node b  faults F { partition with (for: 10min) }  run Etcd on a  service S { needs b, Etcd }  accept stops of S because "Rare."',
+  );
   expect(summary).toMatch(/^In `H`, `Etcd` survives a partition that heals within 10min/);
 });
 
@@ -47,7 +49,11 @@ test('`dependencies of` a single node says what to write instead', () => {
 test.each([
   ['(mtbf: 90d, mttr: 1h)', '', false],
   ['(availability: 99.9%)', '', 'undecided'],
-  ['(availability: 99.9%)  accept stops of P because "It is rare."', '. It recovers within its goal of 1min (except from outages of `P`)', true],
+  [
+    '(availability: 99.9%)  accept stops of P because "It is rare."',
+    '. It recovers within its goal of 1min (except from outages of `P`)',
+    true,
+  ],
   ['(mtbf: 90d, mttr: 10s)', '. It recovers within its goal of 1min', true],
 ])('the claim about a downtime goal accounts for `external P %s`', (rates, goal, holds) => {
   const { verdict } = check(`node w[2]  external P ${rates}  faults F { crash 1 of w }

@@ -117,7 +117,8 @@ test.each([
       'MySQLReplication',
       `node my[3] (mtbf: 90d, mttr: 1h)  node orc[3] (mtbf: 90d, mttr: 1h)  faults F { crash 1 of nodes with (recovers: true) }
        run MySQLReplication(super_read_only: true) as db on mysql: my, orchestrator: orc
-       accept stops of db because "known"  accept lost_writes of db because "known"  service S { needs db  requires ${goal} }  ${more}`,
+       accept stops of db because "known"  accept lost_writes of db because "known"
+       assume db (failover: 30s) because "measured"  service S { needs db  requires ${goal} }  ${more}`,
     );
   const open = checked('');
   expect(open.verdict).toMatchObject({ holds: 'undecided', [kind]: { holds: 'undecided' } });
@@ -134,6 +135,7 @@ test('Kafka needs controllers that the system runs separately, and misses nothin
   const separate = 'node ctl[3] in [a, a, b]  run KafkaControllers on ctl  accept stops of KafkaControllers because "known"';
   expect(check('Kafka, KafkaControllers', `${kafka}  ${separate}`).errors.map(told)).toEqual([
     expect.stringContaining('`S` stops if zone `a` fails. `S` needs `orders`, which needs `KafkaControllers`'),
+    expect.stringContaining('`orders` needs `KafkaControllers`'),
   ]);
   expect(check('Kafka', kafka).summary).not.toContain('the controllers');
 });
@@ -153,7 +155,8 @@ describe('a claim that a service stays up', () => {
       'MySQLReplication',
       `node my[3]  node orc[3]  node web[2]  faults F { crash 1 of nodes with (recovers: true) }
        run MySQLReplication(super_read_only: true) as db on mysql: my, orchestrator: orc
-       accept stops of db because "known"  accept lost_writes of db because "known"  ${services}`,
+       accept stops of db because "known"  accept lost_writes of db because "known"
+       assume db (failover: 30s) because "measured"  ${services}`,
     ).summary;
   const exception = '(apart from the stops that are listed as risks of `db`)';
 

@@ -70,7 +70,7 @@ describe('a service whose workers wait for the failover of another', () => {
   const writeBystander = (need: string, lines: string) =>
     `import RDS from "dsys/products"\n${systemOf(`node web[2] (workers: 8, cpu: exponential(20ms))  ${lines}
       workload buyers { call Pay with (rate: 10/s, timeout: 2s) }  workload readers { call Browse with (rate: 40/s, timeout: 2s) }
-      service Pay { needs serving(web), ${need} }  service Browse { needs serving(web) }`)}`;
+      service Pay { needs serving(web), ${need}  survives One with (rto: 1h) }  service Browse { needs serving(web) }`)}`;
   const withSwitch = (after: string) =>
     writeBystander(`failover(main, spare, after: ${after})`, 'node main (cpu: 2ms)  node spare (cpu: 2ms)  faults One { crash 1 of main }');
   const withProduct = writeBystander(

@@ -107,7 +107,7 @@ describe('what is unknown meets no goal', () => {
     ['a switch', 'node s[3] across eu\n service X { needs atleast(1, s) requires downtime <= 1s }', '', 'downtime-switch'],
     [
       'the outage of a provider without an `mttr`',
-      'node s[3] across eu\n external Db (availability: 99.9%)\n service X { needs atleast(1, s), Db requires downtime <= 30s }',
+      'node s[3] across eu\n external Db (availability: 99.9%)\n service X { needs failover(s, after: 5s), Db requires downtime <= 30s }',
       '',
       'downtime-externals',
     ],

@@ -214,7 +214,9 @@ test('an external service whose outage exceeds the downtime goal misses it, unle
       service Api { needs atleast(1, web), ${needs}  requires downtime <= 1min } }`);
   const slow = system('P', '2h');
   expect(slow.headline.code).toBe('DS3904');
-  expect(slow.others).toContainEqual(expect.objectContaining({ verdict: 'at-risk', text: expect.stringContaining('Api stops for 2 h if `P` fails') }));
+  expect(slow.others).toContainEqual(
+    expect.objectContaining({ verdict: 'at-risk', text: expect.stringContaining('Api stops for 2 h if `P` fails') }),
+  );
   expect(cellsOf(slow, 'external:P')).toEqual(['up']);
   expect(system('P', '30s').others[0]?.text).toBe('`Api` goes down with `P`, for 30 s a year');
   expect(system('atleast(1, [P, Q])', '2h').others).toEqual([]);
