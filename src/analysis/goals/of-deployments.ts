@@ -11,13 +11,13 @@ import type { Scorecard } from '../scorecard/scorecard.ts';
 import type { Sheet } from '../scorecard/sheet.ts';
 import { reportGoalAssumptions } from './downtime/assumptions.ts';
 
-/** A kind of goal of services, for deployments. Each counts as a service with that one need. */
+/** A kind of goal of services, for the deployments that state goals. Each counts as a service with that one need. */
 export function ofDeployments(kind: GoalKind<GoalOwner>): GoalKind<Deployment> {
   return {
     noun: kind.noun,
     ...(kind.isImplied && { isImplied: true }),
     ...(kind.isFigure && { isFigure: true }),
-    score: (card, deployment) => (kind.isImplied || deployment.goals ? card.get(kind, ownerOf(card, deployment)) : []),
+    score: (card, deployment) => (deployment.goals ? card.get(kind, ownerOf(card, deployment)) : []),
     listLimits: (card, deployment) => kind.listLimits?.(card, ownerOf(card, deployment)) ?? [],
     measure: (card, deployment) => kind.measure?.(card, ownerOf(card, deployment)) ?? [],
     findMissedCell: (card, deployment, model, part) => kind.findMissedCell?.(card, ownerOf(card, deployment), model, part) ?? null,
@@ -26,7 +26,7 @@ export function ofDeployments(kind: GoalKind<GoalOwner>): GoalKind<Deployment> {
     explain(sheet, deployment, scores) {
       if (scores.length === 0) return;
       kind.explain(sheet, ownerOf(sheet.card, deployment), scores);
-      if (!kind.isImplied) completeRemarks(sheet, deployment);
+      completeRemarks(sheet, deployment);
     },
 
     describeChanges(comparison) {
@@ -34,6 +34,15 @@ export function ofDeployments(kind: GoalKind<GoalOwner>): GoalKind<Deployment> {
       if (!subject.old.goals) return [];
       return describeChanges(kind, comparison.about(inBoth(sides, (side) => ownerOf(cards[side], subject[side]))));
     },
+  };
+}
+
+/** For a kind that every deployment has, even one without goals. It writes no claims and assumes nothing. */
+export function ofAllDeployments(kind: GoalKind<GoalOwner>): GoalKind<Deployment> {
+  return {
+    ...ofDeployments(kind),
+    score: (card, deployment) => card.get(kind, ownerOf(card, deployment)),
+    explain: (sheet, deployment, scores) => kind.explain(sheet, ownerOf(sheet.card, deployment), scores),
   };
 }
 
