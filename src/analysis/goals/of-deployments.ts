@@ -37,6 +37,15 @@ export function ofDeployments(kind: GoalKind<GoalOwner>): GoalKind<Deployment> {
   };
 }
 
+/** For a kind that every deployment has, even one without goals. It writes no claims and assumes nothing. */
+export function ofAllDeployments(kind: GoalKind<GoalOwner>): GoalKind<Deployment> {
+  return {
+    ...ofDeployments(kind),
+    score: (card, deployment) => card.get(kind, ownerOf(card, deployment)),
+    explain: (sheet, deployment, scores) => kind.explain(sheet, ownerOf(sheet.card, deployment), scores),
+  };
+}
+
 function ownerOf({ system }: Scorecard, deployment: Deployment): GoalOwner {
   return ownerAt(system, componentOf(system, deployment));
 }
