@@ -46,7 +46,7 @@ describe('every risk of the library names its faults', () => {
       dirty_reads: ['Saga'],
       split_brain: ['Tangle'],
     },
-    'a healthy server can answer late': { duplicates: ['MeshProxy', 'Retry'], stops: ['Mysticeti'] },
+    'a healthy server can answer late': { duplicates: ['MeshProxy', 'Retry'] },
     'healthy clocks drift': { lost_writes: ['LeaderlessStore'] },
     'the settings are invalid': { stops: ['Pulsar'] },
   };

@@ -241,11 +241,12 @@ function boundsOf({ protocol, outside }: LibraryEntry, path: string): string[] {
 
 function risksOf({ protocol }: LibraryEntry): string[] {
   if (protocol.risks.length === 0) return [];
-  const rows = protocol.risks.map(({ outcomes, text: { sentence, condition, trigger } }) => {
+  const rows = protocol.risks.map(({ outcomes, text: { sentence, condition, trigger, duration } }) => {
     // A page has no values for the placeholders, so it shows their expressions.
     const pieces = capital(sentence.replaceAll('\\"', '"')).replace(/\{(.*?)(?::%)?\}/g, '`$1`');
     const harmful = trigger === null ? '' : `, and does harm when ${codeCell(trigger)}`;
-    return `| ${outcomes.map(codeCell).join(', ')} | ${markdownCell(pieces)} | ${condition === null ? 'always' : codeCell(condition)}${harmful} |`;
+    const length = duration === null ? '' : ` for ${codeCell(duration)}`;
+    return `| ${outcomes.map(codeCell).join(', ')}${length} | ${markdownCell(pieces)} | ${condition === null ? 'always' : codeCell(condition)}${harmful} |`;
   });
   return ['## Risks', table(['outcome', 'why', 'when'], rows)];
 }

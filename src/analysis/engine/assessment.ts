@@ -266,7 +266,7 @@ export type Gap =
   /** Nothing says how long a deployment takes to fail over, or how many writes it loses. */
   | { readonly kind: 'failover-time' | 'loss-amount'; readonly origin: number }
   /** Nothing says how long a stop lasts that a deployment risks. */
-  | { readonly kind: 'risked-stop'; readonly origin: number; readonly risk: Harm }
+  | { readonly kind: 'risked-stop'; readonly origin: number; readonly risk: Harm; readonly time: number }
   /** A goal is met if this unknown figure is at most `limit` ns for each of these deployments. */
   | { readonly kind: 'condition'; readonly figure: 'failover' | 'lag'; readonly origins: readonly number[]; readonly limit: number }
   /** A goal is met unless a freeze or partition causes a failover that outlasts it. It is then down for `time` ns. */

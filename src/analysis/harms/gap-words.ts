@@ -1,5 +1,5 @@
 import type { Proviso } from '../../base/recovery-row.ts';
-import { formatSpacedTime, listed } from '../../base/units.ts';
+import { formatDuration, formatSpacedTime, listed } from '../../base/units.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import type { Engine, Gap } from '../engine/index.ts';
 import type { Component, ServiceGraph } from '../services/graph.ts';
@@ -90,7 +90,7 @@ export function gapReason(graph: ServiceGraph, gap: Gap): string {
     case 'unpromoted':
       return `it uses ${name} before that is promoted, which only works for reads; if it writes, need ${nameOf(graph, primaryOf(graph, gap.origin))} instead`;
     case 'risked-stop':
-      return `${name} risks a stop of unknown length`;
+      return `${name} risks a stop of ${gap.time === Infinity ? 'unknown length' : `up to ${formatDuration(gap.time)}`}`;
     case 'loss-amount':
       return `${name} can lose its latest writes, and nothing says how many`;
     case 'recovery':

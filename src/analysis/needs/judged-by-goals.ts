@@ -48,7 +48,7 @@ export function isExcused(
   return outcomes.length > 0 && outcomes.every((outcome) => outcome === 'stops' || isLoss(outcome));
 }
 
-/** The findings of services are about their goals already. */
+/** The findings of services are about their goals already, and so is DS3014. */
 export function isExcusedFinding(system: System, { deployment, outcomes, faultModel, code }: Finding): boolean {
-  return code !== 'DS3950' && isExcused(system, deployment, outcomes ?? [], faultModel);
+  return code !== 'DS3950' && code !== 'DS3014' && isExcused(system, deployment, outcomes ?? [], faultModel);
 }

@@ -121,7 +121,8 @@ function gather(protocol: ProtocolCode): DeclarationUses {
     expression(condition);
     for (const piece of sentences.flat()) if (typeof piece !== 'string') expression(piece.value);
   }
-  for (const { condition, trigger, sentence } of protocol.risks) {
+  for (const { duration, condition, trigger, sentence } of protocol.risks) {
+    expression(duration);
     expression(condition);
     expression(trigger);
     for (const piece of sentence) if (typeof piece !== 'string') expression(piece.value);

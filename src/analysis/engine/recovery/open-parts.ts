@@ -6,10 +6,17 @@ import { unplacedNodes } from '../../rules/gaps/unplaced-nodes.ts';
 import { componentAt, leaderNeedsOf, leavesOf } from '../../services/graph.ts';
 import { nodesOfGroup, primaryOf, reliedOnBy } from '../../services/stores.ts';
 import type { Gap } from '../assessment.ts';
+import { areStopsAccepted, isAmongPauses, listRiskedStops } from '../risked-stops.ts';
 import type { Surroundings } from './surroundings.ts';
 
+/** The time that a goal allows, and how much of it the slowest timeline leaves, in ns. */
+interface Room {
+  readonly total: number;
+  readonly left: number;
+}
+
 /** What no timeline knows about the parts of a service. An assessment ends at the first stop, but a recovery relies on all that is left. */
-export function gapsOfParts(searches: Surroundings, service: number, model: FaultModel): Gap[] {
+export function gapsOfParts(searches: Surroundings, service: number, model: FaultModel, room: Room): Gap[] {
   const { system, graph } = searches.survivals;
   const unplaced = unplacedNodes(system, model);
   const parts = [...reliedOnBy(graph, [service])].filter((part) => componentAt(graph, part).kind !== 'service');
@@ -20,14 +27,15 @@ export function gapsOfParts(searches: Surroundings, service: number, model: Faul
     const placement: Gap[] = isUnplaced ? [{ kind: 'unplaced' }] : [];
     const deployment = deploymentAt(system, origin);
     if (deployment === undefined) return placement;
-    const { gaps, risks } = searches.rulesOf(deployment, model);
-    const risk = risks.find(({ outcomes }) => outcomes.includes('stops'));
-    const risked: Gap[] = risk ? [{ kind: 'risked-stop', origin, risk }] : [];
+    const rules = searches.rulesOf(deployment, model);
+    const stops = areStopsAccepted(system.acceptances ?? [], rules.facts) ? [] : listRiskedStops(rules);
+    const stop = stops.find((each) => each.time > (isAmongPauses(each, rules.facts) ? room.total : room.left));
+    const risked: Gap[] = stop ? [{ kind: 'risked-stop', origin, risk: stop.harm, time: stop.time }] : [];
     const loads = overloadsUnder(searches, model).flatMap((overload): Gap | [] =>
       overload.deployment === deployment.index ? { kind: 'load', origin, overload } : [],
     );
     const deceived = searches.deceivedAt(origin, model);
     const lies: Gap[] = outcomesOf(deceived.harms).includes('stops') ? [{ kind: 'stopped-alternative', origin }] : [];
-    return [...placement, ...loads, ...gaps, ...risked, ...lies, ...deceived.gaps];
+    return [...placement, ...loads, ...rules.gaps, ...risked, ...lies, ...deceived.gaps];
   });
 }

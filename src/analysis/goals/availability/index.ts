@@ -6,14 +6,12 @@ import type { GoalOwner } from '../../../language/model/service.ts';
 import { type Goal, listGoals } from '../../../language/model/service-goal.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
 import { YearlyDowntime } from '../../engine/index.ts';
-import { modelsOf } from '../../rules/fault-models.ts';
 import { compareValues, leastDifference } from '../../scorecard/compare.ts';
 import { describeLimit, type GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Figure, Scorecard, ScoreKey } from '../../scorecard/scorecard.ts';
 import type { GapItem, Sheet } from '../../scorecard/sheet.ts';
 import { hasManyServices } from '../../scorecard/units/units.ts';
 import { nameOf } from '../../wording/service-words.ts';
-import { UncountedOutages } from '../downtime/uncounted-outages.ts';
 import { describeCalls } from '../limits.ts';
 import { listCases } from '../staying-up/cases.ts';
 import { Stops } from '../staying-up/stops.ts';
@@ -67,7 +65,7 @@ function explainScore(sheet: Sheet, service: GoalOwner, score: AvailabilityScore
   const yearly = card.use(YearlyDowntime);
   const missing = yearly.missingDomains(service.index);
   remarks.perfectZones.push(...yearly.perfectDomains(service.index).filter((domain) => !missing.includes(domain)));
-  remarks.gaps.push(...gapsOf(verdict).map((gap) => describeGap(card, service, gap)));
+  remarks.gaps.push(...gapsOf(verdict).map((gap) => describeGap(card, gap)));
   if (verdict.kind === 'breaks') explainMiss(sheet, service, score);
   if (verdict.kind !== 'holds') return;
   remarks.claims.push(`is ${yearlyText(down, true)}, which meets its goal of ${formatRatio(goal.limit)}${describeCalls(goal)}`);
@@ -86,8 +84,8 @@ function explainMiss({ card, report, remarks }: Sheet, service: GoalOwner, { goa
   if (cause) report.use(Stops).addConsequence(service, cause.faults, finding);
 }
 
-function describeGap(card: Scorecard, { index }: GoalOwner, gap: AvailabilityGap): GapItem {
-  const { system, graph } = card.engine;
+function describeGap(card: Scorecard, gap: AvailabilityGap): GapItem {
+  const { graph } = card.engine;
   const ofGoal = { id: gapId('availability-goal'), lead: 'the availability goal of' };
   const affectedBy = (cause: string, id: GapId = gapId('availability-inputs')): GapItem => ({
     id,
@@ -101,10 +99,8 @@ function describeGap(card: Scorecard, { index }: GoalOwner, gap: AvailabilityGap
       return { ...ofGoal, rest: `${describeCalls(gap)}, because the yearly downtime leaves out lost targets and routes` };
     case 'overruns':
       return { ...ofGoal, rest: ', which outages that outlast a `grace` can miss; lengthen it to several times their `mttr`' };
-    case 'risked-stops': {
-      const risky = card.use(UncountedOutages).riskyBehind(index, modelsOf(system));
-      return affectedBy(`${riskedStopsOf} ${listed(risky)}`, gapId('availability-risks', risky));
-    }
+    case 'risked-stops':
+      return affectedBy(`${riskedStopsOf} ${listed(gap.deployments)}`, gapId('availability-risks', gap.deployments));
     case 'untimed-stop':
       return affectedBy(`stops of ${nameOf(graph, gap.origin)} that a repair may not end`);
     default:

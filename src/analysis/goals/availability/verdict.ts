@@ -1,7 +1,9 @@
 import { outcomesOf } from '../../../base/outcomes.ts';
 import { type Verdict, verdictOn } from '../../../base/verdict.ts';
 import type { Calls, Goal } from '../../../language/model/service-goal.ts';
-import type { Engine, Omission, YearlyDowntime } from '../../engine/index.ts';
+import type { Deployment } from '../../../language/model/system.ts';
+import { areStopsAccepted, type Engine, isAmongPauses, type Omission, toStops, type YearlyDowntime } from '../../engine/index.ts';
+import { crashesOf } from '../../facts/worst-pause.ts';
 import { listChosenCallers, mayLoseCallee } from '../../needs/caller-goals.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
@@ -11,8 +13,8 @@ import type { Interval } from '../../services/unavailability.ts';
 
 export type AvailabilityGap =
   | Omission
-  /** A deployment declares a risk of stopping, which has no length. */
-  | { readonly kind: 'risked-stops' }
+  /** Failures can stop these deployments for longer than their `pauses` lines say. */
+  | { readonly kind: 'risked-stops'; readonly deployments: readonly string[] }
   /** Crashes violate a requirement of this deployment, although enough of its members are left or come back. */
   | { readonly kind: 'untimed-stop'; readonly origin: number }
   /** Some of these callers can lose their targets or routes while their callee is up. */
@@ -62,13 +64,21 @@ export function availabilityOf(engine: Engine, yearly: YearlyDowntime, service: 
 
 function riskedStops(engine: Engine, service: number): AvailabilityGap[] {
   const { system, graph } = engine;
-  const mayStop = (component: number): boolean => {
-    const deployment = deploymentAt(system, component);
-    if (!deployment || !outcomesOf(system.protocols[deployment.protocol]?.risks ?? []).includes('stops')) return false;
-    // A year has failures that no fault model names, and they can trigger a risk too.
-    return modelsOf(system).some((model) => outcomesOf(engine.rulesOf(deployment, model).listedRisks).includes('stops'));
-  };
-  return system.deployments.length > 0 && awaitedBy(graph, service).some(mayStop) ? [{ kind: 'risked-stops' }] : [];
+  if (system.deployments.length === 0) return [];
+  const behind = awaitedBy(graph, service).flatMap((component) => deploymentAt(system, component) ?? []);
+  const deployments = behind.filter((deployment) => hasUncountedStop(engine, deployment)).map(({ called }) => called);
+  return deployments.length > 0 ? [{ kind: 'risked-stops', deployments }] : [];
+}
+
+function hasUncountedStop(engine: Engine, deployment: Deployment): boolean {
+  const { system } = engine;
+  return modelsOf(system).some((model) => {
+    const { listedRisks, facts } = engine.rulesOf(deployment, model);
+    if (!outcomesOf(listedRisks).includes('stops') || areStopsAccepted(system.acceptances ?? [], facts)) return false;
+    // A year has crashes that no fault model names, so the trigger doesn't matter. Its figure leaves out all other kinds of fault.
+    const crashes = engine.rulesOf(deployment, model && crashesOf(model));
+    return toStops(crashes.listedRisks, crashes.facts).some((stop) => !isAmongPauses(stop, facts));
+  });
 }
 
 /** The figure counts the time until enough nodes are up again, which doesn't end such a stop. */

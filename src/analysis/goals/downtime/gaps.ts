@@ -28,7 +28,7 @@ export function describeDowntimeGap(engine: Engine, found: Exclude<DowntimeGap, 
       return downtimeItem(gapId('downtime-externals', [name]), rest);
     }
     case 'risks': {
-      const rest = ` during ${riskedStopsOf} ${listed(found.deployments)}, because dsys doesn't know how long they last`;
+      const rest = ` during ${riskedStopsOf} ${listed(found.deployments)}, which outlast it, because no alternative may be up meanwhile`;
       return downtimeItem(gapId('downtime-risks', found.deployments), rest);
     }
   }

@@ -26,6 +26,7 @@ import { type CallsScore, explainCalls, scoreCalls } from './callers.ts';
 import { downtimeFinding, endsByFailover } from './findings.ts';
 import { describeDowntimeGap } from './gaps.ts';
 import { outageReplay } from './replay.ts';
+import { UncountedOutages } from './uncounted-outages.ts';
 import { type DowntimeGap, DowntimeGoals, type DowntimeVerdict } from './verdict.ts';
 
 interface OutageScore extends Score {
@@ -129,7 +130,8 @@ function scoreGoal(card: Scorecard, service: GoalOwner, goal: Goal): DowntimeSco
     .map((each): OutageScore => ({ faults: each.faults, part: 'outages', goal, assessment: each, verdict: goals.under(each, goal.limit) }));
   const { calls } = goal;
   const ofCalls = cases.flatMap(({ faults }) => (calls && faults ? scoreCalls(card.engine, goal, calls, faults) : []));
-  const inModels = combineScores([...card.get(restartGoal, service).filter(isCovered), ...outages, ...recoveries, ...ofCalls]);
+  const ofRisks = goals.scoreRisks(service.index, goal, cases, card.acceptances);
+  const inModels = combineScores([...card.get(restartGoal, service).filter(isCovered), ...outages, ...recoveries, ...ofCalls, ...ofRisks]);
   if (inModels === null) return [];
   const beyond = goals.beyond(service.index, goal, cases, inModels, card.acceptances);
   const isNearlyMet = inModels.kind === 'holds' && beyond.every(({ kind }) => kind === 'risks' || kind === 'zones');
@@ -196,10 +198,12 @@ function describeClaim(card: Scorecard, service: GoalOwner, { goal, beyond: gaps
   const slow = system.services.filter(({ external }) => external !== null && (external.mttr ?? Infinity) > limit);
   const awaited = slow.length === 0 || faultModels ? [] : awaitedBy(graph, service.index);
   const externals = slow.filter(({ index }) => awaited.includes(index)).map(({ name }) => name);
+  const models = listCasesOf(card, service, goal).map(({ faults }) => faults);
+  const risky = card.use(UncountedOutages).riskyBehind(service.index, models, limit);
   const exceptions = [
     ...(externals.length > 0 ? [`outages of ${listed(externals)}`] : []),
     ...gaps.flatMap((gap) => (gap.kind === 'zones' ? `outages of ${zonesPhrase(system, gap.zones)}` : [])),
-    ...gaps.flatMap((gap) => (gap.kind === 'risks' ? `${riskedStopsOf} ${listed(gap.deployments)}` : [])),
+    ...(risky.length > 0 ? [`${riskedStopsOf} ${listed(risky)}`] : []),
   ];
   const required = listCasesOf(card, service, goal).flatMap(({ faults }) => faults?.name ?? []);
   const scope = required.length < system.faultModels.length ? ` under ${listed(required)}` : '';

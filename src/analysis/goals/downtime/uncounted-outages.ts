@@ -1,13 +1,11 @@
-import { once } from '../../../base/once.ts';
 import { outcomesOf } from '../../../base/outcomes.ts';
 import { isDomain, isZoneWithin, zonesOfBudget } from '../../../language/model/domains.ts';
 import type { Service } from '../../../language/model/service.ts';
-import type { Deployment, FaultModel } from '../../../language/model/system.ts';
-import type { Engine } from '../../engine/index.ts';
+import type { FaultModel } from '../../../language/model/system.ts';
+import { type DeploymentRules, type Engine, listRiskedStops } from '../../engine/index.ts';
 import { externalFailures } from '../../needs/external-failures.ts';
 import { nodesBehind } from '../../needs/needed-nodes.ts';
 import { componentOf } from '../../needs/service-graph.ts';
-import { modelsOf } from '../../rules/fault-models.ts';
 import { allConditions, awaitedBy, type Condition, componentAt, neededBy } from '../../services/graph.ts';
 
 /** Finds the outages that the fault models leave out, or that have no stated length. */
@@ -65,22 +63,23 @@ export class UncountedOutages {
     return spared.filter(({ nodes }) => nodes.some((node) => needed.has(node))).map(({ index }) => index);
   }
 
-  /** The names of the deployments behind a service that risk a stop under one of these fault models. */
-  riskyBehind(service: number, models: readonly (FaultModel | null)[]): string[] {
-    const risky = this.risky().flatMap(({ deployment, under }) => (under.some((model) => models.includes(model)) ? [deployment] : []));
-    const awaited = risky.length === 0 ? [] : awaitedBy(this.engine.graph, service);
-    return risky.flatMap((deployment) => (awaited.includes(componentOf(this.engine.system, deployment)) ? [deployment.called] : []));
+  /** The deployments behind a service that these faults can stop for longer than `limit` ns through a `risks` line. */
+  listLongStops(service: number, models: readonly (FaultModel | null)[], limit: number): DeploymentRules[] {
+    const { system, graph } = this.engine;
+    const risky = system.deployments.filter(({ protocol }) => outcomesOf(system.protocols[protocol]?.risks ?? []).includes('stops'));
+    const awaited = risky.length === 0 ? [] : awaitedBy(graph, service);
+    return risky
+      .filter((deployment) => awaited.includes(componentOf(system, deployment)))
+      .flatMap((deployment) => models.map((model) => this.engine.rulesOf(deployment, model)))
+      .filter((rules) => listRiskedStops(rules).some(({ time }) => time > limit));
   }
 
-  /** The fault models under which a `risks stops` line of each deployment applies. Such a line doesn't say how long the stop lasts. */
-  private readonly risky = once((): { readonly deployment: Deployment; readonly under: readonly (FaultModel | null)[] }[] => {
-    const { system } = this.engine;
-    const mayRiskStop = ({ protocol }: Deployment): boolean => outcomesOf(system.protocols[protocol]?.risks ?? []).includes('stops');
-    return system.deployments.map((deployment) => ({
-      deployment,
-      under: modelsOf(system).filter(
-        (model) => mayRiskStop(deployment) && outcomesOf(this.engine.rulesOf(deployment, model).listedRisks).includes('stops'),
-      ),
-    }));
-  });
+  /** The names of those deployments. */
+  riskyBehind(service: number, models: readonly (FaultModel | null)[], limit: number = 0): string[] {
+    return nameDeployments(this.listLongStops(service, models, limit));
+  }
+}
+
+export function nameDeployments(rules: readonly DeploymentRules[]): string[] {
+  return [...new Set(rules.map(({ facts }) => facts.deployment.called))];
 }

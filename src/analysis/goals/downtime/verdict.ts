@@ -1,12 +1,22 @@
 import { breaksWith, leaveOpen, type Verdict } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
-import { covers, type Goal } from '../../../language/model/service-goal.ts';
+import type { Goal } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Acceptance } from '../../../language/model/system-code.ts';
-import { type Assessment, type Engine, type OutageDoubt, OutageLengths, type Overrun } from '../../engine/index.ts';
+import {
+  type Assessment,
+  areStopsAccepted,
+  type DeploymentRules,
+  type Engine,
+  listRiskedStops,
+  type OutageDoubt,
+  OutageLengths,
+  type Overrun,
+} from '../../engine/index.ts';
 import { acceptsOutagesOf } from '../../needs/external-failures.ts';
-import { modelsOf } from '../../rules/fault-models.ts';
-import { UncountedOutages } from './uncounted-outages.ts';
+import { componentOf } from '../../needs/service-graph.ts';
+import type { Score } from '../../scorecard/scorecard.ts';
+import { nameDeployments, UncountedOutages } from './uncounted-outages.ts';
 
 /** It would meet any downtime goal, because nothing says how long a switch among these alternatives takes. */
 export interface InstantSwitch {
@@ -19,7 +29,7 @@ export type DowntimeGap =
   | { readonly kind: 'outage'; readonly model: FaultModel | null; readonly doubt: OutageDoubt }
   /** An outage of this external service can outlast the goal. */
   | { readonly kind: 'external'; readonly external: Service }
-  /** These deployments risk stops of unknown length. */
+  /** These deployments risk stops that outlast the goal, and their alternatives may be down meanwhile. */
   | { readonly kind: 'risks'; readonly deployments: readonly string[] }
   /** These zones are declared to fail, but no fault model includes them. */
   | { readonly kind: 'zones'; readonly zones: readonly number[] };
@@ -45,6 +55,24 @@ export class DowntimeGoals {
     return leaveOpen({ kind: 'outage', model, doubt: verdict.gaps[0] });
   }
 
+  /** For each fault model, whether a risked stop that outlasts the goal takes the service with it. DS3014 reports those. */
+  scoreRisks(service: number, goal: Goal, assessments: readonly Assessment[], acceptances: readonly Acceptance[]): Score[] {
+    const { system, outageOf } = this.engine;
+    return this.listRisked(service, goal, assessments, acceptances)
+      .filter(({ facts }) => !outageOf({ components: [componentOf(system, facts.deployment)] }).isUp(service))
+      .map((rules) => ({ faults: rules.facts.model, part: 'risks', verdict: breaksWith(listRiskedStops(rules)[0]) }));
+  }
+
+  private listRisked(
+    service: number,
+    goal: Goal,
+    assessments: readonly Assessment[],
+    acceptances: readonly Acceptance[],
+  ): DeploymentRules[] {
+    const models = assessments.map(({ faults }) => faults);
+    return this.uncounted.listLongStops(service, models, goal.limit).filter(({ facts }) => !areStopsAccepted(acceptances, facts));
+  }
+
   /**
    * What can break the goal apart from the faults of the models. After `under`, no other faults count.
    * @param inModels the verdict under those faults. A goal that is already open or missed gets fewer further gaps.
@@ -57,8 +85,7 @@ export class DowntimeGoals {
     acceptances: readonly Acceptance[],
   ): DowntimeGap[] {
     const { uncounted } = this;
-    const models = modelsOf(this.engine.system).filter((model) => covers(goal, model?.name));
-    const deployments = inModels.kind === 'breaks' ? [] : uncounted.riskyBehind(service, models);
+    const deployments = inModels.kind === 'breaks' ? [] : nameDeployments(this.listRisked(service, goal, assessments, acceptances));
     const zones = goal.faultModels ? [] : uncounted.sparedZones(service);
     const gaps: DowntimeGap[] = [];
     if (deployments.length > 0) gaps.push({ kind: 'risks', deployments });

@@ -43,11 +43,12 @@ export class Wording {
   }
 
   risk(risk: Risk): Risk {
-    const { sentence, condition, trigger } = risk.text;
+    const { sentence, condition, trigger, duration } = risk.text;
     const text = {
       sentence: this.prose(this.withoutHiddenCause(sentence)),
       condition: condition === null ? null : this.formula(condition),
       trigger: trigger === null ? null : this.formula(trigger),
+      duration: duration === null ? null : this.formula(duration),
     };
     return { ...risk, sentence: this.sentence(risk.sentence), text };
   }

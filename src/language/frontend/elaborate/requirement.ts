@@ -9,7 +9,7 @@ import { parseText } from '../parser.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
 import { unquote } from '../syntax/literals.ts';
 import { nameSpanOf, placeOf, spanOf, textOf } from '../syntax.ts';
-import { BOOL, containsKind, typeToString } from '../types/type.ts';
+import { BOOL, containsKind, DURATION, typeToString } from '../types/type.ts';
 import { builtinDeclaration, type Elaboration } from './context.ts';
 import { elaborateExpression, elaborateValue } from './expressions.ts';
 import type { Scope } from './scope.ts';
@@ -50,18 +50,24 @@ function elaborateHints(node: Requires, scope: Scope, context: Elaboration): Pic
   };
 }
 
-/** `risks OUTCOMES "SENTENCE" if CONDITION when TRIGGER` */
+/** `risks OUTCOMES "SENTENCE" for DURATION if CONDITION when TRIGGER` */
 export function elaborateRisk(node: Risks, scope: Scope, context: Elaboration): Risk {
-  const { sentence, condition, trigger } = node;
+  const { sentence, condition, trigger, duration } = node;
+  const risked = elaborateOutcomes(node.outcomes, defaultOutcome.safety, context);
+  if (duration && !risked.includes('stops')) {
+    context.error('DS1043', spanOf(duration), 'only the outcome `stops` has a duration', { help: 'Remove `for` and this time.' });
+  }
   return {
-    outcomes: elaborateOutcomes(node.outcomes, defaultOutcome.safety, context),
+    outcomes: risked,
     sentence: elaborateSentence(sentence, scope, context),
     condition: condition ? elaborateExpression(condition, BOOL, scope, context) : null,
     trigger: trigger ? elaborateExpression(trigger, BOOL, scope, context) : null,
+    duration: duration ? elaborateExpression(duration, DURATION, scope, context) : null,
     text: {
       sentence: textOf(sentence).slice(1, -1),
       condition: condition ? context.textOf(spanOf(condition)) : null,
       trigger: trigger ? context.textOf(spanOf(trigger)) : null,
+      duration: duration ? context.textOf(spanOf(duration)) : null,
     },
     span: spanOf(node),
   };
