@@ -1,5 +1,6 @@
+import type { GapId } from '../../../base/gap-names.ts';
 import type { Expression } from '../../../language/model/code.ts';
-import type { Deployment, System } from '../../../language/model/system.ts';
+import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
 import { Facts } from '../../facts/facts.ts';
 import { mentions } from '../../facts/mentions.ts';
 import { companionCandidates, declaresCompanion } from '../../needs/companions.ts';
@@ -20,11 +21,20 @@ export function productGaps(system: System, deployment: Deployment): Gap[] {
     const candidates = unless === null ? [] : companionCandidates(system, deployment, unless);
     if (candidates.length === 0) {
       if (condition !== null && !mayHold(condition)) return [];
-      return gapWith(unless === null ? '' : `; add a \`run ${unless}\` line`);
+      if (unless !== null) return gapWith(`; add a \`run ${unless}\` line`);
+      const item = gapWith('');
+      return condition === null ? item : { ...item, gap: { ...item.gap, ...findOpenPromises(system, deployment, condition) } };
     }
     // Only services depend on which candidate it is. Each candidate is checked by itself anyway.
     if (candidates.length === 1 || system.services.length === 0 || declaresCompanion(system, deployment, candidates)) return [];
     const example = `dependencies of ${deployment.called} { needs ${candidates[0]?.called} }`;
     return gapWith(`; several deployments run \`${unless}\`, so name the right one, as in \`${example}\``);
   });
+}
+
+/** A line that the declared faults or load bring about leaves a promise open. One about the settings or the nodes alone is a hint. */
+function findOpenPromises(system: System, deployment: Deployment, condition: Expression): Pick<GapId, 'fate' | 'faultModels'> {
+  const appliesUnder = (model: FaultModel | null): boolean => limitApplies(condition, new Facts(system, deployment, model));
+  if (!appliesUnder(null)) return { fate: 'limit', faultModels: system.faultModels.filter(appliesUnder).map(({ name }) => name) };
+  return mentions(condition, 'given', 'call_rate') ? { fate: 'limit' } : {};
 }
