@@ -17,6 +17,7 @@ const ignoredKeys: ReadonlySet<string> = new Set([
   'pauses',
   'serves',
   'carriers',
+  'isVerified',
   'because',
   'hints',
   'solves',

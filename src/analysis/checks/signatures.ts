@@ -13,13 +13,13 @@ export function usesSignatures(protocol: ProtocolCode): boolean {
   });
 }
 
-/** The names of the messages that a relay can forge or alter, because they have no fields or some data outside a signature. */
-export function unsignedMessages({ name: owner, messages, records }: ProtocolCode): string[] {
+/** The messages that a relay can forge or alter, because they have no fields or some data outside a signature. */
+export function unsignedMessages({ name: owner, messages, records }: ProtocolCode): ProtocolCode['messages'] {
   const isSigned = (type: Type, around: readonly string[]): boolean => {
     if (type.kind === 'Signed') return true;
     if (type.kind !== 'Record') return 'of' in type && isSigned(type.of, around);
     const fields = records.find(({ name }) => name === type.name || `${owner}.${name}` === type.name)?.fields;
     return around.includes(type.name) || (fields?.every((field) => isSigned(field.type, [...around, type.name])) ?? false);
   };
-  return messages.flatMap(({ name, fields }) => (fields.length > 0 && fields.every(({ type }) => isSigned(type, [])) ? [] : [name]));
+  return messages.filter(({ fields }) => fields.length === 0 || !fields.every(({ type }) => isSigned(type, [])));
 }

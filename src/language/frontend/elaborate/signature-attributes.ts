@@ -1,5 +1,5 @@
 import { messageAttributes, operationAttributes } from '../../model/builtins/load-attributes.ts';
-import type { OperationCode, ProtocolCode } from '../../model/code.ts';
+import type { MessageAttributes, OperationCode } from '../../model/code.ts';
 import type { AttributeCode } from '../../model/system-code.ts';
 import type { Type } from '../../model/types.ts';
 import type { Message, Operation } from '../generated/ast.ts';
@@ -12,20 +12,30 @@ import { localSymbol } from './locals.ts';
 import type { Scope } from './scope.ts';
 
 /** `message Check with (cpu: 0s, payload: 1KB)` */
-export function elaborateMessageCost(
+export function elaborateMessageAttributes(
   node: Message,
   { fields }: SignatureSymbol,
   scope: Scope,
   context: Elaboration,
-): Pick<ProtocolCode['messages'][number], 'isFree' | 'cpu' | 'payload'> {
+): MessageAttributes {
   if (!node.attributes) return {};
   for (const { declaration, type } of fields) scope.declare(localSymbol(declaration, type, false));
   const written = elaborateAttributes(node.attributes, messageAttributes, 'a message', spanOf(node), scope, context);
-  const [cpu, payload] = ['cpu', 'payload'].map((wanted) => written.find(({ name }) => name === wanted));
-  return { ...elaborateCpu(cpu), ...(payload && { payload: payload.value }) };
+  const [cpu, payload, verified] = ['cpu', 'payload', 'verified'].map((wanted) => written.find(({ name }) => name === wanted));
+  return { ...elaborateCpu(cpu), ...(payload && { payload: payload.value }), ...elaborateVerified(verified, context) };
 }
 
-function elaborateCpu(cpu: AttributeCode | undefined): Pick<ProtocolCode['messages'][number], 'isFree' | 'cpu'> {
+function elaborateVerified(verified: AttributeCode | undefined, context: Elaboration): Pick<MessageAttributes, 'isVerified'> {
+  if (verified === undefined || verified.value.type === ERROR) return {};
+  const { value } = verified;
+  if (value.kind === 'literal') return { isVerified: value.value === true };
+  context.error('DS1215', value.span, '`verified` must be `true` or `false`', {
+    help: 'It describes the handlers, so it depends on no value.',
+  });
+  return {};
+}
+
+function elaborateCpu(cpu: AttributeCode | undefined): Pick<MessageAttributes, 'isFree' | 'cpu'> {
   if (cpu === undefined || cpu.value.type === ERROR) return {};
   if (cpu.value.kind === 'literal' && cpu.value.value === 0) return { isFree: true };
   return { cpu: cpu.value };

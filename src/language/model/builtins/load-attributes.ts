@@ -113,6 +113,13 @@ export const messageAttributes = {
     otherwise: '0B',
     example: '128KB',
   },
+  verified: {
+    takes: 'Bool',
+    summary:
+      'Whether the receiver checks what it takes from the unsigned parts of the message, so that a relay gains nothing by altering them. With `false`, it relies on the word of the sender.',
+    otherwise: '`false` if the protocol requires `byzantine == 0`, and otherwise not checked',
+    example: 'true',
+  },
 } as const satisfies AttributeWords;
 
 /** The attributes of an `operation`. */
