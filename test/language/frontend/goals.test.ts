@@ -85,13 +85,9 @@ describe('what is left to runs', () => {
   const models = 'faults One { crash 1 of server }  faults Lossy { loss 1% }';
   const crash = (head: string) => `scenario ${head} (duration: 2s, seeds: 1) { at 1s crash(server[0]) }`;
 
-  test('each fault model needs a scenario, and the error hides no other', () => {
-    const text = store(`${models}  requires success >= 90%  requires connected_share > 100%  ${crash('S under One')}`);
-    expect(check(text).errors.map(({ message }) => message)).toEqual(
-      expect.arrayContaining(['Only a run can judge `success >= 90%`, but there is no scenario under `Lossy`.']),
-    );
-    expect(codesOf(text).length).toBeGreaterThan(1);
-    expect(codesOf(store('requires count(Asked) > 0'))).toEqual(['DS2125']);
+  test('it needs no scenario', () => {
+    expect(check(store(`${models}  requires success >= 90%  ${crash('S under One')}`)).errors).toEqual([]);
+    expect(codesOf(store('requires count(Asked) > 0'))).toEqual([]);
   });
 
   test('it applies under its fault models and without faults, but not to experiments', () => {
