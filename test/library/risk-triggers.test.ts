@@ -129,12 +129,13 @@ test('writes that skip the log are lost only if their server is disturbed', () =
   expect([restart('one'), restart('y'), 'partition with (for: 10min)'].map(losesUnder)).toEqual([false, true, true]);
 });
 
-test('a slow failover leaves a goal open only if a fault reaches the deployment', () => {
-  const run = 'ZooKeeper(tick_time: 30s) as db on x';
+test('a slow failover counts against a goal only if a fault reaches the deployment', () => {
+  const run = 'ZooKeeper(tick_time: 1h) as db on x';
   const elsewhere = checked(run, restart('other'));
   expect(elsewhere.holds).toBe(true);
   expect(elsewhere.said('risk').join()).toContain('can stop');
-  expect(checked(run, restart('x')).holds).toBe('undecided');
+  expect(checked(run, restart('x')).holds).toBe(false);
+  expect(checked(run.replace('1h', '30s'), restart('x')).holds).toBe(true);
   expect(checked(run, restart('other'), 'dependencies of x { needs atleast(1, other) }').holds).not.toBe(true);
 });
 

@@ -4,7 +4,7 @@ import type { GoalOwner } from '../../language/model/service.ts';
 import { findDowntimeLimit } from '../../language/model/service-goal.ts';
 import type { Deployment, FaultModel } from '../../language/model/system.ts';
 import { tell } from '../../words/findings.ts';
-import { areStopsAccepted, chanceOfRisk, type Engine, listRiskedStops, type RiskedStop } from '../engine/index.ts';
+import { chanceOfRisk, type DeploymentRules, type Engine } from '../engine/index.ts';
 import { findDemand } from '../goals/staying-up/cases.ts';
 import { acceptHead } from '../harms/accept-lines.ts';
 import { explainHarm } from '../harms/harm.ts';
@@ -17,6 +17,8 @@ import { modelsOf } from '../rules/fault-models.ts';
 import { awaitedBy } from '../services/graph.ts';
 import { consequence } from '../wording/words.ts';
 import type { SystemCheck, SystemUnderCheck } from './system-check.ts';
+
+type RiskedStop = DeploymentRules['riskedStops'][number];
 
 /** How long a service or deployment may be down. */
 interface Allowance {
@@ -38,9 +40,9 @@ export const longRiskedStops: SystemCheck = (checked) =>
 function checkUnder(checked: SystemUnderCheck, deployment: Deployment, model: FaultModel | null): Finding | null {
   const { engine, code } = checked;
   const rules = engine.rulesOf(deployment, model);
-  const stops = listRiskedStops(rules);
+  const stops = rules.riskedStops;
   // The summary lists an accepted risk with its reason.
-  if (stops.length === 0 || areStopsAccepted(code.acceptances, rules.facts)) return null;
+  if (stops.length === 0 || rules.areStopsAccepted(code.acceptances)) return null;
   const isAccepted = ({ owner }: Allowance): boolean =>
     acceptanceOf(code.acceptances, owner.name, ['stops'], [model?.name ?? null]).isAccepted;
   const allowances = listAllowances(engine, deployment, model);

@@ -5,10 +5,11 @@ import type { Facts } from '../facts/facts.ts';
 import { budgetsThatLose, membersWithDisk } from '../facts/lost-disks.ts';
 import { mentioned } from '../facts/mentions.ts';
 import { everyPartition } from '../facts/shards/partitions.ts';
+import { pauseBound } from '../facts/worst-pause.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import { evaluateRequirement } from '../rules/evaluate.ts';
 import { firstNumber } from '../rules/hints.ts';
-import { applies, chancesIn, mayHold } from '../rules/risk-lines.ts';
+import { applies, chancesIn, mayHold, measureStop } from '../rules/risk-lines.ts';
 import type { Harm } from './assessment.ts';
 
 /**
@@ -26,6 +27,26 @@ export function listedRisks(facts: Facts, ofAlike?: readonly Harm[]): Harm[] {
   const isLossDeclared = harms.some((harm) => harm.outcomes.some(isLoss) && isTriggered(harm, facts));
   if (isLossDeclared || !losesEveryCopy(facts)) return harms;
   return [...harms, { outcomes: ['lost_writes'], origin, cause: { kind: 'risk', risk: null, facts } }];
+}
+
+/** The stop of a `risks stops` line. */
+export interface RiskedStop {
+  readonly harm: Harm;
+  /** The longest time that it lasts, in ns. Infinity if it may not end by itself. */
+  readonly time: number;
+  /** Whether it is a failover that the `pauses` lines already put into timelines and yearly figures. */
+  readonly isAmongPauses: boolean;
+}
+
+/** The stops among some risks, the longest first. */
+export function listStops(risks: readonly Harm[], facts: Facts): RiskedStop[] {
+  const stops = risks.flatMap((harm): RiskedStop[] => {
+    const { cause, outcomes } = harm;
+    if (cause.kind !== 'risk' || cause.risk === null || !outcomes.includes('stops')) return [];
+    const time = measureStop(cause.risk, facts);
+    return [{ harm, time, isAmongPauses: time <= pauseBound(facts.system, facts.deployment) }];
+  });
+  return stops.sort((a, b) => Number(b.time > a.time) - Number(b.time < a.time));
 }
 
 /** Null unless the harm is a risk that states its probability. */

@@ -3,9 +3,11 @@ import { once } from '../../base/once.ts';
 import { breaksWith, type NonEmpty, type Verdict, verdictOn } from '../../base/verdict.ts';
 import { ifDecided, OutOfWork, orOutOfWork } from '../../base/work.ts';
 import type { Requirement } from '../../language/model/code.ts';
+import type { Acceptance } from '../../language/model/system-code.ts';
 import type { Facts } from '../facts/facts.ts';
 import { mentioned } from '../facts/mentions.ts';
 import { componentOf } from '../needs/service-graph.ts';
+import { acceptanceOf } from '../rules/accept.ts';
 import { evaluateForAnyCarriers } from '../rules/direct-links.ts';
 import type { EvaluatedRequirement, RequirementOutcome } from '../rules/evaluate.ts';
 import type { PlannedFaults } from '../rules/fault-models.ts';
@@ -18,7 +20,7 @@ import type { Gap, Harm, TemporaryStop, Violation } from './assessment.ts';
 import { isBrief, temporaryStopOf } from './disruptions.ts';
 import { doubtDetours, mayCutMessages } from './needs/dead-routes.ts';
 import { mayLoseRelayedMessages } from './needs/omitting-relays.ts';
-import { isTriggered, listedRisks } from './risks.ts';
+import { isTriggered, listedRisks, listStops, type RiskedStop } from './risks.ts';
 
 /** What the `requires` and `risks` lines of one deployment say about some faults, whatever else the deployment needs. */
 export class DeploymentRules {
@@ -102,6 +104,20 @@ export class DeploymentRules {
   get risks(): readonly Harm[] {
     this.taken ??= this.listedRisks.filter((harm) => isTriggered(harm, this.facts));
     return this.taken;
+  }
+
+  get listedStops(): readonly RiskedStop[] {
+    return listStops(this.listedRisks, this.facts);
+  }
+
+  /** The stops that these faults trigger, the longest first. */
+  get riskedStops(): readonly RiskedStop[] {
+    return listStops(this.risks, this.facts);
+  }
+
+  areStopsAccepted(acceptances: readonly Acceptance[]): boolean {
+    const { deployment, model } = this.facts;
+    return acceptanceOf(acceptances, deployment.called, ['stops'], [model?.name ?? null]).isAccepted;
   }
 
   readonly losesRelayedMessages: () => boolean = once(() => mayLoseRelayedMessages(this.facts));

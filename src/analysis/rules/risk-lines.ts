@@ -4,7 +4,8 @@ import type { Expression, Risk, Sentence } from '../../language/model/code.ts';
 import type { Facts } from '../facts/facts.ts';
 import { mentioned } from '../facts/mentions.ts';
 import { partitionsOf } from '../facts/shards/partitions.ts';
-import { evaluateRequirement } from './evaluate.ts';
+import { valueIfAny } from '../wording/expression-text.ts';
+import { evaluateRequirement, requirementEnvironment } from './evaluate.ts';
 
 /** The placeholders of a sentence that state the probability of its harm. */
 export function chancesIn(sentence: Sentence): Sentence {
@@ -25,4 +26,10 @@ export function mayHold(condition: Expression | null, { outcomes, span }: Risk, 
     return !(outcome.holds === false && outcome.isFalse);
   };
   return ifDecided(() => partitionsOf(facts, condition))?.some((each) => isTaken(each.facts)) ?? true;
+}
+
+/** How long the stop of a risk lasts, in ns. Without a time or its value, as in a partition that never heals, it is unbounded. */
+export function measureStop({ duration }: Risk, facts: Facts): number {
+  const time = duration && valueIfAny(duration, requirementEnvironment(facts));
+  return typeof time === 'number' ? time : Infinity;
 }

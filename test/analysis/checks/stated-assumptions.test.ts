@@ -122,8 +122,8 @@ describe('products', () => {
   });
 
   test('meeting the requirements does not hide a risk', () => {
-    expect(check(`${restarts}run HazelcastCP on n`).said('holds')).toContain(
-      'but it can stop and can lose stored data (see the listed risk)',
-    );
+    expect(
+      check(`${restarts}run HazelcastCP on n  accept stops of HazelcastCP because "An operator adds it again."`).said('holds'),
+    ).toContain('but it can stop and can lose stored data (see the listed risk)');
   });
 });

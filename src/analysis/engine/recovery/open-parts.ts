@@ -6,7 +6,6 @@ import { unplacedNodes } from '../../rules/gaps/unplaced-nodes.ts';
 import { componentAt, leaderNeedsOf, leavesOf } from '../../services/graph.ts';
 import { nodesOfGroup, primaryOf, reliedOnBy } from '../../services/stores.ts';
 import type { Gap } from '../assessment.ts';
-import { areStopsAccepted, isAmongPauses, listRiskedStops } from '../risked-stops.ts';
 import type { Surroundings } from './surroundings.ts';
 
 /** The time that a goal allows, and how much of it the slowest timeline leaves, in ns. */
@@ -28,8 +27,8 @@ export function gapsOfParts(searches: Surroundings, service: number, model: Faul
     const deployment = deploymentAt(system, origin);
     if (deployment === undefined) return placement;
     const rules = searches.rulesOf(deployment, model);
-    const stops = areStopsAccepted(system.acceptances ?? [], rules.facts) ? [] : listRiskedStops(rules);
-    const stop = stops.find((each) => each.time > (isAmongPauses(each, rules.facts) ? room.total : room.left));
+    const stops = rules.areStopsAccepted(system.acceptances ?? []) ? [] : rules.riskedStops;
+    const stop = stops.find((each) => each.time > (each.isAmongPauses ? room.total : room.left));
     const risked: Gap[] = stop ? [{ kind: 'risked-stop', origin, risk: stop.harm, time: stop.time }] : [];
     const loads = overloadsUnder(searches, model).flatMap((overload): Gap | [] =>
       overload.deployment === deployment.index ? { kind: 'load', origin, overload } : [],

@@ -1,8 +1,7 @@
-import { outcomesOf } from '../../../base/outcomes.ts';
 import { type Verdict, verdictOn } from '../../../base/verdict.ts';
 import type { Calls, Goal } from '../../../language/model/service-goal.ts';
 import type { Deployment } from '../../../language/model/system.ts';
-import { areStopsAccepted, type Engine, isAmongPauses, type Omission, toStops, type YearlyDowntime } from '../../engine/index.ts';
+import type { Engine, Omission, YearlyDowntime } from '../../engine/index.ts';
 import { crashesOf } from '../../facts/worst-pause.ts';
 import { listChosenCallers, mayLoseCallee } from '../../needs/caller-goals.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
@@ -73,11 +72,10 @@ function riskedStops(engine: Engine, service: number): AvailabilityGap[] {
 function hasUncountedStop(engine: Engine, deployment: Deployment): boolean {
   const { system } = engine;
   return modelsOf(system).some((model) => {
-    const { listedRisks, facts } = engine.rulesOf(deployment, model);
-    if (!outcomesOf(listedRisks).includes('stops') || areStopsAccepted(system.acceptances ?? [], facts)) return false;
+    const rules = engine.rulesOf(deployment, model);
+    if (rules.listedStops.length === 0 || rules.areStopsAccepted(system.acceptances ?? [])) return false;
     // A year has crashes that no fault model names, so the trigger doesn't matter. Its figure leaves out all other kinds of fault.
-    const crashes = engine.rulesOf(deployment, model && crashesOf(model));
-    return toStops(crashes.listedRisks, crashes.facts).some((stop) => !isAmongPauses(stop, facts));
+    return engine.rulesOf(deployment, model && crashesOf(model)).listedStops.some(({ isAmongPauses }) => !isAmongPauses);
   });
 }
 

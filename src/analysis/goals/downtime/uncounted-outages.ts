@@ -2,7 +2,7 @@ import { outcomesOf } from '../../../base/outcomes.ts';
 import { isDomain, isZoneWithin, zonesOfBudget } from '../../../language/model/domains.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
-import { type DeploymentRules, type Engine, listRiskedStops } from '../../engine/index.ts';
+import type { DeploymentRules, Engine } from '../../engine/index.ts';
 import { externalFailures } from '../../needs/external-failures.ts';
 import { nodesBehind } from '../../needs/needed-nodes.ts';
 import { componentOf } from '../../needs/service-graph.ts';
@@ -71,7 +71,7 @@ export class UncountedOutages {
     return risky
       .filter((deployment) => awaited.includes(componentOf(system, deployment)))
       .flatMap((deployment) => models.map((model) => this.engine.rulesOf(deployment, model)))
-      .filter((rules) => listRiskedStops(rules).some(({ time }) => time > limit));
+      .filter((rules) => rules.riskedStops.some(({ time }) => time > limit));
   }
 
   /** The names of those deployments. */

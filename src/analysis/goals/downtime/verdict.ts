@@ -3,16 +3,7 @@ import type { Service } from '../../../language/model/service.ts';
 import type { Goal } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Acceptance } from '../../../language/model/system-code.ts';
-import {
-  type Assessment,
-  areStopsAccepted,
-  type DeploymentRules,
-  type Engine,
-  listRiskedStops,
-  type OutageDoubt,
-  OutageLengths,
-  type Overrun,
-} from '../../engine/index.ts';
+import { type Assessment, type DeploymentRules, type Engine, type OutageDoubt, OutageLengths, type Overrun } from '../../engine/index.ts';
 import { acceptsOutagesOf } from '../../needs/external-failures.ts';
 import { componentOf } from '../../needs/service-graph.ts';
 import type { Score } from '../../scorecard/scorecard.ts';
@@ -60,7 +51,7 @@ export class DowntimeGoals {
     const { system, outageOf } = this.engine;
     return this.listRisked(service, goal, assessments, acceptances)
       .filter(({ facts }) => !outageOf({ components: [componentOf(system, facts.deployment)] }).isUp(service))
-      .map((rules) => ({ faults: rules.facts.model, part: 'risks', verdict: breaksWith(listRiskedStops(rules)[0]) }));
+      .map((rules) => ({ faults: rules.facts.model, part: 'risks', verdict: breaksWith(rules.riskedStops[0]) }));
   }
 
   private listRisked(
@@ -70,7 +61,7 @@ export class DowntimeGoals {
     acceptances: readonly Acceptance[],
   ): DeploymentRules[] {
     const models = assessments.map(({ faults }) => faults);
-    return this.uncounted.listLongStops(service, models, goal.limit).filter(({ facts }) => !areStopsAccepted(acceptances, facts));
+    return this.uncounted.listLongStops(service, models, goal.limit).filter((rules) => !rules.areStopsAccepted(acceptances));
   }
 
   /**

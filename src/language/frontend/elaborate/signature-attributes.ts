@@ -1,5 +1,5 @@
 import { messageAttributes, operationAttributes } from '../../model/builtins/load-attributes.ts';
-import type { MessageAttributes, OperationCode } from '../../model/code.ts';
+import type { OperationCode, ProtocolCode } from '../../model/code.ts';
 import type { AttributeCode } from '../../model/system-code.ts';
 import type { Type } from '../../model/types.ts';
 import type { Message, Operation } from '../generated/ast.ts';
@@ -10,6 +10,8 @@ import { elaborateAttributes } from './attributes.ts';
 import type { Elaboration } from './context.ts';
 import { localSymbol } from './locals.ts';
 import type { Scope } from './scope.ts';
+
+type MessageAttributes = Pick<ProtocolCode['messages'][number], 'isFree' | 'cpu' | 'payload' | 'isVerified'>;
 
 /** `message Check with (cpu: 0s, payload: 1KB)` */
 export function elaborateMessageAttributes(
