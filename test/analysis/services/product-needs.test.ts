@@ -96,7 +96,7 @@ test('claims about MySQL mention what can last longer', () => {
     'MySQLReplication',
     `node my[3] in [a, b, c]  node orc[3] in [a, b, c]  ${zoneLoss}
      run MySQLReplication(super_read_only: true) as db on mysql: my, orchestrator: orc
-     service S { needs db  requires downtime <= 10min }`,
+     accept stops of db because "known"  service S { needs db  requires downtime <= 10min }`,
   );
   expect(verdict?.claim).toContain('recovers within its goal of 10min (except from the stops that are listed as risks of `db`)');
   expect(summary).toContain('`db` can stop');
@@ -109,23 +109,20 @@ test('claims about MySQL mention what can last longer', () => {
 });
 
 test.each([
-  ['downtime <= 10min', 'downtime', 'the downtime goal of `S` during the stops that are listed as risks of `db`'],
-  ['availability >= 99%', 'availability', 'how the availability of `S` is affected by the stops that are listed as risks of `db`'],
-] as const)('a risk of stopping leaves the goal `%s` open, even if it is accepted', (goal, kind, gap) => {
+  ['downtime <= 10min', 'downtime', false],
+  ['availability >= 99%', 'availability', 'undecided'],
+] as const)('the goal `%s` holds apart from a stop without an end only if that is accepted', (goal, kind, otherwise) => {
   const checked = (more: string) =>
     check(
       'MySQLReplication',
       `node my[3] (mtbf: 90d, mttr: 1h)  node orc[3] (mtbf: 90d, mttr: 1h)  faults F { crash 1 of nodes with (recovers: true) }
        run MySQLReplication(super_read_only: true) as db on mysql: my, orchestrator: orc
-       accept stops of db because "known"  accept lost_writes of db because "known"  service S { needs db  requires ${goal} }  ${more}`,
-    );
-  const open = checked('');
-  expect(open.verdict).toMatchObject({ holds: 'undecided', [kind]: { holds: 'undecided' } });
-  expect(open.summary).toContain(`\n${gap}`);
-  expect(open.mark()).toBe('not-checked');
-  const accepted = checked(`accept unchecked "${kind}-risks: S, db" because "known"`);
-  expect(accepted.summary).toContain(`not checking ${gap}`);
-  expect(accepted.mark()).toBe('accepted');
+       accept lost_writes of db because "known"  service S { needs db  requires ${goal} }  ${more}`,
+    ).verdict;
+  expect(checked('')).toMatchObject({ [kind]: { holds: otherwise } });
+  const accepted = checked('accept stops of db because "known"');
+  expect(accepted).toMatchObject({ holds: true, [kind]: { holds: true } });
+  expect(accepted?.claim).toContain('the stops that are listed as risks of `db`');
 });
 
 test('Kafka needs controllers that the system runs separately, and misses nothing without them', () => {

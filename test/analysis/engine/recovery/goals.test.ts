@@ -291,12 +291,16 @@ test('a standby that fails with its primary is named, instead of the advice to a
 });
 
 test('a goal that a risk leaves open says what the risk is', () => {
-  const text = `import Longhorn from "dsys/products"
+  const text = `protocol Store {
+      requires liveness available(majority(members))
+      risks stops "it rebuilds its index" for 50s when can_disturb(members)
+      pauses "election" when one of members fails with (mean: 20s, p99: 30s)
+    }
     system S { node server[3]  faults F { crash 1 of nodes }
-      run Longhorn(node_down_pod_deletion_policy: "delete-statefulset-pod") on server
-      service App { needs Longhorn  survives F with (rto: 4h) } }`;
+      run Store on server
+      service App { needs Store  survives F with (rto: 1min) } }`;
   const said = summaryOf(check(text).report, { scenarios: 'run' }).map((each) => each.text);
-  expect(said).toContainEqual(expect.stringContaining("risks a stop of unknown length: after the pod's node fails"));
+  expect(said).toContainEqual(expect.stringContaining('risks a stop of up to 50s: it rebuilds its index'));
   expect(said).not.toContainEqual(expect.stringContaining('listed risk'));
 });
 
