@@ -173,8 +173,7 @@ describe('standard input', () => {
     // That one starts dsys twice before it writes.
     const command = '{ "$0" "$1" --version; "$0" "$1" --version; } | sed "s/.*/ /" | "$0" "$1" check -';
     const { status, stdout, stderr } = spawnSync('sh', ['-c', command, process.execPath, dsys.bundle], { cwd, encoding: 'utf8' });
-    const notChecked = 'Not checked: any deployment, because the file has no `system` and no checked file imports it.';
-    expect({ status, stdout, stderr }).toEqual({ status: 0, stdout: `${notChecked}\n1 file checked: no problems\n`, stderr: '' });
+    expect({ status, stdout, stderr }).toEqual({ status: 0, stdout: '1 file checked: no problems\n', stderr: '' });
   });
 
   it('is labeled as such in an audit', () => {
@@ -231,8 +230,7 @@ describe('--watch', () => {
       stdout = '';
       return text;
     };
-    const clean =
-      '? No guarantee is established for `A`.\n    not checked: what the nodes do, because no protocol runs on them\n      To check it, add a `run` line.\n1 file checked: no problems\n';
+    const clean = 'No guarantee is established for `A`.\n1 file checked: no problems\n';
     expect(await checked()).toBe(clean);
     writeFileSync(join(folder, 'parts/new'), 'const n = "two"\n');
     renameSync(join(folder, 'parts/new'), join(folder, 'parts/n.dsys'));
@@ -404,16 +402,16 @@ const ring = (nodes: number): string => `system Ring {
 }`;
 
 describe('exit codes', () => {
-  it('3 when the user stops it, with what there is', async () => {
+  it('1 when the user stops it after an error, with what there is', async () => {
     const outcome = await dsys.run(['run', 'bank.dsys', 'Endless'], { cwd, stopBehind: 'error[' });
-    expect(outcome.code).toBe(3);
+    expect(outcome.code).toBe(1);
     expect(outcome.stdout).toContain('Stopped: the output is incomplete.');
   });
 
-  it.skipIf(process.platform === 'win32')('3 after SIGTERM too, and a campaign is saved and unlocked', async () => {
+  it.skipIf(process.platform === 'win32')('1 after SIGTERM too, and a campaign is saved and unlocked', async () => {
     const args = ['run', 'bank.dsys', 'Endless', '--campaign', 'ended.campaign'];
     const { code, stderr } = await dsys.run(args, { cwd, stopBehind: 'error[', signal: 'SIGTERM' });
-    expect([code, stderr]).toEqual([3, expect.stringContaining('to resume, run the same command again')]);
+    expect([code, stderr]).toEqual([1, expect.stringContaining('to resume, run the same command again')]);
     expect(existsSync(join(cwd, 'ended.campaign.lock'))).toBe(false);
   });
 
