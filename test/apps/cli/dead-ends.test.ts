@@ -27,7 +27,7 @@ const cwd = folderWith({
       timer tick every 1us
       on timeout tick { }
     }
-    system S { node n[2]  faults F { crash 1 of n }  run Busy on n  service Shop { needs Busy or n } accept stops of Busy because "Optional." }`,
+    system S { node n[2]  faults F { crash 1 of n }  run Busy on n  service Shop { needs Busy or atleast(1, n) } accept stops of Busy because "Optional." }`,
   ...generated,
   'empty.jsonl': '',
 });
