@@ -1,7 +1,6 @@
 // What is certain about a load is judged, and what is unknown stays open.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { systemSummary } from '../../src/pipeline/summary.ts';
 import { casesOf } from '../support/tries.ts';
 import { check } from './engine/commands.ts';
 
@@ -37,8 +36,8 @@ test.each([
   ['outage 1 of [unused]', true],
   ['outage 1 of [unused, hall]', false],
   ['cut 1 of spine + leaf', false],
-])('`%s` leaves the verdict open: %s', (budget, isIdle) => {
-  const { report, checked } = check(`system Fabric {
+])('`%s` is an error: %s', (budget, isIdle) => {
+  const { checked } = check(`system Fabric {
     zone hall, unused
     node spine[2] in hall (forwards: true)
     node leaf[2] (forwards: true)
@@ -46,7 +45,6 @@ test.each([
     faults F { ${budget} }
     requires connected_share >= 10%
   }`);
-  const gaps = systemSummary(report, checked, { scenarios: 'run' }).map(({ gap }) => gap?.name);
-  expect(gaps.includes('no-faults')).toBe(isIdle);
+  expect(checked.findings.some(({ code, severity }) => code === 'DS2107' && severity === 'error')).toBe(isIdle);
   expect(checked.findings.some(({ code }) => code === 'DS2107')).toBe(isIdle || budget.includes('unused'));
 });

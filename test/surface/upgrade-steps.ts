@@ -21,6 +21,7 @@ export const upgradeSteps: readonly UpgradeStep[] = [
     items: ['JSON of campaign file, first line > .correctedCalls', 'JSON of campaign file, first line > .correctedRuns'],
     phrase: 'Its header has no `corrected…` flags',
   },
+  { items: ['finding DS2125'], phrase: 'DS2125 is gone' },
   { items: ['command dsys fmt > alias format'], phrase: 'write `dsys fmt`' },
   {
     items: ['NetworkGoal', 'FormerOrder', 'FormerParameter'].flatMap((name) => [

@@ -6,7 +6,7 @@ import type { Budget, CutBudget } from '../../language/model/budget.ts';
 import { canCut, linksAmong } from '../../language/model/cut-links.ts';
 import { endsOf } from '../../language/model/network/link-id.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
-import type { FaultModel, System } from '../../language/model/system.ts';
+import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { describeParts, findPureClients, listClasses } from './node-classes.ts';
 import { briefFault, buildCutFault, zoneFault } from './witness-faults.ts';
@@ -96,7 +96,8 @@ export class FaultChoices {
       ({ protocol, members }) =>
         system.protocols[protocol]!.shows?.some(({ kind }) => kind === 'leader') && members.every((node) => allowed.has(node)),
     );
-    return whole || count === 0 ? [] : led.map(({ called }) => [`any(leader(${called}))`]);
+    const isNamed = ({ called }: Deployment): boolean => system.deployments.filter((each) => each.called === called).length === 1;
+    return whole || count === 0 ? [] : led.filter(isNamed).map(({ called }) => [`any(leader(${called}))`]);
   }
 
   /** Each kind of zone comes first in one set. */

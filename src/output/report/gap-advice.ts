@@ -12,7 +12,7 @@ const additions: Partial<Record<GapName, (subjects: readonly string[]) => string
   'no-system': () => 'a `system` that runs it',
   'no-protocol': () => 'a `run` line',
   'idle-nodes': () => 'a `run` line or a `service` that uses them',
-  'no-faults': ([model]) => (model ? 'nodes, zones or links to that budget' : '`faults OneDown { crash 1 of nodes }`'),
+  'no-faults': () => '`faults OneDown { crash 1 of nodes }`',
   'node-failure': (nodes) => writeBudget(`crash 1 of ${nodes.length > maxNames ? 'nodes' : nodes.join(' + ')}`),
   'zone-outage': writeOutage,
   'domain-failure': writeOutage,

@@ -18,7 +18,7 @@ import { thorough } from '../api.ts';
 import { limitToAlternative } from '../replay/choose-scenario.ts';
 import { linesOf, type WrittenScenario, wordsOf } from '../replay/scenario-text.ts';
 import type { Case } from '../scenario-goals.ts';
-import { listCallerLines, listProbeLines, longestOutage, type ServedLine } from './served-lines.ts';
+import { findPatience, listCallerLines, listProbeLines, longestOutage, type ServedLine } from './served-lines.ts';
 
 const second = 1e9;
 
@@ -71,7 +71,10 @@ class RunPlanner {
     this.start = warmUp + Math.max(0, ...starts);
     // A long failover must not look as if most calls failed.
     const isSlow = running.some((deployment) => pauseBound(system, deployment) > longestOutage / 2);
-    const limits = listOwners(system).map(({ index }) => findDemand(system, index, model?.name).limit ?? 0);
+    const limits = [
+      ...listOwners(system).map(({ index }) => findDemand(system, index, model?.name).limit ?? 0),
+      ...system.workloads.flatMap(({ calls }) => calls.map(({ timeout }) => findPatience(timeout))),
+    ];
     const longest = Math.max(isSlow ? 2 * longestOutage : longestOutage, ...limits.filter((limit) => limit <= longestWindow));
     this.window = Math.ceil((1.25 * longest) / second) * second;
     this.hasOwnProperties = running.some((deployment) => listOwnProperties(system, deployment).length > 0);

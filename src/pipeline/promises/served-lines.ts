@@ -26,7 +26,8 @@ export const longestOutage: number = 60e9;
 
 export interface ServedLine {
   readonly text: string;
-  readonly metric: 'downtime' | 'success';
+  /** The longest outage that it allows, in ns. Null if it is about the share of calls that succeed. */
+  readonly limit: number | null;
   /** Whose promise it is. */
   readonly subject: Subject;
   /** The service or deployment whose answers it measures during the whole run. Null if the calls may be over before the faults. */
@@ -45,10 +46,17 @@ interface Calls {
   /** The calls per second that a client makes at least. */
   readonly rate: number;
   readonly isEndless: boolean;
+  /** How long they may go unanswered without a goal, in ns. */
+  readonly patience: number;
 }
 
 /** A share of fewer calls says too little. */
 const leastCalls = 30;
+
+/** A client of a slow ledger says with its `timeout` that an answer takes over a minute. */
+export function findPatience(timeout: number | null): number {
+  return Math.max(longestOutage, timeout ?? 0);
+}
 
 function listCalls({ system }: Case): Calls[] {
   const ofOperations = system.workloads.flatMap(({ name, clients, calls }) =>
@@ -62,6 +70,7 @@ function listCalls({ system }: Case): Calls[] {
         retries,
         rate: rate ?? 1e9 / ((timeout ?? 1e9) * (retries + 1)),
         isEndless: limit === null,
+        patience: findPatience(timeout),
       }),
     ),
   );
@@ -77,6 +86,7 @@ function listCalls({ system }: Case): Calls[] {
       retries: 0,
       rate: rate / (clients.length || 1),
       isEndless: true,
+      patience: longestOutage,
     };
   });
   return [...ofOperations, ...ofServices];
@@ -117,7 +127,7 @@ export function listCallerLines(judged: Case, faults: readonly ReplayFault[], wi
   const unknown = [...hit].filter((name) => !system.nodes.some((node) => node.name === name)).length;
   const listSpared = (nodes: readonly number[]): string[] => nodeNames(system, nodes).filter((name) => !hit.has(name));
   const lines = all.flatMap((calls): ServedLine[] => {
-    const { workload, called, component, clients, targets, retries, rate, isEndless } = calls;
+    const { workload, called, component, clients, targets, retries, rate, isEndless, patience } = calls;
     const callers = listSpared(clients);
     const mayBeHit = unknown > 0 && clients.some((client) => targets.includes(client));
     // Once the calls are over, those that went to a failed node would look like an outage.
@@ -130,12 +140,11 @@ export function listCallerLines(judged: Case, faults: readonly ReplayFault[], wi
     const dead = targets.length > 0 ? Math.min(1, (targets.length - listSpared(targets).length + unknown) / targets.length) : 0;
     const reached = 1 - dead ** (retries + 1);
     const isCounted = isEndless && reached * rate * (callers.length || 1) * window >= leastCalls * 1e9;
-    const judgesSuccess = isCounted && (limit ?? 0) <= longestOutage && !hasSuccessGoal(judged, calls) && !isExpected(judged, 'load');
+    const judgesSuccess =
+      isCounted && (limit ?? patience) <= longestOutage && !hasSuccessGoal(judged, calls) && !isExpected(judged, 'load');
     return [
-      ...(limit === null
-        ? [{ ...about, metric: 'downtime', text: `downtime(${name}) <= ${durationLiteral(longestOutage)}${on}` } as const]
-        : []),
-      ...(judgesSuccess ? [{ ...about, metric: 'success', text: `success(${name}) >= ${Math.floor(50 * reached)}%${on}` } as const] : []),
+      ...(limit === null ? [{ ...about, limit: patience, text: `downtime(${name}) <= ${durationLiteral(patience)}${on}` } as const] : []),
+      ...(judgesSuccess ? [{ ...about, limit: null, text: `success(${name}) >= ${Math.floor(50 * reached)}%${on}` } as const] : []),
     ];
   });
   return uniqueBy(lines, ({ text }) => text);
@@ -165,6 +174,6 @@ export function listProbeLines(judged: Case): ServedLine[] {
   return subjects.flatMap(({ component, ...subject }): ServedLine | [] => {
     if (called.has(component) || !owesService(judged, component) || findLimit(judged, component) !== null) return [];
     const text = `downtime(${writeSubject(system, subject)}) <= ${durationLiteral(longestOutage)}`;
-    return { text, metric: 'downtime', subject, callee: subject.name };
+    return { text, limit: longestOutage, subject, callee: subject.name };
   });
 }

@@ -14,7 +14,7 @@ import { thorough } from '../api.ts';
 import { faultText } from '../replay/fault-text.ts';
 import { type Case, isAccepted, isExpected } from '../scenario-goals.ts';
 import type { Playable, Played } from './play.ts';
-import { longestOutage, type ServedLine } from './served-lines.ts';
+import type { ServedLine } from './served-lines.ts';
 
 export interface Witness {
   readonly run: Playable;
@@ -75,14 +75,17 @@ function describeBroken({ code, system }: Case, { run, verdict }: Witness): Brok
   };
 }
 
-function describeUnserved({ workloads, traffic = [], services, deployments }: Case['system'], { subject, metric }: ServedLine): Broken {
+function describeUnserved(
+  { workloads, traffic = [], services, deployments }: Case['system'],
+  { subject, limit: allowed }: ServedLine,
+): Broken {
   const { kind, name } = subject;
-  const limit = formatDuration(longestOutage);
+  const limit = formatDuration(allowed ?? 0);
   if (kind === 'caller') {
     const calls = workloads.find((each) => each.name === name)?.calls ?? [];
     const endless = calls.find(({ rate, timeout }) => rate === null && timeout === null);
     const { span } = (endless ?? calls[0] ?? traffic.find(({ workload }) => workload === name))!;
-    const what = metric === 'success' ? `Most calls of \`${name}\` fail` : `\`${name}\` gets no answer for over ${limit}`;
+    const what = allowed === null ? `Most calls of \`${name}\` fail` : `\`${name}\` gets no answer for over ${limit}`;
     return {
       span,
       what,
