@@ -33,7 +33,7 @@ const obstacles: Readonly<Record<RunObstacle, string>> = {
   unobserved: 'Nothing in a run shows it. Add a `workload` whose calls have no `limit`, or a property that a run puts to the test.',
   undecided: 'Its runs end before they decide it.',
   idle: 'In its runs, the faults had nothing to act on. Add a `workload`.',
-  attacker: "Runs can't confirm safety against Byzantine nodes. Add a `requires safety` line to the protocol.",
+  attacker: "Runs can't confirm safety against Byzantine nodes. Only the `requires safety` lines of a protocol can.",
   unplayable: "dsys can't write a scenario for these faults.",
 };
 
