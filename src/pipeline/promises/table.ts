@@ -72,11 +72,13 @@ export function buildPromiseTable(checked: CheckedSystem, system: System, statem
 
   const faultModels = system.faultModels.map(({ name }) => name);
   const promised = [...cells, ...findings.flatMap(listHarmed), ...calculated.flatMap((gap) => listNamedPromises(system, gap))];
-  const rows = [...groupBy(uniqueBy(promised, keyOf), ({ subject }) => subject).values()].flatMap(putSafetyFirst).map(({ subject, kind, detail }) => {
-    const promise = { subject, kind, ...(detail !== undefined && { detail }) };
-    const columns = kind === 'availability' || kind === 'cut-off' ? [undefined] : faultModels;
-    return { ...promise, cells: columns.map((column) => judge(promise, column)) };
-  });
+  const rows = [...groupBy(uniqueBy(promised, keyOf), ({ subject }) => subject).values()]
+    .flatMap(putSafetyFirst)
+    .map(({ subject, kind, detail }) => {
+      const promise = { subject, kind, ...(detail !== undefined && { detail }) };
+      const columns = kind === 'availability' || kind === 'cut-off' ? [undefined] : faultModels;
+      return { ...promise, cells: columns.map((column) => judge(promise, column)) };
+    });
   return { system: code.name, faultModels, rows: rows.filter((row) => row.cells.some(Boolean)) };
 }
 
