@@ -80,7 +80,7 @@ const prunedLangium = {
   name: 'pruned-langium',
   setup: ({ onLoad }) =>
     onLoad({ filter: /langium.lib.utils.event\.js$/ }, () => ({
-      contents: "export { Emitter, Event } from 'vscode-jsonrpc/lib/common/events.js';",
+      contents: "export { Emitter, Event } from 'vscode-jsonrpc';",
     })),
 };
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { createConnection, ProposedFeatures } from 'vscode-languageserver/node.js';
+import { createConnection, ProposedFeatures } from 'vscode-languageserver/node';
 import { UnusableProgram } from '../../src/execution/simulator/user-program.ts';
 import { isSpecification } from '../../src/language/frontend/library.ts';
 import { nodeLibrary, packageFolder } from '../../src/language/frontend/node-library.ts';

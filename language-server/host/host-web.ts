@@ -4,7 +4,7 @@ import {
   type Connection,
   createConnection,
   ProposedFeatures,
-} from 'vscode-languageserver/browser.js';
+} from 'vscode-languageserver/browser';
 import { bundledLibrary, bundledPages } from '../../src/language/frontend/bundled.ts';
 import { isSpecification } from '../../src/language/frontend/library.ts';
 import { isDataFile } from '../../src/language/frontend/maps/formats.ts';

@@ -1,5 +1,5 @@
 // What is certain about a load is judged, and what is unknown stays open.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { casesOf } from '../support/tries.ts';
 import { check } from './engine/commands.ts';

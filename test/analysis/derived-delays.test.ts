@@ -1,5 +1,5 @@
 // The delay bound of a system without `timing`: against brute force, and against the delays in runs.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Facts } from '../../src/analysis/facts/facts.ts';
 import { roundDelay } from '../../src/language/model/expand/derived-timing.ts';

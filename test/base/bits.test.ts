@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bitAnd, bitLength, bitOr, xor } from '../../src/base/bits.ts';
 import { casesOf } from '../support/tries.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Heap } from '../../src/base/heap.ts';
 import { casesOf } from '../support/tries.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { choosePeer, choosePeers, chooseSome, shuffle } from '../../src/compiler/runtime/chance.ts';
 import { RecordingHost } from '../support/compile-text.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { IntMap } from '../../src/compiler/runtime/int-map.ts';
 import { KeyedMap, PlainMap } from '../../src/compiler/runtime/maps.ts';

@@ -1,5 +1,5 @@
 /* A trace asks of each variable whether it still reads as before, and must neither miss a change nor leave a mark on the run. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { ValuePreview } from '../../src/compiler/program.ts';
 import { StringWriter } from '../../src/compiler/runtime/writer.ts';

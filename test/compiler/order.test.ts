@@ -1,5 +1,5 @@
 /* The order of a collection's elements: whoever asks only what it begins with leaves additions behind that where they are. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Order } from '../../src/compiler/runtime/order.ts';
 import { casesOf, tries } from '../support/tries.ts';

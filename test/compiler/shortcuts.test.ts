@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compileDeployment } from '../../src/compiler/compile.ts';
 import { Measure, measureOf } from '../../src/compiler/runtime/measure.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { IntMap } from '../../src/compiler/runtime/int-map.ts';
 import { IntTable } from '../../src/compiler/runtime/int-table.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { List, lend, Sharing } from '../../src/compiler/runtime/list.ts';
 import { appendable, settledSnapshot, syncedList } from '../../src/compiler/runtime/synced-list.ts';

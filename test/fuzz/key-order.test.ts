@@ -1,6 +1,6 @@
 /* Tools such as `jq -S` reorder the keys of JSON objects, which must not change what any reader makes of them. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { parseConfig } from '../../src/language/project/config.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { tokenize } from '../../src/language/frontend/syntax/lexer.ts';
 import { place } from '../support/mutations.ts';
 

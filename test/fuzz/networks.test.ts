@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { keywords } from '../../src/language/frontend/syntax/tokens.ts';
 import { ImportError, type ImportedNetwork, trustedOnly } from '../../src/platforms/import/network.ts';

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from 'commander';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Checker } from '../../src/apps/api/checker.ts';
 import { UsageError } from '../../src/apps/api/exit-code.ts';

@@ -1,5 +1,5 @@
 /* CSV files of validators, latencies, links and traffic, as spreadsheets write them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { TableError } from '../../src/base/csv.ts';
 import { decodeOrExplain } from '../../src/base/decode-text.ts';

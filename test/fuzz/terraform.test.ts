@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { captured } from '../platforms/audit/audited.ts';
 import { auditedSource, expressions } from '../platforms/audit/hcl.ts';

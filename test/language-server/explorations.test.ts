@@ -138,7 +138,7 @@ describe('Explore', () => {
 
   test('can be cancelled', async () => {
     const uri = await open(counting(12, 9999));
-    const { CancellationTokenSource } = await import('vscode-jsonrpc/node.js');
+    const { CancellationTokenSource } = await import('vscode-jsonrpc/node');
     const source = new CancellationTokenSource();
     const asked = client.request('dsys/run', { uri, system: 'Count', scenario: 'Raised' }, source.token);
     setTimeout(() => source.cancel(), 300);

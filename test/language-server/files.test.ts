@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { CancellationTokenSource } from 'vscode-jsonrpc/node.js';
+import { CancellationTokenSource } from 'vscode-jsonrpc/node';
 import type { Location } from 'vscode-languageserver-protocol';
 import { writeIndependentServices } from '../../bench/broken-systems.ts';
 import { host } from '../../language-server/host/host-node.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { fileWith, resultsOf } from '../support/replays.ts';
 import { casesOf } from '../support/tries.ts';

@@ -1,5 +1,5 @@
 /* The figures of attacks on open networks against model-labelled vectors, brute force and runs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Engine } from '../../src/analysis/engine/engine.ts';
 import { YearlyDowntime } from '../../src/analysis/engine/yearly-downtime.ts';

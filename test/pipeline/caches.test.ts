@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { BoundedMemo, Memo, WeakMemo, withoutCaches } from '../../src/base/memo.ts';
 import { orOutOfWork, Work } from '../../src/base/work.ts';

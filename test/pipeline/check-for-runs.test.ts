@@ -1,6 +1,6 @@
 /* `run` skips a part of the check. That must never change an error, or which systems can run. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { CheckReport } from '../../src/pipeline/api.ts';
 import { type CheckOptions, checkFile } from '../../src/pipeline/check.ts';

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { withoutCaches } from '../../src/base/memo.ts';
 import { nodeLibrary } from '../../src/language/frontend/node-library.ts';

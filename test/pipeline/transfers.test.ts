@@ -1,5 +1,5 @@
 // The time to send a block: its bounds against runs, and the verdicts that follow from them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Facts } from '../../src/analysis/facts/facts.ts';
 import { pauseLength, pausesOf } from '../../src/analysis/facts/pauses.ts';

@@ -6,7 +6,7 @@ import {
   type MessageConnection,
   StreamMessageReader,
   StreamMessageWriter,
-} from 'vscode-jsonrpc/node.js';
+} from 'vscode-jsonrpc/node';
 import type { ClientCapabilities, Diagnostic, Position, PublishDiagnosticsParams, Range } from 'vscode-languageserver-protocol';
 import { serverFlags } from '../../src/apps/extension/server-flags.ts';
 import type { InitializationOptions, PendingDiagnostics } from '../../src/output/editor-api/messages.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeText } from '../../src/base/decode-text.ts';
 import { tries } from './tries.ts';
 

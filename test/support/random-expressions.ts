@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A lambda of one parameter with a name that no other has: the language lets no local hide another. */
 let names = 0;

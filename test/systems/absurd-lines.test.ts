@@ -1,5 +1,5 @@
 /* Finds lines that both judges drop: if one line that a goal depends on is absurd, the ✓ must go, and the run must fail. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { replaysOf, resultsOf } from '../support/replays.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';

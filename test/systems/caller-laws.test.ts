@@ -1,6 +1,6 @@
 // The figures for chosen callers, on generated systems. The judge reads only the trace.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { requestOutcomes } from '../../src/execution/simulator/trace/annex.ts';
 import { EventKind, type Trace } from '../../src/execution/simulator/trace/trace.ts';

@@ -1,5 +1,5 @@
 /* Gives a generated system callers in several zones, a fault that hurts only some, and lines that choose among them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Design } from './design.ts';
 import { isProduct } from './protocols.ts';
 import { runnableTextOf } from './runnable.ts';

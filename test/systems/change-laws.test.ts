@@ -1,5 +1,5 @@
 // Laws about changes of a validator set.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { exposuresAfter } from '../../src/analysis/checks/changes/review.ts';
 import { checked, planned } from '../analysis/checks/changes/support.ts';

@@ -1,5 +1,5 @@
 // Whatever a `system` can declare must be generated, so that no feature stays outside the comparison with the reference.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { constructsOfBuiltIns, constructsOfGrammar, constructsOfText, unlistedTables } from './constructs.ts';
 import { networks } from './networks.ts';

@@ -1,6 +1,6 @@
 // A goal on a deployment means the same as on a service with that one need, on generated systems.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Engine } from '../../src/analysis/engine/index.ts';
 import { availabilityGoal } from '../../src/analysis/goals/availability/index.ts';

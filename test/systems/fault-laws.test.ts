@@ -1,5 +1,5 @@
 /* Spellings of the same faults must give the same model and the same runs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { expand } from '../../src/language/model/expand/expand.ts';
 import { fileWith } from '../support/replays.ts';

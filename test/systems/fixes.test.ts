@@ -1,5 +1,5 @@
 // Applies each offered fix to the text, and compares what the two reports say. It doesn't use the comparison that accepted the fix.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withEdits } from '../../src/base/edits.ts';
 import { nodeLibrary } from '../../src/language/frontend/node-library.ts';

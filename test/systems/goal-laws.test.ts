@@ -1,6 +1,6 @@
 // Laws of the `requires` line, on generated systems.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fingerprintOf } from '../../src/language/model/fingerprint.ts';
 import { systemSummary } from '../../src/pipeline/summary.ts';

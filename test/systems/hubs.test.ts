@@ -1,6 +1,6 @@
 /* `available(Q, hubs)` on drawn networks of hosts and routers, against a brute force and against runs. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fileWith, replaysOf, resultsOf } from '../support/replays.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';

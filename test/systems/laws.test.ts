@@ -1,7 +1,7 @@
 // Laws that relate the answers of `check` to each other, so they hold even where the reference abstains. The law that one plan must
 // meet all goals is part of the comparison with the reference.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Engine } from '../../src/analysis/engine/index.ts';
 import { leavesOf as listLeaves } from '../../src/analysis/services/graph.ts';

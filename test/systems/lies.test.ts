@@ -1,5 +1,5 @@
 /* Lies reach the services of generated systems exactly where the reference says. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { casesOf, scaleToSample } from '../support/tries.ts';
 import { type Budget, type Design, nodesOf, withLines } from './design.ts';

@@ -1,6 +1,6 @@
 // Laws about load. Drawn systems are seldom nearly full, so these scale them to the utilizations at which answers change.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Engine } from '../../src/analysis/engine/index.ts';
 import { bottleneckOf } from '../../src/analysis/services/traffic/visits.ts';

@@ -1,6 +1,6 @@
 // `check`, the table and the predicted worst cases name the same missed goals.
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findDemand } from '../../src/analysis/goals/staying-up/cases.ts';
 import { predictsHarm } from '../../src/base/replay.ts';

@@ -1,5 +1,5 @@
 // A need is judged from the node that has it, a deployment answers for its needs, and `own` is only a shorter way to write them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { answersTo } from '../../src/analysis/services/what-if-answers.ts';
 import { mappedOverview } from '../../src/pipeline/mapped-overview.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Engine } from '../../src/analysis/engine/engine.ts';
 import { componentOf } from '../../src/analysis/needs/service-graph.ts';

@@ -1,6 +1,6 @@
 /* A run has one truth. The judge reads only the trace: the rows of the requests, and the replies of the deployments. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { requestOutcomes } from '../../src/execution/simulator/trace/annex.ts';
 import { EventKind, type Trace } from '../../src/execution/simulator/trace/trace.ts';

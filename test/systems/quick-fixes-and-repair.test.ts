@@ -1,5 +1,5 @@
 // Whatever one quick fix repairs, `--fix` repairs too, or proposes a repair that needs consent.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withEdits } from '../../src/base/edits.ts';
 import { errorsOf, repairFile, reportOn } from '../pipeline/repair/support.ts';

@@ -1,5 +1,5 @@
 /* One more fault, or a longer one, never improves the summary of a run. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RunSummary } from '../../src/execution/simulator/summary/summary.ts';
 import { defaultLimits } from '../../src/pipeline/api.ts';

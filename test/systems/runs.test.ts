@@ -1,6 +1,6 @@
 /* The checks against the simulator, on generated systems: findings must replay, and no allowed disaster may break what holds. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Finding } from '../../src/base/finding.ts';
 import type { Replay } from '../../src/base/replay.ts';

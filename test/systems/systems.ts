@@ -1,5 +1,5 @@
 /* The generator as a fast-check arbitrary. A failing system shrinks by losing one part at a time, as long as it stays valid. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { allLines, type Design, partsOf } from './design.ts';
 import { Dice } from './dice.ts';
 import { draw } from './draw.ts';

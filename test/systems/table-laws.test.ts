@@ -1,7 +1,7 @@
 /* A table never looks better than its scenario. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import type { Report } from '../../src/output/report/json-report.ts';
 import { folderWith, Package } from '../apps/cli/dsys.ts';

@@ -1,5 +1,5 @@
 /* Generated runs on generated systems. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { elaborateRuns } from '../../src/pipeline/promises/elaborate.ts';
 import { planRuns } from '../../src/pipeline/promises/plan.ts';

@@ -1,5 +1,5 @@
 // A service has the same answers on its unit as in the whole system, and no edit leaves a stale one.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { writeGrowingSystem } from '../../bench/growing-system.ts';
 import { createServiceExplainer, type ExplainedService, explainService } from '../../src/analysis/checks/explain-services.ts';

@@ -1,5 +1,5 @@
 // No view is greener than `check`.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { answersTo } from '../../src/analysis/services/what-if-answers.ts';
 import { mappedOverview } from '../../src/pipeline/mapped-overview.ts';

@@ -1,5 +1,5 @@
 /* What must not change the cells of a whole design, and the work that one check does. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Engine } from '../../src/analysis/engine/engine.ts';
 import { Planner } from '../../src/analysis/engine/recovery/planner.ts';

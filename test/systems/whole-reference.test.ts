@@ -1,5 +1,5 @@
 /* Whole designs against a brute force that tries every set of faults, and knows neither twins nor margins. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { availabilityGoal } from '../../src/analysis/goals/availability/index.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';

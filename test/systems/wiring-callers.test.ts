@@ -1,6 +1,6 @@
 // Whether callers are served, on generated tiers behind routers.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { replaysOf } from '../support/replays.ts';
 import { casesOf, moreCasesThan } from '../support/tries.ts';

@@ -1,5 +1,5 @@
 /* The worst cases of generated systems: they inject what their fault model allows, and predict no more than `check` does. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { predictsHarm } from '../../src/base/replay.ts';
 import { worstCases } from '../../src/pipeline/replay/replays.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Work } from '../../src/base/work.ts';
 import { findCheapestCover } from '../../src/theory/graphs/repair/cheapest-cover.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Count, compound, countOf, either, plus } from '../../src/theory/probability/counts.ts';
 import { casesOf } from '../support/tries.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { QuorumSystem, Slices } from '../../src/language/model/values.ts';
 import { type Case, cases } from '../analysis/checks/random-systems.ts';
 import { atleast, range } from '../analysis/checks/systems.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Formula } from '../../src/theory/quorums/formula.ts';
 import { listQuorums } from '../../src/theory/quorums/list-quorums.ts';

@@ -1,5 +1,5 @@
 // What faults leave of a network, and the links that repair it, against brute force.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Work } from '../../src/base/work.ts';
 import { type NetworkFigure, networkFigures } from '../../src/language/model/network-goal.ts';

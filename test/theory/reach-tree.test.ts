@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Work } from '../../src/base/work.ts';
 import { ReachTree } from '../../src/theory/graphs/reach-tree.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import Logic from 'logic-solver';
 import { describe, expect, it } from 'vitest';
 import { OutOfWork, Work } from '../../src/base/work.ts';

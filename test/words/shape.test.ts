@@ -1,6 +1,6 @@
 // Every harm in the shipped files and in generated systems follows the rules of rules.ts, and its picture agrees with it.
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withEdits } from '../../src/base/edits.ts';
 import type { Finding } from '../../src/base/finding.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Facts } from '../../../src/analysis/facts/facts.ts';
 import { quorumLatency } from '../../../src/analysis/rules/questions/quorum-latency.ts';

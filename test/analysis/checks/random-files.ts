@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Random `.dsys` files, valid or slightly not: text, so that the whole pipeline has them to read. */
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { gridQuorum } from '../../../src/language/model/quorum-values.ts';
 import type { Budget, FaultModel, NodeFault, System } from '../../../src/language/model/system.ts';
 import type { QuorumSystem } from '../../../src/language/model/values.ts';

@@ -1,5 +1,5 @@
 // Every command must give the answer of a brute force, and with it the answer of every other command.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { overviewsOf } from '../../../src/pipeline/services.ts';
 import { changesOf } from '../../pipeline/diff/compare.ts';

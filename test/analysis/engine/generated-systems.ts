@@ -1,5 +1,5 @@
 /* Small production systems, and a brute force for them that shares no code with dsys. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const regions: Record<string, string[]> = { eu: ['a', 'b', 'c'], us: ['d'] };
 const zones = Object.values(regions).flat();

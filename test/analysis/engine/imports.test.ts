@@ -1,6 +1,6 @@
 // An audit of manifests, and a check of the file that `dsys import` writes for them, must agree.
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { catalogue, entryNamed } from '../../../src/tools/audit/catalogue.ts';
 import { apart, audited, budget, imported, set, together } from '../../platforms/audit/manifests.ts';

@@ -1,5 +1,5 @@
 // For every product, a run of the engine's witness must show what the engine has predicted.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Assessment, type FaultWitness, witnessOf } from '../../../src/analysis/engine/assessment.ts';
 import { Engine } from '../../../src/analysis/engine/engine.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NodeSubset } from '../../../src/analysis/facts/node-subset.ts';
 import { availability, availabilityQuestion, blockingSet, intersection, mostFailing } from '../../../src/analysis/facts/quorum-facts.ts';

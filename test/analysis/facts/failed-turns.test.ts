@@ -1,5 +1,5 @@
 /* Failed nodes that take turns in order prolong a pause only as far as they follow each other. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { longestPause } from '../../../src/analysis/facts/pause-times.ts';
 import { worstPause } from '../../../src/analysis/facts/worst-pause.ts';

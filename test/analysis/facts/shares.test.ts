@@ -1,5 +1,5 @@
 // The checker's share of the calls for each node, against runs, which route every call through the protocol's code.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { systemLoad } from '../../../src/analysis/facts/load.ts';
 import { closeIn, overloadedIn } from '../../../src/analysis/facts/overload.ts';

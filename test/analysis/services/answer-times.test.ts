@@ -1,7 +1,7 @@
 /* A probe keeps a summary of its answers. It must give the periods that the list of all answers gives. */
 
 import { serialize } from 'node:v8';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Random } from '../../../src/base/random.ts';
 import { AnswerTimes, type Period } from '../../../src/execution/simulator/services/answer-times.ts';

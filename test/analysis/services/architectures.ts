@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /* Small generated architectures, and a brute force for them that shares no code with dsys. */
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { listCriticalNodes } from '../../../src/analysis/services/margins.ts';
 import { casesOf } from '../../support/tries.ts';

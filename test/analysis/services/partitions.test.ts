@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Engine } from '../../../src/analysis/engine/index.ts';
 import { cutOffFrom } from '../../../src/analysis/rules/fault-models.ts';

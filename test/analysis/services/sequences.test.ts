@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { analyzeSystem } from '../../../src/analysis/checks/analyze.ts';
 import { Engine } from '../../../src/analysis/engine/engine.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Component, type Condition, isMet, type ServiceGraph } from '../../../src/analysis/services/graph.ts';
 import { Unavailability } from '../../../src/analysis/services/unavailability.ts';

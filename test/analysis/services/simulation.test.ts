@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { whatIf } from '../../../src/analysis/needs/what-if.ts';
 import { checkedFile } from '../../support/library.ts';

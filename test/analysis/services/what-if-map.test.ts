@@ -1,7 +1,7 @@
 // The what-if map answers clicks without the checks. These tests ask the checks the same questions.
 
 import { readdirSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Engine } from '../../../src/analysis/engine/engine.ts';
 import { Facts } from '../../../src/analysis/facts/facts.ts';

@@ -1,6 +1,6 @@
 /* No command's only output is advice to run another one. */
 import { rmSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { seedFrom } from '../../support/tries.ts';
 import { textOf } from '../../systems/print.ts';

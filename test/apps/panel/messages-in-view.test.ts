@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { countByLane, indexMessages, messagesIn, openingView } from '../../../src/apps/panel/space-time/messages-in-view.ts';
 import { type MessageTable, outcome } from '../../../src/output/editor-api/view-model.ts';

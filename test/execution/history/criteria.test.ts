@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkCriterion } from '../../../src/execution/history/criteria.ts';
 import type { HistoryOperation, SequentialModel } from '../../../src/execution/history/model.ts';

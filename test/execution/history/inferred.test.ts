@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Calls } from '../../../src/execution/history/calls.ts';
 import { checkCriterion } from '../../../src/execution/history/criteria.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Disk } from '../../../src/tools/programs/disk.ts';
 import { OpenFiles } from '../../../src/tools/programs/open-files.ts';

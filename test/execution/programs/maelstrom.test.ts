@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EventKind } from '../../../src/execution/simulator/trace/trace.ts';
 import { services } from '../../../src/tools/programs/services.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Criterion } from '../../../src/language/model/builtins/criteria.ts';
 import type { SpecificationCode } from '../../../src/language/model/code.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { expand } from '../../../src/language/model/expand/expand.ts';
 import type { Deployment, System } from '../../../src/language/model/system.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { describe as describeJudgement, judge, spansRuns } from '../../../src/execution/simulator/verdicts/expectations.ts';
 import { estimateKey, type RunSample, sampleKey } from '../../../src/execution/simulator/verdicts/metrics.ts';

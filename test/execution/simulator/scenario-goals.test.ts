@@ -1,6 +1,6 @@
 // The goals that `check` calculates are lines of the scenarios to which they apply.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runToSave } from '../../output/report/saved-runs.ts';
 import { fileWith } from '../../support/replays.ts';

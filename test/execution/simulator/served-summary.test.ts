@@ -1,6 +1,6 @@
 /* The summary of calls by their callers. The judge counts the rows of the trace. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { Served, ServedRow } from '../../../src/base/served-rows.ts';
 import { Calls } from '../../../src/execution/simulator/clients/calls.ts';

@@ -1,6 +1,6 @@
 // What failed calls do to the figures of a run.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CallRecord, callOutcomes } from '../../../src/execution/simulator/clients/call-record.ts';
 import type { Kernel } from '../../../src/execution/simulator/kernel.ts';

@@ -1,5 +1,5 @@
 /* A trace keeps its texts as numbers of pieces; they must read as the same pieces written into a string, and be the same where these are. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Piece, StringWriter, type Writer } from '../../../src/compiler/runtime/writer.ts';
 import { decodeTexts } from '../../../src/execution/simulator/trace/packed-texts.ts';

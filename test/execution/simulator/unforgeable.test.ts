@@ -1,5 +1,5 @@
 /** Whatever the shape of a message, Byzantine nodes sign lies with their own keys and never with the key of an honest node. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { behaviorNames } from '../../../src/language/model/builtins/behaviors.ts';
 import { runText } from '../../language/model/builtins/run-text.ts';

@@ -1,5 +1,5 @@
 /* What still waits at the end of a run is either in flight or stuck. Longer runs and planted stalls say which. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isOpen } from '../../../src/execution/simulator/result.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NodeHistory } from '../../../src/apps/panel/stage/state/node-history.ts';
 import { summarize } from '../../../src/apps/panel/stage/state/value-words.ts';

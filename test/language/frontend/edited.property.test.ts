@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { CheckedFile } from '../../../src/language/frontend/check-file.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LineIndex } from '../../../src/base/source.ts';
 import { parseText } from '../../../src/language/frontend/parser.ts';

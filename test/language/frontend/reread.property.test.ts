@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Protocol } from '../../../src/language/frontend/generated/ast.ts';
 import { type ParsedFile, parseText } from '../../../src/language/frontend/parser.ts';

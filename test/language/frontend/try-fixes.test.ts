@@ -1,6 +1,6 @@
 /* No fix is offered untried. The judge of the law marks the new text with characters, and shares no code with the gate. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import type { Finding, Fix } from '../../../src/base/finding.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';

@@ -1,5 +1,5 @@
 /** Whatever a scenario says is printed so that it is the same scenario when it is read again. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { behaviorNames } from '../../../src/language/model/builtins/behaviors.ts';

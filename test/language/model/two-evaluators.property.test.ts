@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { numberFunctions } from '../../../src/language/model/builtins/functions.ts';
 import { signaturePattern } from '../../../src/language/model/builtins/signature.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { resultOf } from '../../../src/analysis/services/what-if-answers.ts';
 import { diagramOf } from '../../../src/output/diagram/boxes.ts';

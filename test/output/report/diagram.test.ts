@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { answersTo, resultOf } from '../../../src/analysis/services/what-if-answers.ts';
 import { diagramOf } from '../../../src/output/diagram/boxes.ts';

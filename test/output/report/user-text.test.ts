@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hoverHarms } from '../../../language-server/features/harm-hover.ts';
 import { printable } from '../../../src/base/printable.ts';

@@ -1,5 +1,5 @@
 /** Whatever makes `dsys check` newly fail, or takes away a failure that was survived, must be worse. The oracle counts nodes itself. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { checkedFile } from '../../support/library.ts';

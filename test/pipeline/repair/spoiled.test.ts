@@ -3,7 +3,7 @@
  * A group that has lost a region may only be proposed to return there.
  */
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { realisticSystems } from '../../../bench/systems.ts';
 import { casesOf, generatorSeed, isSample, moreCasesThan, tries } from '../../support/tries.ts';

@@ -1,6 +1,6 @@
 /* No hint about an unused value is wrong. */
 import { readdirSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nameValue } from '../../../src/base/ignored-value.ts';
 import { listWrittenValues, replaceValues } from '../../../src/language/model/written-values.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { catalogue, entryNamed } from '../../../src/tools/audit/catalogue.ts';
 import { Judge } from '../../../src/tools/audit/judge.ts';

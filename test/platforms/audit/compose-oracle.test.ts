@@ -1,6 +1,6 @@
 // Compares the Compose reader with `docker-compose config`, which needs no daemon. `.ci/run --tool audit` installs it.
 import { spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { AuditInput } from '../../../src/tools/audit/cli/audit-input.ts';
 import { projectOf } from '../../../src/tools/audit/compose/project.ts';

@@ -1,6 +1,6 @@
 // Compares the evaluation of HCL with `terraform console`, which needs no provider and no network.
 import { spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { generatorSeed, tries } from '../../support/tries.ts';
 import { auditedSource, evaluated, expressions } from './hcl.ts';

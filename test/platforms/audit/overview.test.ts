@@ -1,6 +1,6 @@
 // The system view of an audit.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { answersTo } from '../../../src/analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../../src/analysis/services/what-if-map.ts';

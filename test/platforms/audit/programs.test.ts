@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { AuditInput } from '../../../src/tools/audit/cli/audit-input.ts';
 import { projectOf } from '../../../src/tools/audit/compose/project.ts';

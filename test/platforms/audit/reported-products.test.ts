@@ -1,7 +1,7 @@
 // Inputs on which dsys once disagreed with an operator's source or manual, and the rule that unknown labels never help.
 
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import operators from '../../../library/operators.json' with { type: 'json' };
 import { audited } from './audited.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { settingsIn } from '../../../src/tools/audit/kubernetes/setting-texts.ts';
 import { endpointOf, locationOf } from '../../../src/tools/audit/locations.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EventKind, type Trace } from '../../../src/execution/simulator/trace/trace.ts';
 import { TraceWriter, traceHeader } from '../../../src/stored/trace/trace-file.ts';

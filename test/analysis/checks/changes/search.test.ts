@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { casesOf } from '../../../support/tries.ts';
 import { cluster, sevenMembers, sixCases, zoneLoss } from './cases.ts';

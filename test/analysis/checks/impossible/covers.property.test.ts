@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { coverOf } from '../../../../src/analysis/checks/impossible/covers.ts';
 import { Facts } from '../../../../src/analysis/facts/facts.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cardSections } from '../../../../src/analysis/views/datasheet/index.ts';
 import type { Finding, Fix } from '../../../../src/base/finding.ts';

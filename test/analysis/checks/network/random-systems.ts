@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Budget, FaultModel, System } from '../../../../src/language/model/system.ts';
 import { type Graph, graphOf } from '../../../../src/theory/graphs/graph.ts';
 import { faults, outage, range, sketch, strike } from '../systems.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { committeeFailure } from '../../../../src/theory/probability/committees.ts';
 import { binomialTail, hypergeometricTail, poissonTail } from '../../../../src/theory/probability/tails.ts';

@@ -2,7 +2,7 @@
  * Compares the checks of sharded deployments with brute force. The policies are restated here as conditions on a finished
  * replica set, and every allowed set is checked as a deployment of its own, without `shards`.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Facts } from '../../../../src/analysis/facts/facts.ts';
 import { placementRule } from '../../../../src/analysis/facts/shards/partitions.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { legParts, pairGroups } from '../../../../src/analysis/facts/pairs.ts';
 import { slowest } from '../../../../src/analysis/facts/slowest.ts';

@@ -1,5 +1,5 @@
 // The answers about ledgers, compared with trying every set of faults.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Engine, isRisk } from '../../../../src/analysis/engine/index.ts';
 import { longestPause } from '../../../../src/analysis/facts/pause-times.ts';

@@ -1,5 +1,5 @@
 /* The formulas of the checks against runs, which only queue requests, and against another solver. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { chanceBeyond, drawn, inTurn, percentileOf, repeated } from '../../../../src/theory/probability/delays.ts';
 import { fileWith, resultsOf } from '../../../support/replays.ts';

@@ -1,5 +1,5 @@
 /* Failed requests count as infinitely late, in `check` as in a run. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fileWith, resultsOf } from '../../../support/replays.ts';
 import { casesOf } from '../../../support/tries.ts';

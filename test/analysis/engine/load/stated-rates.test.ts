@@ -1,5 +1,5 @@
 /* A rate in `serving` is a floor under the requests that reach the need. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { constantRate, raisedTo, substituted, sumOf, variableRate } from '../../../../src/language/model/expand/rates.ts';
 import { judgeBoth } from '../../../support/both-judges.ts';

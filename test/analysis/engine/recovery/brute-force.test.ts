@@ -1,5 +1,5 @@
 // Three implementations must agree on every recovery: the checks, a brute force, and the runs.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Engine } from '../../../../src/analysis/engine/engine.ts';
 import { casesOf } from '../../../support/tries.ts';

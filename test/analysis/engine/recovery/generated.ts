@@ -1,5 +1,5 @@
 /* Small systems with standbys, backups and failovers, and a brute force for them that shares no code with dsys. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const regions: Record<string, string[]> = { eu: ['a', 'b'], us: ['c', 'd'] };
 const zones = Object.values(regions).flat();

@@ -1,5 +1,5 @@
 /* A cached timeline must be the one that the whole graph gives now. Every answer here is computed again, without a slice. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { writeChain, writeGrowingSystem } from '../../../../bench/growing-system.ts';
 import { Clusters } from '../../../../src/analysis/engine/recovery/clusters.ts';

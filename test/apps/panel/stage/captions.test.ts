@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { placeCaptions } from '../../../../src/apps/panel/stage/captions.ts';
 import { casesOf } from '../../../support/tries.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Flights } from '../../../../src/apps/panel/stage/flights.ts';
 import type { Scene } from '../../../../src/output/editor-api/scene.ts';

@@ -1,6 +1,6 @@
 // Generated systems of 1 to 10,000 nodes in Chromium. No label is clipped or overlaps, and each says what the data says.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { generatorSeed, isSample, tries } from '../../../support/tries.ts';
 import { drawnBy } from '../../../systems/dice.ts';

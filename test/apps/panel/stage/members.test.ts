@@ -1,6 +1,6 @@
 // The picture of members: its layout on generated weights, and what it shows for callers, changes and proof of work.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { layOutColumns } from '../../../../src/apps/panel/stage/members/layout.ts';
 import { casesOf } from '../../../support/tries.ts';

@@ -1,6 +1,6 @@
 // The Served picture in Chromium.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { listCallers } from '../../../../src/apps/panel/stage/served/callers.ts';
 import type { Served, ServedRow, Step } from '../../../../src/base/served-rows.ts';

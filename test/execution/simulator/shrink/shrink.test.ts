@@ -1,5 +1,5 @@
 /** Failing runs made small, and pasted back into their files, where they fail in the same way. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ScenarioResult } from '../../../../src/execution/simulator/result.ts';
 import { ddmin } from '../../../../src/execution/simulator/shrink/ddmin.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { MapOptions } from '../../../../src/language/frontend/maps/builder.ts';
 import { MapError } from '../../../../src/language/frontend/maps/map-error.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assumptionsOf } from '../../../../src/analysis/views/summary/assumptions.ts';
 import { formatText } from '../../../../src/language/frontend/format/format.ts';
