@@ -144,6 +144,7 @@ export function votingProgram(slots: number): Program {
     { name: 'value', type: { kind: 'Int' } },
   ] as const;
   return {
+    countPropertySteps: () => 0,
     protocol: 'Voting',
     deployment: 0,
     messages: ['Propose', 'First', 'Second'].map((name) => ({ name, fields, role: null, handled: true })),

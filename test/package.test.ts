@@ -110,19 +110,19 @@ describe('the npm package', () => {
     const file = packed(folder);
     expect(statSync(file).size).toBeLessThan(10_000_000);
     expect(execFileSync('tar', ['-tf', file], { encoding: 'utf8' }).match(/\n/g)?.length).toBeLessThanOrEqual(300);
-    expect(installed(file)).toContain('1 scenario passed, 0 failed');
+    expect(installed(file)).toContain('1 file checked: no problems');
   });
 
   it("is built by the README's command, in a clone with spaces in its path and Git's Windows setting", () => {
     const clone = join(folder, 'my clone');
     execFileSync('git', ['clone', '--quiet', '--config', 'core.autocrlf=true', root, clone]);
-    expect(installed(clone, true)).toContain('1 scenario passed, 0 failed');
+    expect(installed(clone, true)).toContain('1 file checked: no problems');
     const endings = execFileSync('git', ['ls-files', '--eol'], { cwd: clone, encoding: 'utf8' }).split('\n');
     expect(endings.filter((line) => /^i\/lf +w\/(crlf|mixed)/.test(line))).toEqual([]);
   });
 
   // npm installs all that dsys is built with for this, which takes it a minute.
   it.skipIf(isSample)('is built by npm when it is installed from a git repository, as pre-commit does', () => {
-    expect(installed(`git+file://${root}`, true)).toContain('1 scenario passed, 0 failed');
+    expect(installed(`git+file://${root}`, true)).toContain('1 file checked: no problems');
   });
 });

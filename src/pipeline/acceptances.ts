@@ -41,9 +41,13 @@ export function applyAcceptances(
     (line) =>
       !risks.some((risk) => acceptanceOfRisk([line], risk).lines.length > 0) && !failures.some(({ name }) => acceptsOutagesOf(line, name)),
   );
-  const isForRuns = ({ outcome, deployment }: Acceptance): boolean =>
-    system.workloads.some(({ name, calls }) => name === deployment && calls.length > 0) ||
-    (['stops', 'unsafe'].includes(outcome) && isLeftToRuns());
+  const isForRuns = ({ outcome, deployment }: Acceptance): boolean => {
+    // Beside an error about its subject, it is more likely a failed attempt to accept that.
+    if (findings.some((finding) => finding.deployment === deployment && withAcceptances(finding, acceptances).severity === 'error'))
+      return false;
+    if (system.workloads.some(({ name, calls }) => name === deployment && calls.length > 0)) return true;
+    return ['stops', 'unsafe'].includes(outcome) && isLeftToRuns();
+  };
   return [
     ...findings.map((finding) => withAcceptances(finding, acceptances)),
     ...unneeded.filter((line) => !isForRuns(line)).map((line) => unneededFinding(line, findings, failures)),

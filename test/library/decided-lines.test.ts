@@ -101,7 +101,11 @@ describe('a risked stop', () => {
   test.each([
     ['node x[4]  faults F { crash 1 of x }  run Pbft(patience: VARIED) on x', '10min', '2s'],
     ['node x[4]  faults F { crash 1 of x }  run Jolteon(patience: VARIED) on x', '45s', '2s'],
-    [`node x[3]  node y[3]  faults F { crash 1 of x VARIED }  run ${orchestrated} on mysql: x, orchestrator: y`, 'with (for: 5s)', ''],
+    [
+      `node x[3]  node y[3]  faults F { crash 1 of x VARIED }  run ${orchestrated} on mysql: x, orchestrator: y  requires downtime(MySQLReplication) <= 5min`,
+      'with (for: 5s)',
+      '',
+    ],
     [
       `node x[3]  faults F { crash VARIED of x with (for: 20s) }  run MySQLGroupReplication as db on x  ${api('survives F with (rto: 2min)')}`,
       '2',

@@ -72,7 +72,7 @@ export class Comparison<Subject> {
 
   /** A score that is gone counts as open. */
   findWorseScores(kind: Scorer<Subject>): Counterparts<Score>[] {
-    const pairs = this.pair((card, subject) => card.get(kind, subject).filter(({ isRedundant }) => !isRedundant));
+    const pairs = this.pair((card, subject) => card.get(kind, subject)).filter(({ old, now }) => !old.isRedundant && !now?.isRedundant);
     return pairs.filter(({ old, now }) => isWorseAnswer(() => asAnswer(old.verdict), now ? asAnswer(now.verdict) : 'undecided'));
   }
 

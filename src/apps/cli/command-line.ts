@@ -120,7 +120,7 @@ const ownCommands: Commands = {
       .addOption(new Option('--trace-when <when>', 'save every run, or only failing ones').choices(['always', 'failing']).default('always'))
       .option('--export <format=file>', 'save one run as `dsys export` does, such as chrome=run.json (repeatable)', exportChoice, [])
       .option('--findings', 'replay the findings about harms instead, and compare each with its prediction')
-      .option('--worst-cases', 'run the worst case of each fault model instead')
+      .option('--worst-cases', 'run the worst cases and generated runs of each fault model instead')
       .option('--save', 'add the replayed findings or worst cases to the file, as scenarios')
       .addHelpText('after', '\nExample: dsys run bank.dsys Outage --seed 7 --runs 1')
       .action(async (file: string, scenario: string | undefined, options: RunOptions) =>

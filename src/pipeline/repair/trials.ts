@@ -6,6 +6,7 @@ import { componentOf } from '../../analysis/needs/service-graph.ts';
 import { Scorecard } from '../../analysis/scorecard/scorecard.ts';
 import { withEdits } from '../../base/edits.ts';
 import type { Finding, Severities, TextEdit } from '../../base/finding.ts';
+import { fateOf } from '../../base/gap-fates.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { once } from '../../base/once.ts';
 import type { RepairGoal } from '../../base/repair.ts';
@@ -16,6 +17,7 @@ import type { FaultModel, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { type CheckedSystem, thorough } from '../api.ts';
 import { checkSystem, expansionOf, reportOf, soundSystems } from '../check.ts';
+import { listOpenGaps } from '../summary.ts';
 import { countConcessions } from './concessions.ts';
 import type { Choice } from './decision.ts';
 import { listEdits } from './write-edits.ts';
@@ -49,7 +51,7 @@ export interface Version {
   /** The warnings about a harm, such as a retry storm. */
   readonly risks: readonly Finding[];
   readonly warnings: readonly Finding[];
-  /** The other warnings, and the goals that aren't checked. */
+  /** The other warnings, the goals that aren't checked, and the open promises that no run can decide. */
   readonly doubts: number;
 }
 
@@ -79,14 +81,15 @@ export function versionOf(subject: Subject): Version | null {
   const findings = openIn(checked);
   const warnings = findings.filter((finding) => finding.severity === 'warning' || isUndecided(finding));
   const risks = warnings.filter(({ replay }) => replay !== undefined);
-  const open = checked.services.filter(({ holds }) => holds === 'undecided');
+  const open = listOpenGaps(checked).filter((gap) => fateOf(gap) !== 'runs');
+  const undecided = checked.services.filter(({ holds }) => holds === 'undecided');
   return {
     checked,
     system: checked.system,
     errors: findings.filter(isError),
     risks,
     warnings,
-    doubts: warnings.length - risks.length + open.length,
+    doubts: warnings.length - risks.length + undecided.length + open.length,
   };
 }
 

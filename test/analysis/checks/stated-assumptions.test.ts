@@ -60,17 +60,10 @@ describe("a protocol of one's own", () => {
     on recover { boots += 1 }
     invariant Few { forall m in members: m.boots < 2 } }`;
 
-  test('its properties are not checked without a run', () => {
-    expect(check(`${restarts}run Own on n`, own).said('not-checked')).toContain('the property `Few` of `Own`');
-    expect(check(`${restarts}run Own on n\nexplore X under F { }`, own).said('not-checked')).not.toContain('Few');
-  });
-
-  test('its properties need a run with the faults of each fault model', () => {
-    const open = (runs: string) => check(`${restarts}faults Stop { crash 1 of n }\nrun Own on n\n${runs}`, own).said('not-checked');
-    expect(open('scenario Calm under F (duration: 1s) { }')).toContain('`Few` of `Own` under `F` and `Stop`');
-    expect(open('explore X under Stop { }')).toContain('`Few` of `Own` under `F`, whose');
-    expect(open('explore X under Stop { }\nscenario Y under F (duration: 1s) { at 1ms crash(n[0], for: 1ms) }')).not.toContain('Few');
-  });
+  test.each(['', 'explore X under F { }', 'scenario Y under F (duration: 1s) { at 1ms crash(n[0], for: 1ms) }'])(
+    'its properties are left to generated runs, whatever the file runs: %s',
+    (runs) => expect(check(`${restarts}run Own on n\n${runs}`, own).said('not-checked')).toContain('the property `Few` of `Own`'),
+  );
 
   test('the bound of an exploration is an assumption', () => {
     const { report } = check(`${restarts}run Own on n\nexplore X under F { }`, own);

@@ -143,3 +143,12 @@ it('fails an open promise with 1 under --strict', async () => {
 it.each([[[]], [['--dry-run']]])('`check --fix` %j exits like a check', async (options) => {
   expect((await dsys.runNext(['check', 'open-goal.dsys', '--fix', ...options], folder)).code).toBe(3);
 });
+
+it('`run --worst-cases` plays the generated runs, and names them so that `run` finds them', async () => {
+  const other = folderWith({ 'lossy.dsys': raft('channel server -- server with (loss: 95%)') });
+  const { code, stdout, stderr } = await dsys.runNext(['run', 'lossy.dsys', '--worst-cases'], other);
+  const again = await dsys.runNext(['run', 'lossy.dsys', /^ {2}(Calm\w+) /m.exec(stdout)![1]!, '--runs', '1'], other);
+  rmSync(other, { recursive: true });
+  expect([code, again.code]).toEqual([1, 1]);
+  expect(stderr).toContain('DS5040');
+});

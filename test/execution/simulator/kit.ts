@@ -291,6 +291,7 @@ export function makeProgram(options: ProgramOptions): Program & { readonly nodes
   const nodes = new Map<number, TestNode>();
   return {
     nodes,
+    countPropertySteps: () => 0,
     protocol: 'Test',
     deployment: options.deployment ?? 0,
     messages: (options.messages ?? ['Ping', 'Pong']).map(info),

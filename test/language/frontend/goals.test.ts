@@ -107,8 +107,8 @@ describe('what is left to runs', () => {
 
   test.each(['skipped', 'apart'] as const)('a summary whose scenarios are %s names it as not checked', (scenarios) => {
     const { report, checked } = check(store(`requires success >= 90%  ${crash('C')}`));
-    const open = systemSummary(report, checked, { scenarios }).filter((each) => 'gap' in each && each.gap?.name === 'skipped-runs');
-    expect(open).toMatchObject([{ text: expect.stringContaining('`success >= 90%`') }]);
+    const open = systemSummary(report, checked, { scenarios }).filter((each) => 'gap' in each && each.gap?.name === 'measured-goal');
+    expect(open).toMatchObject([{ kind: 'not-checked', gap: { subjects: ['success >= 90%'] } }]);
   });
 
   test('it gives a search for the largest load its limit', () => {

@@ -13,7 +13,8 @@ const selfExplaining = `proofs skipped-runs programs dead-links unsynced-writes 
 const leftToRuns = 'measured-goal uncovered-attribute uncovered-fault';
 
 /** Limits of the analysis, and gaps with several causes, which no single line closes. */
-const withoutLine = `errors blocked-runs work-limit change moving-attacker undecided-requirement byzantine-relays member-dependencies
+const withoutLine = `errors blocked-runs work-limit change moving-attacker undecided-promise
+  undecided-requirement byzantine-relays member-dependencies
   temporary-stops chosen-nodes shard-compromise product-limit quorum-survival unknown-load
   unread-data silenced-clients service-stop service-restart service-sequence service-fault service-partition service-load
   load-goal downtime-goal recovery-goal external-partition passive-capacity downtime-risks availability-goal

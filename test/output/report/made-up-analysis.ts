@@ -56,6 +56,7 @@ export const cards: readonly DeploymentCard[] = [
 export const analysis: AnalysisReport = {
   version: '0.1.0',
   effort: 20,
+  mark: 'breaks',
   files: [
     { uri: bankUri, errors: 1, statements: [], overviews: [], services: [], cards },
     { uri: libraryUri, errors: 0, statements: [], overviews: [], services: [], cards: [] },

@@ -2,10 +2,13 @@
  * Passing systems with one to three spoiled decisions must be repaired, with no more nodes than they had.
  * A group that has lost a region may only be proposed to return there.
  */
+
 import { fileURLToPath } from 'node:url';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { realisticSystems } from '../../../bench/systems.ts';
+import { fateOf } from '../../../src/base/gap-fates.ts';
+import { listOpenGaps } from '../../../src/pipeline/summary.ts';
 import { casesOf, generatorSeed, isSample, moreCasesThan, tries } from '../../support/tries.ts';
 import { textOf } from '../../systems/print.ts';
 import { drafts } from '../../systems/systems.ts';
@@ -53,6 +56,8 @@ function gainsAvailability(original: string, spoiled: string): boolean {
   return after!.some((holds, at) => holds === true && before![at] !== true);
 }
 
+const countOpen = (text: string) => listOpenGaps(reportOn(text).systems[0]!).filter((gap) => fateOf(gap) !== 'runs').length;
+
 /** Null if the picks leave it passing, break the text, or make it better in another way. */
 function outcomeOf(original: string, picks: readonly number[]): string | null {
   const spoilers = spoilersOf(original);
@@ -61,6 +66,7 @@ function outcomeOf(original: string, picks: readonly number[]): string | null {
   if (errorsOf(text).length === 0 || !reportOn(text).systems[0]!.runnable || gainsAvailability(original, text)) return null;
   const repair = repaired(text);
   const parts = [repair, ...(repair.others ?? [])];
+  if (countOpen(original) === 0 && repair.outcome === 'repaired') expect(countOpen(repair.text), text).toBe(0);
   const hasLostRegion = `${countRegions(text)}` !== `${countRegions(original)}`;
   const allowed = hasLostRegion ? ['repaired', 'partial', 'proposed'] : ['repaired'];
   if (!parts.every(({ outcome }) => allowed.includes(outcome))) return repair.outcome;
