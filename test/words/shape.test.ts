@@ -97,7 +97,8 @@ function judgeFixes(path: string, report: CheckReport): string[] {
     const fixed = checkedFile(path, withEdits(report.text, fix.edits));
     const broken = new Set(listErrors(report, at).map(({ service, deployment }) => service ?? deployment));
     // The callers of what stopped had stopped with it, which hid their own errors.
-    const wasHidden = ({ caller, faultModel }: Finding) => caller && finding.outcome === 'stops' && faultModel === finding.faultModel;
+    const stopped = listErrors(report, at).flatMap(({ outcomes, faultModel }) => (outcomes?.includes('stops') ? [faultModel] : []));
+    const wasHidden = ({ caller, faultModel }: Finding) => caller && stopped.includes(faultModel);
     const added = listErrors(fixed, at).filter((each) => !broken.has(each.service ?? each.deployment) && !wasHidden(each));
     // A fix that says that it isn't enough may leave the same harm, but not with the same cause.
     const hasSameCause = ({ explanation }: Finding) => JSON.stringify(explanation?.facts) === JSON.stringify(finding.explanation?.facts);

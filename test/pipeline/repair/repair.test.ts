@@ -169,8 +169,8 @@ describe('without a repair', () => {
 
   test('it names the goals that conflict', () => {
     const repair = repaired(
-      system(`zone a, b  node api in a  node other in b  faults A { outage 1 of [a] }  faults B { outage 1 of [b] }
-        service Web { needs atleast(nodes.size - 1, api)  survives A, B }`),
+      system(`zone a, b  node api in a  node other[2] in [a, b]  faults A { outage 1 of [a] }  faults B { outage 1 of [b] }
+        service Web { needs atleast(nodes.size - 2, api)  survives A, B }`),
     );
     expect(repair.conflict.map(({ faultModel }) => faultModel).sort()).toEqual(['A', 'B']);
   });
