@@ -57,7 +57,7 @@ describe('a campaign of version 1', () => {
     expect(code).toBe(1);
     expect(stdout).toContain('the current specification, because these are stored results of an earlier run');
     expect(stdout).not.toContain('accept unchecked');
-    expect(stdout).toContain('0 scenarios passed, 0 failed, 2 without a result');
+    expect(stdout).toContain('0 scenarios passed, 0 failed, 2 open');
   });
 
   it("doesn't pass an expectation that was tightened after its seeds ran", async () => {
@@ -65,7 +65,7 @@ describe('a campaign of version 1', () => {
     const { code, stdout, stderr } = await run('merge', 'c14a328.campaign', '--format', 'markdown');
     expect(code).toBe(3);
     expect(stderr).toContain('seed 1 passed when it was stored, but fails with');
-    expect(stdout).toContain('## dsys: 2 of 2 scenarios without a result');
+    expect(stdout).toContain('## dsys: 2 of 2 scenarios open');
     expect(stdout).not.toMatch(/✅|no problems|limit/);
   });
 
