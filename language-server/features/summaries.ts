@@ -1,9 +1,9 @@
 import type { Statement } from '../../src/base/statement.ts';
 import { counted } from '../../src/base/units.ts';
-import { promiseBlocks, statementList } from '../../src/output/report/report-markdown.ts';
-import { statementLines } from '../../src/output/report/statement-lines.ts';
+import { addWaysOut } from '../../src/output/report/gap-advice.ts';
+import { summaryBlocks } from '../../src/output/report/report-markdown.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
-import { listPromiseTables } from '../../src/pipeline/promises/table.ts';
+import { buildFirstScreen } from '../../src/pipeline/promises/first-screen.ts';
 import { systemSummary } from '../../src/pipeline/summary.ts';
 import { touches } from '../host/convert.ts';
 import type { Session } from '../runs/session.ts';
@@ -28,6 +28,7 @@ export function summaryAt(session: Session, uri: string, offset: number): readon
   const systems = session.report(uri).systems.filter(({ code: { nameSpan } }) => touches(nameSpan, offset));
   return systems.flatMap((checked) => {
     const summary = summaryOf(session, uri, checked);
-    return [...listPromiseTables([checked], summary).flatMap(promiseBlocks), ...statementList(statementLines(summary, null), false)];
+    const screen = buildFirstScreen(session.report(uri), checked, summary);
+    return screen ? summaryBlocks([[uri, screen]], addWaysOut(summary), null, false) : summaryBlocks([], summary, null, false);
   });
 }

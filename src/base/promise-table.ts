@@ -1,7 +1,10 @@
-/** What one subject promises. A goal for load is named by its metric, and one that only runs judge by its text. */
+/**
+ * What one subject promises. A goal for load is named by its metric, and one that only runs judge by its text. The `rest` of a system
+ * is whatever is open or broken, and belongs to no other promise.
+ */
 export interface Promised {
   readonly subject: string;
-  readonly kind: 'safe' | 'runs' | 'served' | 'properties' | 'downtime' | 'availability' | 'cut-off' | 'load' | 'measured';
+  readonly kind: 'safe' | 'runs' | 'served' | 'properties' | 'downtime' | 'availability' | 'cut-off' | 'load' | 'measured' | 'rest';
   readonly detail?: string;
 }
 
@@ -12,14 +15,24 @@ export interface ScoredCell extends Promised {
   readonly verdict: 'holds' | 'open' | 'breaks';
 }
 
-/** A promise is `withdrawn` by an `accept`, a `survives` line or `dsys.json`. */
+/** A promise is `withdrawn` by an `accept`, a `survives` line or `dsys.json`. It is `at-risk` if a warning or a `risks` line limits it. */
 export type PromiseCell =
-  | { readonly mark: 'breaks' | 'withdrawn' }
+  | { readonly mark: 'breaks' | 'at-risk' | 'withdrawn' }
   | { readonly mark: 'holds'; readonly isByRuns: boolean }
   /** The reasons are items that were not checked, as `identifyGap` names them. */
   | { readonly mark: 'open'; readonly reasons: readonly string[] };
 
-export interface PromiseRow extends Promised {
+/** What the marks of a row don't say. */
+export interface RowFigures {
+  /** The longest failover among the faults that it survives, in ns. Unless `isKnown`, it can take longer. */
+  readonly pause?: { readonly least: number; readonly isKnown: boolean };
+  /** The external services of which a single outage stops it. */
+  readonly externals?: readonly string[];
+  /** The most that it is down in a year, in ns. */
+  readonly yearlyDowntime?: number;
+}
+
+export interface PromiseRow extends Promised, RowFigures {
   /** One for each fault model, or a single one for all together. Null where nothing is promised. */
   readonly cells: readonly (PromiseCell | null)[];
 }

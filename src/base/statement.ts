@@ -56,6 +56,8 @@ export interface Sentence<Kind extends string> {
 interface Claim {
   /** Set if its system also has an open promise. */
   readonly isPartial?: true;
+  /** Set if its system has a table of promises, which says the same. */
+  readonly isInTable?: true;
   /** Set if it is about a single service. */
   readonly service?: string;
   /** Set for a service with a `survives` line. */

@@ -1,49 +1,159 @@
-import { markSigns } from '../../base/mark.ts';
-import type { PromiseCell, Promised, PromiseTable } from '../../base/promise-table.ts';
-import type { Report } from './report.ts';
+/* The words of the first screen of a system with a table of promises. The terminal, Markdown and the panel only lay them out. */
 
-const phrases: Readonly<Record<Promised['kind'], (detail: string) => string>> = {
-  safe: () => 'is safe',
-  runs: () => 'runs',
-  served: () => 'can call',
-  properties: () => 'keeps its properties',
-  downtime: () => 'downtime',
-  availability: () => 'availability',
-  'cut-off': () => 'serves when cut off',
-  load: (metric) => (metric === 'failures' ? 'success' : metric),
-  measured: (goal) => goal.replace(/\s+/g, ' '),
-};
+import { sumUpCoalitions } from '../../analysis/views/overview/coalition-words.ts';
+import type { FirstScreen, OpenReason, ReasonedPromises } from '../../analysis/views/overview/system-overview.ts';
+import { identifyGap } from '../../base/gap-names.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { isOpenPromise, markSigns } from '../../base/mark.ts';
+import type { PromiseCell, Promised, PromiseRow, PromiseTable, RowFigures } from '../../base/promise-table.ts';
+import type { Statement } from '../../base/statement.ts';
+import { counted, enumerated, formatPause, formatSpacedTime, integerRanges, listed } from '../../base/units.ts';
 
-/** The other commands don't judge the promises of the check. */
-export function listShownTables({ command, files }: Report, uri: string): readonly PromiseTable[] {
-  return command === 'check' || command === 'test' ? (files.find((file) => file.uri === uri)?.tables ?? []) : [];
+/** A row as it is shown. It can stand for several subjects. */
+export interface ShownRow {
+  readonly subjects: readonly string[];
+  readonly kind: Promised['kind'];
+  /** "key0 to key3", or empty if the row above has the same subjects. */
+  readonly name: string;
+  /** "are safe" */
+  readonly phrase: string;
+  /** One for each fault model, or a single one for all together. */
+  readonly cells: readonly (ShownCell | null)[];
+  /** "pauses 44 s", or empty. */
+  readonly figures: string;
 }
 
-function writeCell(cell: PromiseCell | null, numbered: readonly string[]): string {
-  if (cell === null) return '';
-  if (cell.mark === 'withdrawn') return 'a';
-  if (cell.mark !== 'open') return `${markSigns[cell.mark]}${cell.mark === 'holds' && cell.isByRuns ? 'r' : ''}`;
-  const numbers = numbered.flatMap((reason, at) => (cell.reasons.includes(reason) ? at + 1 : []));
-  return `${markSigns['not-checked']}${numbers.slice(0, 3).join(',')}`;
+export interface ShownCell {
+  readonly mark: PromiseCell['mark'];
+  /** "✓", "?2" */
+  readonly sign: string;
+  /** The indices of its reasons. */
+  readonly reasons: readonly number[];
 }
 
-/**
- * The heading, and a row for each promise. Further promises of a subject leave out its name.
- * @param numbered the reasons that are listed below the table.
- */
-export function listPromiseRows({ rows, faultModels }: PromiseTable, numbered: readonly string[] = []): string[][] {
-  const body = rows.map(({ subject, kind, detail = '', cells }, at) => {
-    const name = rows[at - 1]?.subject === subject ? ' ' : subject;
-    return [`${name} ${phrases[kind](detail)}`, ...cells.map((cell) => writeCell(cell, numbered))];
-  });
-  return [['', ...faultModels], ...body];
+/** What is needed to word a table, with or without the places of its reasons. */
+type Reasoned = Pick<FirstScreen, 'table'> & { readonly reasons: readonly Pick<OpenReason, 'id'>[] };
+
+/** Numbers the open promises of a system in the order of its table. */
+export function addReasons(screen: FirstScreen, statements: readonly Statement[]): ReasonedPromises {
+  const ids = screen.table.rows.flatMap(({ cells }) => cells.flatMap((cell) => (cell?.mark === 'open' ? cell.reasons : [])));
+  const placeOf = ({ id }: OpenReason): number => (ids.includes(id) ? ids.indexOf(id) : ids.length);
+  const reasons = statements
+    .filter((each) => each.subject === screen.table.system && isOpenPromise(each))
+    .map(({ gap, text, help, span }): OpenReason => ({ id: identifyGap(gap!), text, help: help ?? null, span }));
+  return { ...screen, reasons: reasons.toSorted((a, b) => placeOf(a) - placeOf(b)) };
 }
+
+/** The headline of a system in which nothing breaks, without its mark and full stop. */
+export function sumUpPromises({ table, reasons }: Reasoned): string {
+  const lead = `\`${table.system}\``;
+  if (reasons.length > 0) return `${lead}: nothing breaks, but ${counted(reasons.length, 'promise is', 'promises are')} open`;
+  const marks = new Set(table.rows.flatMap(({ cells }) => cells.map((cell) => cell?.mark)));
+  if (marks.has('at-risk')) return `${lead} keeps its promises, apart from known risks`;
+  return `${lead} keeps its promises${marks.has('withdrawn') ? ', apart from those that the file gives up' : ''}`;
+}
+
+/** Who can halt or fork the system, as sentences. */
+export function listWeakPoints({ coalitions, singlePoints }: Pick<FirstScreen, 'coalitions' | 'singlePoints'>): string[] {
+  const alone = singlePoints.map(({ node, stopped }) => `\`${node}\` alone stops ${listed(stopped, 3)}, and no fault model lets it fail`);
+  return [...sumUpCoalitions(coalitions), ...alone].map((sentence) => `${sentence}.`);
+}
+
+/** With more rows than this, subjects that keep all their promises share rows whatever their names. */
+const maxRows = 30;
+
+export function listShownRows({ table, reasons }: Reasoned): ShownRow[] {
+  const bySubject = [...groupBy(table.rows, ({ subject }) => subject).values()];
+  const keyOf = (rows: readonly PromiseRow[]): string => {
+    const isSound = rows.every(({ cells }) => cells.every((cell) => cell === null || cell.mark === 'holds'));
+    const family = isSound && table.rows.length > maxRows ? '' : rows[0]!.subject.replace(/\d+/g, '0');
+    const looks = rows.map((row) => [row.kind, row.detail, describeFigures(row), row.cells.map((cell) => cell && signOf(cell))]);
+    return JSON.stringify([family, looks]);
+  };
+  return [...groupBy(bySubject, keyOf).values()].flatMap((same) => mergeRows(same, reasons));
+}
+
+/** @param same the rows of subjects that differ only in their names and reasons. */
+function mergeRows(same: readonly (readonly PromiseRow[])[], reasons: Reasoned['reasons']): ShownRow[] {
+  const subjects = same.map((rows) => rows[0]!.subject);
+  return same[0]!.map((row, at) => ({
+    subjects,
+    kind: row.kind,
+    name: at === 0 ? nameSubjects(subjects) : '',
+    phrase: phrase(row, subjects.length > 1),
+    cells: row.cells.map((cell, column) => {
+      const ids = same.map((rows) => rows[at]!.cells[column]).flatMap((each) => (each?.mark === 'open' ? each.reasons : []));
+      const own = reasons.flatMap(({ id }, index) => (ids.includes(id) ? index : []));
+      const numbers = integerRanges(
+        own.map((index) => index + 1),
+        '-',
+      );
+      return cell && { mark: cell.mark, sign: `${signOf(cell)}${numbers.join(',')}`, reasons: own };
+    }),
+    figures: describeFigures(row),
+  }));
+}
+
+function nameSubjects(subjects: readonly string[]): string {
+  const first = subjects[0]!;
+  const nameAt = (step: number): string =>
+    first.replace(/\d+(?=\D*$)/, (digits) => `${Number(digits) + step}`.padStart(digits.length, '0'));
+  const isSeries = subjects.length > 2 && subjects.every((name, at) => name === nameAt(at));
+  return isSeries ? `${first} to ${subjects.at(-1)}` : enumerated(subjects, 3);
+}
+
+function phrase({ kind, detail = '' }: Promised, isPlural: boolean): string {
+  const phrases: Record<Promised['kind'], string> = {
+    safe: isPlural ? 'are safe' : 'is safe',
+    runs: isPlural ? 'run' : 'runs',
+    served: 'can call',
+    properties: isPlural ? 'keep their properties' : 'keeps its properties',
+    downtime: 'downtime',
+    availability: 'availability',
+    'cut-off': `${isPlural ? 'serve' : 'serves'} when cut off`,
+    load: detail === 'failures' ? 'success' : detail,
+    measured: detail.replace(/\s+/g, ' '),
+    rest: 'otherwise',
+  };
+  return phrases[kind];
+}
+
+function signOf(cell: PromiseCell): string {
+  if (cell.mark === 'holds') return `${markSigns.holds}${cell.isByRuns ? 'r' : ''}`;
+  return { breaks: markSigns.breaks, open: markSigns['not-checked'], 'at-risk': '!', withdrawn: 'a' }[cell.mark];
+}
+
+function describeFigures({ pause, externals, yearlyDowntime }: RowFigures): string {
+  const parts = [
+    pause && describePause(pause),
+    externals && `down with ${enumerated(externals, 2)}`,
+    yearlyDowntime !== undefined && `down ${formatSpacedTime(yearlyDowntime)} a year`,
+  ];
+  return parts.filter(Boolean).join('; ');
+}
+
+function describePause({ least, isKnown }: NonNullable<RowFigures['pause']>): string {
+  return least === 0 ? 'pauses unknown' : `pauses ${formatPause(least)}${isKnown ? '' : ' or more'}`;
+}
+
+/** The heading and the rows as plain cells. The last column has the figures, if any row does. */
+export function listPromiseRows(promises: Reasoned): string[][] {
+  const { faultModels } = promises.table;
+  const rows = listShownRows(promises);
+  const body = rows.map(({ name, phrase, cells, figures }) => [
+    `${name || ' '} ${phrase}`,
+    ...faultModels.map((_, at) => cells[at]?.sign ?? ''),
+    figures,
+  ]);
+  const all = [['', ...faultModels, ''], ...body];
+  return rows.some(({ figures }) => figures) ? all : all.map((row) => row.slice(0, -1));
+}
+
+const legend = { '✓r': 'in generated runs', '!': 'a known risk', a: 'accepted, or left to other goals' } as const;
 
 /** One line, or none if the table has only the three marks. */
 export function describeLegend({ rows }: PromiseTable): string[] {
-  const written = new Set(rows.flatMap(({ cells }) => cells.map((cell) => writeCell(cell, []))));
+  const written = new Set(rows.flatMap(({ cells }) => cells.map((cell) => cell && signOf(cell))));
   const parts = Object.entries(legend).flatMap(([sign, meaning]) => (written.has(sign) ? `${sign}: ${meaning}.` : []));
   return parts.length > 0 ? [parts.join(' ')] : [];
 }
-
-const legend = { '✓r': 'in generated runs', a: 'accepted, or left to other goals' } as const;

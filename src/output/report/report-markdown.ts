@@ -1,19 +1,28 @@
+import type { FirstScreen, ReasonedPromises } from '../../analysis/views/overview/system-overview.ts';
 import type { Finding, Severity } from '../../base/finding.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { insertedLines } from '../../base/inserted-lines.ts';
 import { isOpenPromise, type Mark } from '../../base/mark.ts';
 import { printable } from '../../base/printable.ts';
-import type { PromiseTable } from '../../base/promise-table.ts';
-import type { ByKind } from '../../base/statement.ts';
+import type { ByKind, Statement } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
 import { markdownCell, markdownCellCode, markdownCode, markdownFence, markdownHtml, markdownText } from './markdown.ts';
-import { describeLegend, listPromiseRows, listShownTables } from './promise-table.ts';
-import { allFindings, countFindings, type Report, type ReportedFinding, type ScenarioReport, scenarioName } from './report.ts';
+import { addReasons, describeLegend, listPromiseRows, listWeakPoints } from './promise-table.ts';
+import {
+  allFindings,
+  countFindings,
+  listShownScreens,
+  type Report,
+  type ReportedFinding,
+  type ScenarioReport,
+  scenarioName,
+} from './report.ts';
 import { listRunTables, listTableRows } from './run-table.ts';
 import { countScenarios, markOfScenario, scenariosText } from './scenario-mark.ts';
 import type { SourceLocator } from './sources.ts';
 import { type StatementLine, statementLines } from './statement-lines.ts';
 import { failureOf, statementsOf } from './statements.ts';
+import { markSystem, writeHeadline } from './system-lines.ts';
 import { describeCounts } from './text.ts';
 
 /** The maximum number of rows in a table, because CI services truncate long summaries. */
@@ -28,6 +37,7 @@ export function renderMarkdown(report: Report, places: SourceLocator): string {
   const byResult = groupBy(report.scenarios, markOfScenario);
   const scenarios = (['breaks', 'not-checked', 'holds', null] as const).flatMap((kind) => byResult.get(kind) ?? []);
   const statements = statementsOf(report);
+  const screens = report.files.flatMap(({ uri }) => listShownScreens(report, uri).map((screen) => [uri, screen] as const));
   const blocks = [
     `## dsys: ${titleOf(report)}`,
     ...table(
@@ -35,8 +45,7 @@ export function renderMarkdown(report: Report, places: SourceLocator): string {
       problems.map((reported) => findingCells(reported, places)),
     ),
     ...problems.slice(0, maxRows).flatMap(({ finding }) => manifestLines(finding, places)),
-    ...report.files.flatMap(({ uri }) => listShownTables(report, uri)).flatMap(promiseBlocks),
-    ...statementList(statementLines(statements, report.files.length > 1 ? places.sources.pathOf : null), report.strict),
+    ...summaryBlocks(screens, statements, report.files.length > 1 ? places.sources.pathOf : null, report.strict),
     ...listRunTables(report.scenarios).flatMap((each) => {
       const [head = [], ...rows] = listTableRows(each).map((row) => row.map((cell) => markdownCell(cell)));
       return table(head, rows);
@@ -49,9 +58,39 @@ export function renderMarkdown(report: Report, places: SourceLocator): string {
   return `${blocks.join('\n\n')}\n`;
 }
 
-export function promiseBlocks(promises: PromiseTable): string[] {
-  const [[, ...faultModels] = [], ...rows] = listPromiseRows(promises).map((row) => row.map((cell) => markdownCell(cell)));
-  return [...table([markdownCell(promises.system), ...faultModels], rows), ...describeLegend(promises)];
+/** Who can halt or fork a system, its table, and the reasons of its open cells. */
+export function promiseBlocks(promises: ReasonedPromises): string[] {
+  const [[, ...head] = [], ...rows] = listPromiseRows(promises).map((row) => row.map((cell) => markdownCell(cell)));
+  const weakPoints = listWeakPoints(promises).map((sentence) => `- ${markdownText(sentence)}`);
+  const reasons = promises.reasons.map(
+    ({ text, help }, at) => `${at + 1}. ${markdownText(`Not checked: ${text}. ${help ?? ''}`.trimEnd())}`,
+  );
+  return [
+    weakPoints.join('\n'),
+    ...table([markdownCell(promises.table.system), ...head], rows),
+    ...describeLegend(promises.table),
+    reasons.join('\n'),
+  ].filter(Boolean);
+}
+
+/** The first screens of some systems, and the rest of the summary. */
+export function summaryBlocks(
+  screens: readonly (readonly [uri: string, screen: FirstScreen])[],
+  statements: readonly Statement[],
+  pathOf: ((uri: string) => string) | null,
+  strict: boolean,
+): string[] {
+  const told = new Set<Statement>();
+  const blocks = screens.flatMap(([uri, screen]) => {
+    const own = statements.filter(({ subject, span }) => subject === screen.table.system && span.uri === uri);
+    const promises = addReasons(screen, own);
+    const mark = markSystem(own);
+    for (const each of own) if (each.isInTable || each.kind === 'breaks' || isOpenPromise(each)) told.add(each);
+    const headline = `${pathOf ? `${pathOf(uri)}: ` : ''}${writeHeadline(promises, own)}.`;
+    return [`${markEmojis[mark]} **${markdownText(headline)}**`, ...promiseBlocks(promises)];
+  });
+  const rest = statements.filter((each) => !told.has(each));
+  return [...blocks, ...statementList(statementLines(rest, pathOf), strict)];
 }
 
 /** Renders the summary as a list. Each kind of statement has its own limit, so that passing items can't crowd out unchecked ones. */

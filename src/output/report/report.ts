@@ -1,7 +1,7 @@
 import type { ResilienceCard } from '../../analysis/checks/resilience.ts';
+import type { FirstScreen } from '../../analysis/views/overview/system-overview.ts';
 import type { ServiceSummary } from '../../analysis/views/summary/service-summary.ts';
 import type { Finding } from '../../base/finding.ts';
-import type { PromiseTable } from '../../base/promise-table.ts';
 import type { Span } from '../../base/source.ts';
 import type { Result, Statement } from '../../base/statement.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
@@ -33,7 +33,8 @@ export interface FileReport {
   readonly findings: readonly Finding[];
   /** The summary of the static checks. Renderers use `statementsOf`, which adds the results of the runs. */
   readonly statements: readonly Statement[];
-  readonly tables?: readonly PromiseTable[];
+  /** For the systems that have a table of promises. */
+  readonly screens?: readonly FirstScreen[];
   /** Only for JSON and verbose text. */
   readonly cards: readonly { readonly system: string; readonly card: ResilienceCard }[];
   readonly services?: readonly { readonly system: string; readonly verdict: ServiceSummary }[];
@@ -68,6 +69,11 @@ export interface Counts {
   readonly warning: number;
   readonly information: number;
   readonly hint: number;
+}
+
+/** The other commands don't judge the promises of the check. */
+export function listShownScreens({ command, files }: Report, uri: string): readonly FirstScreen[] {
+  return command === 'check' || command === 'test' ? (files.find((file) => file.uri === uri)?.screens ?? []) : [];
 }
 
 /** The shrunk run for a finding, as a scenario with the command that runs it. Null if there is none. */

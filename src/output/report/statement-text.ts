@@ -3,14 +3,13 @@ import { isOpenPromise, markSigns } from '../../base/mark.ts';
 import { printableLine } from '../../base/printable.ts';
 import { type ByKind, failsStrict, type Statement } from '../../base/statement.ts';
 import { briefStatements } from './brief-statements.ts';
-import { listShownTables } from './promise-table.ts';
 import { recoveryTable } from './recovery-text.ts';
-import type { Report } from './report.ts';
+import { listShownScreens, type Report } from './report.ts';
 import type { SourceLocator } from './sources.ts';
 import { compactLines, type StatementLine, statementLines, subjectKey } from './statement-lines.ts';
 import { failureOf, statementsOf } from './statements.ts';
 import type { Style } from './style.ts';
-import { systemLines } from './system-lines.ts';
+import { screenLines, systemLines } from './system-lines.ts';
 import type { TextOptions } from './text.ts';
 
 /** The summary of several files is made compact if it has more lines than this. */
@@ -23,7 +22,7 @@ export function renderStatements(report: Report, places: SourceLocator, { style,
   const { pathOf } = places.sources;
   const hasSeveral = report.files.length > 1 && !isOneSystem;
   const nameFile = hasSeveral ? pathOf : null;
-  const all = quiet || isOneSystem ? statementLines(statements, nameFile) : groupLines(report, statements, nameFile);
+  const all = quiet || isOneSystem ? statementLines(statements, nameFile) : groupLines(report, statements, nameFile, verbose);
   const isLong = hasSeveral && !verbose && !quiet && all.length > maxSummaryLines;
   const text = paintedLines(isLong ? compactLines(statements, pathOf, report.strict) : all, style, report.strict);
   return isLong ? `${text}${style.dim('For the summary of each system, add --verbose.')}\n` : text;
@@ -35,7 +34,12 @@ function listFailing(report: Report): Statement[] {
 }
 
 /** Each checked system with its verdict, and then what concerns files and runs. */
-function groupLines(report: Report, statements: readonly Statement[], pathOf: ((uri: string) => string) | null): StatementLine[] {
+function groupLines(
+  report: Report,
+  statements: readonly Statement[],
+  pathOf: ((uri: string) => string) | null,
+  verbose: boolean,
+): StatementLine[] {
   const checked = report.files.flatMap((file) => file.statements).filter(({ subject }) => subject !== null);
   const systems = groupBy(checked, subjectKey);
   const isSkipped = ({ kind, gap }: Statement): boolean => kind === 'not-checked' && gap?.name === 'skipped-runs';
@@ -44,8 +48,12 @@ function groupLines(report: Report, statements: readonly Statement[], pathOf: ((
     const { subject, span } = own[0] as Statement;
     const shown = bySystem.get(key) ?? [];
     if (shown.length === 0 && own.some(({ gap }) => gap?.name === 'errors')) return [];
-    const table = listShownTables(report, span.uri).find(({ system }) => system === subject);
-    return systemLines(shown, { system: `${subject}`, path: pathOf?.(span.uri) ?? null, isAlone: systems.size === 1, table });
+    const place = { system: `${subject}`, path: pathOf?.(span.uri) ?? null, isAlone: systems.size === 1 };
+    const screen = listShownScreens(report, span.uri).find(({ table }) => table.system === subject);
+    if (!screen) return systemLines(shown, place);
+    const whole = statementsOf(report).filter((each) => subjectKey(each) === key);
+    const rest = shown.filter(({ isInTable }) => verbose || !isInTable);
+    return screenLines(screen, whole, rest, place);
   });
   return [...grouped, ...statementLines(bySystem.get(null) ?? [], pathOf)];
 }

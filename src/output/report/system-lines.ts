@@ -1,12 +1,11 @@
 import { adviseOnRisk } from '../../analysis/harms/accept-lines.ts';
+import type { FirstScreen, OpenReason, ReasonedPromises } from '../../analysis/views/overview/system-overview.ts';
 import { alignColumns } from '../../base/columns.ts';
-import { identifyGap } from '../../base/gap-names.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { isHint, isOpenPromise, markOf, markSigns } from '../../base/mark.ts';
-import type { PromiseTable } from '../../base/promise-table.ts';
+import { isHint, isOpenPromise, type Mark, markOf, markSigns } from '../../base/mark.ts';
 import type { ByKind, Statement } from '../../base/statement.ts';
 import { adviseOnGap } from './gap-advice.ts';
-import { describeLegend, listPromiseRows } from './promise-table.ts';
+import { addReasons, describeLegend, listPromiseRows, listWeakPoints, sumUpPromises } from './promise-table.ts';
 import { type StatementLine, withSameRisksOnce } from './statement-lines.ts';
 
 /** In display order. Verdicts need no label. */
@@ -26,41 +25,78 @@ export interface SystemPlace {
   /** Null if there is only one file. */
   readonly path: string | null;
   readonly isAlone: boolean;
-  readonly table?: PromiseTable | undefined;
 }
 
 /** The verdict on one system, and below it what limits that. */
-export function systemLines(statements: readonly Statement[], { system, path, isAlone, table }: SystemPlace): StatementLine[] {
+export function systemLines(statements: readonly Statement[], place: SystemPlace): StatementLine[] {
+  const { system, path } = place;
   const file = path === null ? '' : `${path}: `;
   if (statements.length === 1 && statements[0]?.gap?.name === 'errors')
     return [{ kind: 'not-checked', text: `? ${file}\`${system}\` is not checked until its errors are fixed.` }];
-  const isPartial = statements.some((each) => each.isPartial);
-  const mark = markOf({ statements, runs: isPartial ? ['not-checked'] : [] });
-  const verdicts = statements
+  const mark = markSystem(statements);
+  const verdicts = listVerdicts(statements, mark, place);
+  const unclaimed: StatementLine =
+    mark === 'holds'
+      ? { kind: 'assumed', text: `${file}No guarantee is established for \`${system}\`.` }
+      : { kind: 'not-checked', mark, text: `? ${file}No guarantee is established for \`${system}\`.` };
+  return [...(verdicts.length > 0 ? verdicts : [unclaimed]), ...listLimits(statements)];
+}
+
+/**
+ * The headline, who can halt or fork the system, its table with the reasons of open cells, and then the rest of its summary.
+ * @param shown the part of the `whole` summary that is wanted beside the table.
+ */
+export function screenLines(
+  screen: FirstScreen,
+  whole: readonly Statement[],
+  shown: readonly Statement[],
+  place: SystemPlace,
+): StatementLine[] {
+  const promises = addReasons(screen, whole);
+  const mark = markSystem(whole);
+  const file = place.path === null ? '' : `${place.path}: `;
+  const plain = (text: string): StatementLine => ({ kind: 'accepted', text: `${indent}${text}`.trimEnd() });
+  const rows = alignColumns(listPromiseRows(promises)).map((cells) => cells.join('  '));
+  const claims = shown.filter(({ kind }) => kind === 'holds');
+  const blocks: StatementLine[][] = [
+    [{ kind: mark, mark, text: `${markSigns[mark]} ${file}${writeHeadline(promises, whole)}.` }],
+    listWeakPoints(promises).map(plain),
+    [...rows, ...describeLegend(promises.table)].map(plain),
+    promises.reasons.flatMap(writeReason),
+    [...listVerdicts(claims, mark, place), ...listLimits(shown.filter((each) => !isOpenPromise(each)))],
+  ];
+  return blocks.flatMap((block) => (block.length > 0 ? [...block, plain('')] : []));
+}
+
+/** Without its mark and full stop. */
+export function writeHeadline(promises: ReasonedPromises, statements: readonly Statement[]): string {
+  const failure = statements.find(({ kind }) => kind === 'breaks');
+  if (failure) return failure.briefText ?? failure.text;
+  const isOpenInRuns = promises.reasons.length === 0 && markSystem(statements) === 'not-checked';
+  return isOpenInRuns ? `\`${promises.table.system}\`: nothing breaks, but a scenario is open` : sumUpPromises(promises);
+}
+
+function writeReason({ text, help }: OpenReason, at: number): StatementLine[] {
+  const number = `${markSigns['not-checked']}${at + 1} `;
+  const lines = [`${number}Not checked: ${text}.`, ...(help ? [`${' '.repeat(number.length)}${help}`] : [])];
+  return lines.map((line) => ({ kind: 'not-checked', text: `${indent}${line}` }));
+}
+
+export function markSystem(statements: readonly Statement[]): Mark {
+  return markOf({ statements, runs: statements.some(({ isPartial }) => isPartial) ? ['not-checked'] : [] });
+}
+
+function listVerdicts(statements: readonly Statement[], mark: Mark, { system, path, isAlone }: SystemPlace): StatementLine[] {
+  const file = path === null ? '' : `${path}: `;
+  return statements
     .filter(({ kind }) => labels[kind] === null)
     .map(({ kind, text, recovery, namesSystem }): StatementLine => {
       const scope = isAlone || namesSystem ? '' : `\`${system}\`: `;
       return { kind, mark, text: `${markSigns[mark]} ${file}${scope}${text}.`, ...(recovery && { recovery }) };
     });
-  const unclaimed: StatementLine =
-    mark === 'holds'
-      ? { kind: 'assumed', text: `${file}No guarantee is established for \`${system}\`.` }
-      : { kind: 'not-checked', mark, text: `? ${file}No guarantee is established for \`${system}\`.` };
-  const numbered = table ? statements.filter(isOpenPromise) : [];
-  return [
-    ...(verdicts.length > 0 ? verdicts : [unclaimed]),
-    ...(table ? drawTable(table, numbered) : []),
-    ...listLimits(statements, numbered),
-  ];
 }
 
-function drawTable(table: PromiseTable, numbered: readonly Statement[]): StatementLine[] {
-  const reasons = numbered.map(({ gap }) => identifyGap(gap!));
-  const rows = alignColumns(listPromiseRows(table, reasons)).map((cells) => cells.join('  '));
-  return ['', ...rows, ...describeLegend(table), ''].map((row) => ({ kind: 'accepted', text: `${indent}${row}`.trimEnd() }));
-}
-
-function listLimits(statements: readonly Statement[], numbered: readonly Statement[]): StatementLine[] {
+function listLimits(statements: readonly Statement[]): StatementLine[] {
   const byLabel = groupBy(statements, ({ kind }) => labels[kind]);
   return Object.values(labels).flatMap((label) => {
     const own = label === null ? [] : (byLabel.get(label) ?? []);
@@ -68,8 +104,7 @@ function listLimits(statements: readonly Statement[], numbered: readonly Stateme
       const { kind, text } = statement;
       const advice = advise(statement);
       const lead = isHint(statement) ? `hint, ${label}` : label;
-      const number = numbered.includes(statement) ? `?${numbered.indexOf(statement) + 1} ` : '';
-      return [{ kind, text: `${indent}${number}${lead}: ${text}` }, ...(advice ? [{ kind, text: `${indent}  ${advice}` }] : [])];
+      return [{ kind, text: `${indent}${lead}: ${text}` }, ...(advice ? [{ kind, text: `${indent}  ${advice}` }] : [])];
     });
   });
 }

@@ -43,6 +43,17 @@ const kindsOfGaps: Readonly<Partial<Record<GapName, readonly Promised['kind'][]>
   'service-partition': ['cut-off'],
 };
 
+/** Whether a system has several fault models and subjects. A sentence or two say as much about others. */
+export function hasTable({ system, cells = [] }: CheckedSystem): boolean {
+  return system !== null && system.faultModels.length >= 2 && new Set(cells.map(({ subject }) => subject)).size >= 4;
+}
+
+/** Whether an item can leave this kind of promise open. All that is measured rests on what runs. */
+export function concernsKind({ name }: GapId, kind: Promised['kind']): boolean {
+  if (name === 'load-goal') return kind === 'load';
+  return kindsOfGaps[name]?.includes(kind) ?? true;
+}
+
 /** The promises of the services, deployments and workloads that an item names. */
 export function listNamedPromises(system: System, { name, subjects }: GapId): Promised[] {
   if (name === 'measured-goal') return [{ subject: system.name, kind: 'measured', detail: `${subjects}` }];

@@ -1,95 +1,234 @@
-/* The table of promises: the cells of the scorecard, with what findings, `accept` lines and generated runs have added. */
+/*
+ * The table of promises: the cells of the scorecard, with what findings, risks, `accept` lines and generated runs have added. A cell has
+ * a ✓ only if none of them says otherwise, about its subject or about what stops its subject.
+ */
 
-import type { Finding, FindingCode } from '../../base/finding.ts';
+import { Engine } from '../../analysis/engine/index.ts';
+import { stopVerdict } from '../../analysis/goals/staying-up/cases.ts';
+import { listCallers } from '../../analysis/needs/callers.ts';
+import { listOwners, ownerAt } from '../../analysis/needs/goal-owners.ts';
+import { isExcused } from '../../analysis/needs/judged-by-goals.ts';
+import { neededBy } from '../../analysis/services/graph.ts';
+import type { Finding } from '../../base/finding.ts';
 import { fateOf } from '../../base/gap-fates.ts';
 import { type GapId, identifyGap } from '../../base/gap-names.ts';
+import { getOrInsert } from '../../base/get-or-insert.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
-import type { PromiseCell, Promised, PromiseTable, ScoredCell } from '../../base/promise-table.ts';
+import type { PromiseCell, Promised, PromiseRow, PromiseTable, ScoredCell } from '../../base/promise-table.ts';
 import type { Statement } from '../../base/statement.ts';
+import { ifDecided } from '../../base/work.ts';
 import type { System } from '../../language/model/system.ts';
-import type { CheckedSystem } from '../api.ts';
+import type { CheckedSystem, CheckReport } from '../api.ts';
 import { notCheckedIn } from '../summary.ts';
-import { concernsModel, listNamedPromises, mayExplain } from './attribution.ts';
+import { concernsKind, concernsModel, listNamedPromises, mayExplain } from './attribution.ts';
+import { type Limitation, listLimitations } from './limitations.ts';
 
 /** Undefined stands for all fault models together. */
 type Column = string | undefined;
 
+/** An item that was not checked, and what has become of it. */
+interface Item {
+  readonly gap: GapId;
+  readonly state: 'open' | 'accepted' | 'confirmed';
+  readonly named: readonly Promised[];
+}
+
+const worstFirst: readonly PromiseCell['mark'][] = ['breaks', 'open', 'at-risk', 'withdrawn', 'holds'];
+
 const keyOf = ({ subject, kind, detail }: Promised): string => JSON.stringify([subject, kind, detail]);
 
-/** These findings are about a goal, whose cells the scorecard has. */
-const kindsOfCodes: Readonly<Partial<Record<FindingCode, Promised['kind']>>> = {
-  DS3903: 'availability',
-  DS3904: 'downtime',
-  DS3907: 'load',
-};
-
-function listHarmed({ code, service, deployment, caller, outcomes }: Finding): Promised[] {
-  if (caller !== undefined) return [{ subject: caller, kind: 'served' }];
-  const subject = service ?? deployment;
-  if (subject === undefined || kindsOfCodes[code]) return [];
-  return (outcomes ?? []).map((outcome) => ({ subject, kind: outcome === 'stops' ? 'runs' : 'safe' }));
-}
-
-/** The tables of those systems of a file that have several fault models and subjects. A sentence or two say as much about others. */
-export function listPromiseTables(systems: readonly CheckedSystem[], summary: readonly Statement[]): PromiseTable[] {
-  return systems.flatMap((checked) => {
-    const { system, code, cells = [] } = checked;
-    if (!system || system.faultModels.length < 2 || new Set(cells.map(({ subject }) => subject)).size < 4) return [];
-    const own = summary.filter(({ subject }) => subject === code.name);
-    return buildPromiseTable(checked, system, own);
-  });
-}
-
 /** @param statements the summary of this system. */
-export function buildPromiseTable(checked: CheckedSystem, system: System, statements: readonly Statement[]): PromiseTable {
-  const { cells = [], code } = checked;
-  const scored = groupBy(cells, keyOf);
-  const findings = checked.findings.filter(({ severity, expected }) => severity === 'error' || expected);
-  const isOpen = (gap: GapId): boolean => fateOf(gap) !== 'hint';
-  const reasons = statements.flatMap(({ kind, gap }) => (kind === 'not-checked' && isOpen(gap) ? gap : []));
-  const accepted = statements.flatMap(({ kind, gap }) => (kind === 'accepted' && gap && isOpen(gap) ? gap : []));
-  const calculated = notCheckedIn(checked, 'apart').flatMap(({ gap }) => (isOpen(gap) ? gap : []));
-
-  const judge = (promise: Promised, column: Column): PromiseCell | null => {
-    const key = keyOf(promise);
-    const applies = (model: string | null | undefined): boolean => column === undefined || (model ?? column) === column;
-    const own = (scored.get(key) ?? []).filter(({ faultModel }) => applies(faultModel));
-    const has = (verdict: ScoredCell['verdict']): boolean => own.some((cell) => cell.verdict === verdict);
-    const harms = findings.filter((each) => applies(each.faultModel) && listHarmed(each).some((harmed) => keyOf(harmed) === key));
-    if (harms.some(({ severity }) => severity === 'error')) return { mark: 'breaks' };
-    if (has('breaks')) return { mark: harms.length === 0 && isReported(findings, promise, column) ? 'breaks' : 'withdrawn' };
-    const names = (gap: GapId): boolean => concernsModel(gap, column) && listNamedPromises(system, gap).some((each) => keyOf(each) === key);
-    const isNamed = calculated.some(names);
-    const leavesOpen = (gap: GapId): boolean =>
-      isNamed ? names(gap) : has('open') && mayExplain(system, gap, { ...promise, faultModel: column });
-    const open = reasons.filter(leavesOpen).map(identifyGap);
-    if (open.length > 0) return { mark: 'open', reasons: open };
-    if (harms.length > 0 || accepted.some(leavesOpen)) return { mark: 'withdrawn' };
-    if (calculated.some(leavesOpen)) return { mark: 'holds', isByRuns: true };
-    if (has('open')) return { mark: 'withdrawn' };
-    return own.some(({ faultModel }) => faultModel === column) ? { mark: 'holds', isByRuns: false } : null;
-  };
-
+export function buildPromiseTable(
+  report: CheckReport,
+  checked: CheckedSystem,
+  system: System,
+  statements: readonly Statement[],
+): PromiseTable {
   const faultModels = system.faultModels.map(({ name }) => name);
-  const promised = [...cells, ...findings.flatMap(listHarmed), ...calculated.flatMap((gap) => listNamedPromises(system, gap))];
-  const rows = [...groupBy(uniqueBy(promised, keyOf), ({ subject }) => subject).values()]
-    .flatMap(putSafetyFirst)
-    .map(({ subject, kind, detail }) => {
-      const promise = { subject, kind, ...(detail !== undefined && { detail }) };
-      const columns = kind === 'availability' || kind === 'cut-off' ? [undefined] : faultModels;
-      return { ...promise, cells: columns.map((column) => judge(promise, column)) };
+  const judge = new CellJudge(checked, system, statements, listLimitations(report, checked, system));
+  const rows = [...groupBy(judge.listPromises(), ({ subject }) => subject).values()].flatMap(putSafetyFirst).map((promise): PromiseRow => {
+    const columns = promise.kind === 'availability' || promise.kind === 'cut-off' ? [undefined] : faultModels;
+    return { ...promise, cells: columns.map((column) => judge.cellOf(promise, column)) };
+  });
+  const rest: PromiseRow = { subject: system.name, kind: 'rest', cells: judge.judgeRest(rows, faultModels) };
+  return { system: checked.code.name, faultModels, rows: [...rows, rest].filter(({ cells }) => cells.some(Boolean)) };
+}
+
+class CellJudge {
+  private readonly scored: ReadonlyMap<string, readonly ScoredCell[]>;
+  private readonly limitsByPromise: ReadonlyMap<string, readonly Limitation[]>;
+  private readonly items: readonly Item[];
+  private readonly ownCells = new Map<string, PromiseCell | null>();
+
+  constructor(
+    private readonly checked: CheckedSystem,
+    private readonly system: System,
+    statements: readonly Statement[],
+    private readonly limitations: readonly Limitation[],
+  ) {
+    this.scored = groupBy(checked.cells ?? [], keyOf);
+    this.limitsByPromise = groupBy(limitations, keyOf);
+    const toItem = (gap: GapId, state: Item['state']): Item[] =>
+      fateOf(gap) === 'hint' ? [] : [{ gap, state, named: listNamedPromises(system, gap).map((each) => this.findStated(each)) }];
+    const listed = statements.flatMap(({ kind, gap }) => (gap ? toItem(gap, kind === 'accepted' ? 'accepted' : 'open') : []));
+    const isConfirmed = (gap: GapId): boolean => checked.runs?.obstacles.get(identifyGap(gap)) === null;
+    const calculated = checked.runs ? notCheckedIn(checked, 'apart') : [];
+    this.items = [...listed, ...calculated.flatMap(({ gap }) => (isConfirmed(gap) ? toItem(gap, 'confirmed') : []))];
+  }
+
+  listPromises(): Promised[] {
+    const all = [...(this.checked.cells ?? []), ...this.limitations, ...this.items.flatMap(({ named }) => named)];
+    const own = uniqueBy(all, keyOf).filter(({ kind }) => kind !== 'rest');
+    return own.map(({ subject, kind, detail }) => ({ subject, kind, ...(detail !== undefined && { detail }) }));
+  }
+
+  cellOf(promise: Promised, column: Column): PromiseCell | null {
+    const own = this.judgeAlone(promise, column);
+    if (own?.mark !== 'holds' || column === undefined) return own;
+    if (promise.kind === 'served') return this.followCallees(promise, column, own);
+    if (promise.kind === 'safe') return this.followDeployments(promise, column, own);
+    if (promise.kind === 'runs') return this.followNeeds(promise, column, own);
+    return own;
+  }
+
+  /** The errors and open items that no row shows, so that the table is never better than its system. */
+  judgeRest(rows: readonly PromiseRow[], faultModels: readonly string[]): (PromiseCell | null)[] {
+    const shown = new Set(rows.flatMap(({ cells }) => cells.flatMap((cell) => (cell?.mark === 'open' ? cell.reasons : []))));
+    const broken = new Set(rows.filter(({ cells }) => cells.some((cell) => cell?.mark === 'breaks')).map(keyOf));
+    const isHidden = ({ named }: Item): boolean => named.some((each) => broken.has(keyOf(each)));
+    const left = this.items.filter((item) => item.state === 'open' && !shown.has(identifyGap(item.gap)) && !isHidden(item));
+    const errors = this.limitations.filter(({ kind, mark }) => kind === 'rest' && mark === 'breaks');
+    return faultModels.map((column) => {
+      if (errors.some(({ faultModel }) => isIn(column, faultModel))) return { mark: 'breaks' };
+      return openFor(left.filter(({ gap }) => concernsColumn(gap, column)));
     });
-  return { system: code.name, faultModels, rows: rows.filter((row) => row.cells.some(Boolean)) };
+  }
+
+  /** Without a goal for downtime, an item about that is about the minute that a stop may last. */
+  private findStated(promise: Promised): Promised {
+    return promise.kind === 'downtime' && !this.scored.has(keyOf(promise)) ? { ...promise, kind: 'runs' } : promise;
+  }
+
+  private judgeAlone(promise: Promised, column: Column): PromiseCell | null {
+    return getOrInsert(this.ownCells, `${keyOf(promise)} ${column}`, () => this.judge(promise, column));
+  }
+
+  private judge(promise: Promised, column: Column): PromiseCell | null {
+    const scored = (this.scored.get(keyOf(promise)) ?? []).filter(({ faultModel }) => isIn(column, faultModel));
+    const has = (verdict: ScoredCell['verdict']): boolean => scored.some((cell) => cell.verdict === verdict);
+    const limits = (this.limitsByPromise.get(keyOf(promise)) ?? []).filter(({ faultModel }) => isIn(column, faultModel));
+    const isLimited = (wanted: Limitation['mark']): boolean => limits.some(({ mark }) => mark === wanted);
+    if (isLimited('breaks')) return { mark: 'breaks' };
+    if (has('breaks') && limits.length === 0 && this.isReported(promise, column)) return { mark: 'breaks' };
+    const items = this.listItems(promise, column, has('open'));
+    const open = openFor(items.filter(({ state }) => state === 'open'));
+    if (open) return open;
+    if (isLimited('at-risk')) return { mark: 'at-risk' };
+    if (has('breaks') || limits.length > 0 || items.some(({ state }) => state === 'accepted')) return { mark: 'withdrawn' };
+    if (items.length > 0) return { mark: 'holds', isByRuns: true };
+    if (has('open')) return { mark: 'withdrawn' };
+    return scored.some(({ faultModel }) => faultModel === column) ? { mark: 'holds', isByRuns: false } : null;
+  }
+
+  /** The items that name a promise. If the calculation has left it open and none that does is open or accepted, those that can be why. */
+  private listItems(promise: Promised, column: Column, isUndecided: boolean): Item[] {
+    const all = this.items.filter(({ gap }) => concernsColumn(gap, column));
+    const naming = all.filter(({ named }) => named.some((each) => keyOf(each) === keyOf(promise)));
+    if (!isUndecided || naming.some(({ state }) => state !== 'confirmed')) return naming;
+    const related = all.filter(({ gap }) => mayExplain(this.system, gap, { subject: promise.subject }));
+    const closest = [...naming, ...related.filter(({ gap }) => concernsKind(gap, promise.kind))];
+    return closest.length > 0 ? closest : related;
+  }
+
+  /** One error can stand for all that the same faults do to its subject, and to those that need it. */
+  private isReported({ subject, kind }: Promised, column: Column): boolean {
+    if (kind === 'runs' && this.isAllowedToStop(subject, column)) return false;
+    const subjects = [subject, ...this.listNeeds(subject)];
+    return this.limitations.some((each) => each.mark === 'breaks' && isIn(column, each.faultModel) && subjects.includes(each.subject));
+  }
+
+  private isAllowedToStop(subject: string, column: Column): boolean {
+    return this.checked.code.acceptances.some(
+      ({ outcome, deployment, faultModel }) => outcome === 'stops' && deployment === subject && (faultModel ?? column) === column,
+    );
+  }
+
+  /** A caller is promised answers only while its callees run. */
+  private followCallees({ subject }: Promised, column: string, own: PromiseCell): PromiseCell | null {
+    const callees = listCallers(this.system).flatMap(({ workload, callee }) => (workload === subject ? (callee ?? []) : []));
+    const cells = callees.map((callee) => this.cellOf({ subject: ownerAt(this.system, callee).name, kind: 'runs' }, column));
+    return restOn(own, cells);
+  }
+
+  /** A service is promised right answers only while the deployments that it needs are safe. */
+  private followDeployments({ subject }: Promised, column: string, own: PromiseCell): PromiseCell | null {
+    const isService = (name: string): boolean => this.system.services.some((service) => service.name === name);
+    const needs = isService(subject) ? this.listNeeds(subject).filter((need) => !isService(need)) : [];
+    const cells = needs.map((need) => this.judgeAlone({ subject: need, kind: 'safe' }, column));
+    return restOn(own, cells);
+  }
+
+  /** The scorecard has no cell for the stop that a need passes on, since the finding or item about that need tells of it. */
+  private followNeeds({ subject }: Promised, column: string, own: PromiseCell): PromiseCell {
+    const needs = this.listNeeds(subject).map((need) => ({ need, cell: this.judgeAlone({ subject: need, kind: 'runs' }, column) }));
+    const doubtful = needs.filter(({ cell }) => cell !== null && cell.mark !== 'holds');
+    const passed = doubtful.filter(({ need }) => ifDecided(() => this.stopsWith(subject, need, column)) ?? true);
+    const worst = findWorst([own, ...passed.map(({ cell }) => cell)]);
+    const isAllowed = this.isAllowedToStop(subject, column) || isExcused(this.system, subject, ['stops'], column);
+    return worst.mark === 'breaks' && isAllowed ? { mark: 'withdrawn' } : worst;
+  }
+
+  private stopsWith(subject: string, need: string, column: string): boolean {
+    const { system } = this;
+    const engine = Engine.of(system);
+    const [component, needed] = [subject, need].map((name) => this.findComponent(name)!) as [number, number];
+    if (engine.outageOf({ components: [needed] }).isUp(component)) return false;
+    const limits = this.limitsByPromise.get(keyOf({ subject: need, kind: 'runs' })) ?? [];
+    if (limits.some(({ faultModel, isUnscored }) => isUnscored && isIn(column, faultModel))) return true;
+    // A service has cells of its own for all that the engine knows.
+    if (component < system.services.length) return false;
+    return stopVerdict(engine.assess(component, system.faultModels.find(({ name }) => name === column)!)).kind !== 'holds';
+  }
+
+  private listNeeds(subject: string): string[] {
+    const component = this.findComponent(subject);
+    if (component === undefined) return [];
+    const needed = ifDecided(() => neededBy(Engine.of(this.system).graph, component)) ?? [];
+    return needed.flatMap((each) => (each === component ? [] : (listOwners(this.system)[each]?.name ?? [])));
+  }
+
+  private findComponent(subject: string): number | undefined {
+    return listOwners(this.system).find(({ name }) => name === subject)?.index;
+  }
+}
+
+/** What happens without faults happens under every fault model. */
+function isIn(column: Column, faultModel: Finding['faultModel'] | null): boolean {
+  return column === undefined || (faultModel ?? column) === column;
+}
+
+function concernsColumn(gap: GapId, column: Column): boolean {
+  return concernsModel(gap, column) || gap.faultModels?.every((model) => model === null) === true;
+}
+
+function openFor(items: readonly Item[]): PromiseCell | null {
+  return items.length === 0 ? null : { mark: 'open', reasons: [...new Set(items.map(({ gap }) => identifyGap(gap)))] };
+}
+
+/** Null if a premise is known not to hold, so that nothing is promised. */
+function restOn(own: PromiseCell, premises: readonly (PromiseCell | null)[]): PromiseCell | null {
+  const isVoid = premises.some((cell) => cell !== null && cell.mark !== 'holds' && cell.mark !== 'open');
+  return isVoid ? null : findWorst([own, ...premises]);
+}
+
+/** @param cells at least one isn't null. */
+function findWorst(cells: readonly (PromiseCell | null)[]): PromiseCell {
+  const known = cells.filter((cell) => cell !== null);
+  const mark = worstFirst.find((wanted) => known.some((cell) => cell.mark === wanted))!;
+  if (mark === 'open') return { mark, reasons: [...new Set(known.flatMap((cell) => (cell.mark === 'open' ? cell.reasons : [])))] };
+  return mark === 'holds' ? { mark, isByRuns: known.some((cell) => cell.mark === 'holds' && cell.isByRuns) } : { mark };
 }
 
 function putSafetyFirst(ofSubject: readonly Promised[]): Promised[] {
   return [...ofSubject.filter(({ kind }) => kind === 'safe'), ...ofSubject.filter(({ kind }) => kind !== 'safe')];
-}
-
-/** One error can stand for all that the same faults do to others. An error without a fault model is about all. */
-function isReported(findings: readonly Finding[], { subject }: Promised, column: Column): boolean {
-  const errors = findings.filter(
-    ({ severity, faultModel }) => severity === 'error' && (column === undefined || (faultModel ?? column) === column),
-  );
-  return errors.some(({ service, deployment, affected = [] }) => [service, deployment, ...affected].includes(subject));
 }

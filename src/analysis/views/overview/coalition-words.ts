@@ -12,6 +12,27 @@ export function coalitionLists({
   );
 }
 
+/** The same in short, for the first screen. Kinds of parties with equal counts share a sentence. */
+export function sumUpCoalitions(coalitions: readonly Coalitions[]): string[] {
+  const known = coalitions.filter(({ halt, fork }) => (halt.count ?? fork.count) !== null);
+  const keyOf = ({ deployment, total, halt, fork }: Coalitions): string => `${deployment} ${total} ${writeCount(halt)} ${writeCount(fork)}`;
+  return Array.from(groupBy(known, keyOf).values(), (same) => {
+    const { deployment, total, halt, fork, kind } = same.at(-1)!;
+    const kinds = same.map((each) => (total === 1 ? each.kind : pluralOf(each.kind)));
+    const parties = `${formatCount(total)} ${[kinds.slice(0, -1).join(', '), kinds.at(-1)].filter(Boolean).join(' or ')}`;
+    const first = halt.count === null ? fork : halt;
+    const example = kind !== 'member' && first.names.length > 0 && first.names.length <= 3 ? ` (${listed(first.names)})` : '';
+    const lead = (verb: string): string => `${writeCount(first)} of ${parties} can ${verb} \`${deployment}\`${example}`;
+    if (halt.count === null) return lead('fork');
+    if (fork.count === null) return lead('halt');
+    return writeCount(halt) === writeCount(fork) ? lead('halt or fork') : `${lead('halt')}, and ${writeCount(fork)} can fork it`;
+  });
+}
+
+function writeCount({ count, isExact }: Coalition): string {
+  return count === null ? '' : `${formatCount(count)}${isExact ? '' : ' or fewer'}`;
+}
+
 const shareText = (share: number): string => formatRatio(roundTo(share, 3));
 
 function kindSentence({ kind, total, covered, halt, fork }: Coalitions): string {
@@ -22,9 +43,10 @@ function kindSentence({ kind, total, covered, halt, fork }: Coalitions): string 
   return `Of ${formatCount(total)} ${total === 1 ? kind : pluralOf(kind)}, ${clauses}.${rest}`;
 }
 
-function clauseOf({ count, isExact, names, share }: Coalition, verb: string, meanShare: number | null): string {
+function clauseOf(coalition: Coalition, verb: string, meanShare: number | null): string {
+  const { count, isExact, names, share } = coalition;
   if (count === null) return isExact ? `not even all can ${verb} it` : `it is unknown how many can ${verb} it`;
-  const clause = `${formatCount(count)}${isExact ? '' : ' or fewer'} can ${verb} it`;
+  const clause = `${writeCount(coalition)} can ${verb} it`;
   // Among equal members, there are no largest ones to name.
   if (share === null || (meanShare !== null && Math.abs(share - count * meanShare) < 1e-9)) return clause;
   return `${clause} (${names.length > 3 ? 'the largest' : listed(names)}, with ${shareText(share)})`;

@@ -1,6 +1,7 @@
 import type { Explanation } from '../../../base/explanation/explanation.ts';
 import type { FindingCode, Fix } from '../../../base/finding.ts';
 import type { OutcomeName } from '../../../base/outcomes.ts';
+import type { PromiseTable } from '../../../base/promise-table.ts';
 import type { RecoveryRow } from '../../../base/recovery-row.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Loss } from '../../../language/model/budget.ts';
@@ -18,6 +19,8 @@ export interface SystemOverview {
   readonly headline: Headline;
   /** The other problems that aren't accepted, the worst first. If there are none, the accepted ones and what is survived. */
   readonly others: readonly Headline[];
+  /** Set for a system with several subjects and fault models, once its generated runs are known. */
+  readonly promises?: ReasonedPromises;
   readonly columns: readonly FailureColumn[];
   /** Each service and deployment once, below the first row that needs it. The top-level rows with the worst results come first. */
   readonly rows: readonly OverviewRow[];
@@ -36,6 +39,34 @@ export interface SystemOverview {
 }
 
 export type { LoadMap };
+
+/** What comes after the headline of a system with a table of promises. */
+export interface FirstScreen {
+  readonly table: PromiseTable;
+  /** Of the ledgers whose stop the file doesn't accept. */
+  readonly coalitions: readonly Coalitions[];
+  readonly singlePoints: readonly SinglePoint[];
+}
+
+/** A node that no fault model lets fail, with the services and deployments at the top that stop without it. */
+export interface SinglePoint {
+  readonly node: string;
+  readonly stopped: readonly string[];
+}
+
+export interface ReasonedPromises extends FirstScreen {
+  /** Why cells are open, in the order of the table. */
+  readonly reasons: readonly OpenReason[];
+}
+
+export interface OpenReason {
+  /** As in the cells. */
+  readonly id: string;
+  readonly text: string;
+  /** The ways to close it, as sentences. */
+  readonly help: string | null;
+  readonly span: Span;
+}
 
 /** What only the pictures of a network need. */
 export interface NetworkPlots {

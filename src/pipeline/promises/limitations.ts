@@ -1,0 +1,114 @@
+/* Which promises the findings and risks of a system are about. */
+
+import { Engine } from '../../analysis/engine/index.ts';
+import { listOwners } from '../../analysis/needs/goal-owners.ts';
+import { isExcused } from '../../analysis/needs/judged-by-goals.ts';
+import { acceptanceOf } from '../../analysis/rules/accept.ts';
+import { risksOf } from '../../analysis/views/summary/risks.ts';
+import type { Finding, FindingCode } from '../../base/finding.ts';
+import type { OutcomeName } from '../../base/outcomes.ts';
+import type { Promised } from '../../base/promise-table.ts';
+import { contains } from '../../base/source.ts';
+import type { Goal } from '../../language/model/service-goal.ts';
+import type { System } from '../../language/model/system.ts';
+import type { SystemCode } from '../../language/model/system-code.ts';
+import type { CheckedSystem, CheckReport } from '../api.ts';
+import { keyOf } from '../summary.ts';
+
+/** A reason why a promise has no ✓. */
+export interface Limitation extends Promised {
+  readonly mark: 'breaks' | 'at-risk' | 'withdrawn';
+  /** Null if it takes no faults, or is about all of them. */
+  readonly faultModel: string | null;
+  /** Set if the scores of those that need its subject leave it out: it is a declared risk, or only a run has shown it. */
+  readonly isUnscored: boolean;
+}
+
+export function listLimitations(report: CheckReport, checked: CheckedSystem, system: System): Limitation[] {
+  const reported = new Map(report.findings.map((finding) => [keyOf(finding), finding]));
+  const lowered = new Set(report.lowered.map(({ finding }) => keyOf(finding)));
+  const ofFindings = checked.findings.flatMap((finding) => {
+    const key = keyOf(finding);
+    const mark = lowered.has(key) ? 'withdrawn' : markFinding(reported.get(key) ?? finding);
+    if (mark === null) return [];
+    const isUnscored = finding.code === 'DS3014' || finding.code === 'DS5040';
+    const faultModel = finding.faultModel ?? null;
+    return listHarmed(checked, system, finding).map((promise): Limitation => ({ ...promise, mark, faultModel, isUnscored }));
+  });
+  return [...ofFindings, ...listRisked(system, checked.code)];
+}
+
+function markFinding({ severity, expected }: Finding): Limitation['mark'] | null {
+  if (expected) return 'withdrawn';
+  if (severity === 'error') return 'breaks';
+  return severity === 'warning' ? 'at-risk' : null;
+}
+
+/** These findings are about a goal, even if they name an outcome. */
+const kindsOfCodes: Readonly<Partial<Record<FindingCode, Promised['kind']>>> = {
+  DS3903: 'availability',
+  DS3904: 'downtime',
+  DS3907: 'load',
+  DS3911: 'cut-off',
+};
+
+function listHarmed(checked: CheckedSystem, system: System, finding: Finding): Promised[] {
+  const { code, service, deployment, caller, outcomes, faultModel, span } = finding;
+  if (caller !== undefined) return [{ subject: system.workloads.some(({ name }) => name === caller) ? caller : 'traffic', kind: 'served' }];
+  const subject = service ?? deployment;
+  const rest: Promised[] = faultModel !== undefined || code === 'DS5040' ? [{ subject: system.name, kind: 'rest' }] : [];
+  if (subject === undefined) return code === 'DS5040' ? (findMissedGoal(checked, system, finding) ?? rest) : rest;
+  const own = (checked.cells ?? []).filter((cell) => cell.subject === subject);
+  const kind = kindsOfCodes[code];
+  if (kind === 'load') {
+    const missed = own.filter((cell) => cell.kind === kind && cell.verdict === 'breaks');
+    const stated = listOwners(system).flatMap(({ goals }) => goals.filter((goal) => contains(goal.span, span)));
+    if (stated.length > 0) return stated.map((goal) => promiseOf(subject, goal));
+    if (missed.length > 0) return missed.map(({ detail }) => ({ subject, kind, detail: detail! }));
+  } else if (kind && own.some((cell) => cell.kind === kind)) return [{ subject, kind }];
+  if (!outcomes) return rest;
+  const harmed = outcomes.map((outcome): Promised => ({ subject, kind: kindOf(outcome) }));
+  // These outages are known to exceed any goal for downtime.
+  const isTooLong = (code === 'DS3014' || code === 'DS5040') && outcomes.includes('stops');
+  const hasGoal = own.some((cell) => cell.kind === 'downtime' && cell.faultModel === faultModel);
+  return isTooLong && hasGoal ? [...harmed, { subject, kind: 'downtime' }] : harmed;
+}
+
+/** The goal that a generated run has missed. Null if the finding isn't at a goal. */
+function findMissedGoal({ code }: CheckedSystem, system: System, { span }: Finding): Promised[] | null {
+  const measured = (code.measuredGoals ?? []).filter((goal) => contains(goal.span, span));
+  const missed = [
+    ...measured.map(({ text }): Promised => ({ subject: system.name, kind: 'measured', detail: text })),
+    ...listOwners(system).flatMap(({ name, goals }) =>
+      goals.filter((goal) => contains(goal.span, span)).map((goal) => promiseOf(name, goal)),
+    ),
+  ];
+  return missed.length > 0 ? missed : null;
+}
+
+function promiseOf(subject: string, { measure }: Goal): Promised {
+  return measure === 'availability' || measure === 'downtime' ? { subject, kind: measure } : { subject, kind: 'load', detail: measure };
+}
+
+/** The stop of a failover is a pause, and DS3014 reports one that is too long. */
+function listRisked(system: System, code: SystemCode): Limitation[] {
+  const engine = Engine.of(system);
+  const risks = risksOf(system).filter(({ isFailover }) => !isFailover);
+  return risks.flatMap(({ deployment, outcomes }) =>
+    system.faultModels.flatMap((model) => {
+      const triggered = engine.rulesOf(deployment, model).risks.flatMap((harm) => harm.outcomes);
+      const subject = deployment.called;
+      return outcomes
+        .filter((outcome) => triggered.includes(outcome))
+        .map((outcome): Limitation => {
+          const isAccepted = acceptanceOf(code.acceptances, subject, [outcome], [model.name]).isAccepted;
+          const mark = isAccepted || isExcused(system, subject, [outcome], model.name) ? 'withdrawn' : 'at-risk';
+          return { subject, kind: kindOf(outcome), mark, faultModel: model.name, isUnscored: true };
+        });
+    }),
+  );
+}
+
+function kindOf(outcome: OutcomeName): Promised['kind'] {
+  return outcome === 'stops' ? 'runs' : 'safe';
+}
