@@ -54,7 +54,7 @@ export function handleRequests(shared: SharedServices): string[] {
   const lightRuns = new LightRuns();
   const comparisons = new Comparisons(session, connection);
   const steps = new StepThroughService(session);
-  const systemViews = new SystemViews(session, manifests);
+  const systemViews = new SystemViews(session, manifests, analysis);
   const failureScenarios = new FailureScenarios(session);
 
   /** Runs a scenario, then updates the diagnostics and code lenses with its result. */

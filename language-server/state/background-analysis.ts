@@ -147,6 +147,22 @@ export class BackgroundAnalysis {
     await this.checkWaiters.wait(uri, atMostMs);
   }
 
+  /** Whether the thorough check or generated runs may still decide a promise. */
+  mayCloseCells(uri: string): boolean {
+    const report = this.session.report(uri);
+    return this.runs.isNeeded(report) || (!this.thorough.has(report) && report.systems.some(({ leftOpen }) => leftOpen));
+  }
+
+  /** Waits up to `atMostMs` until they have, or until the text changes. */
+  async waitForCells(uri: string, atMostMs: number): Promise<void> {
+    const text = this.session.workspace.text(uri);
+    const deadline = performance.now() + atMostMs;
+    while (performance.now() < deadline && this.session.workspace.text(uri) === text && this.mayCloseCells(uri)) {
+      (this.isLeftOpen(this.session.report(uri)) ? this.checkWork : this.runWork).hurry(uri);
+      await this.checkWaiters.wait(uri, quietMs);
+    }
+  }
+
   dispose(): void {
     this.cardWork.dispose();
     this.checkWork.dispose();

@@ -1,3 +1,6 @@
+import type { FindingCode } from './finding.ts';
+import type { OutcomeName } from './outcomes.ts';
+
 /**
  * What one subject promises. A goal for load is named by its metric, and one that only runs judge by its text. The `rest` of a system
  * is whatever is open or broken, and belongs to no other promise.
@@ -42,4 +45,16 @@ export interface PromiseTable {
   readonly system: string;
   readonly faultModels: readonly string[];
   readonly rows: readonly PromiseRow[];
+}
+
+/** These findings are about a goal, even if they name an outcome. */
+export const kindsOfCodes: Readonly<Partial<Record<FindingCode, Promised['kind']>>> = {
+  DS3903: 'availability',
+  DS3904: 'downtime',
+  DS3907: 'load',
+  DS3911: 'cut-off',
+};
+
+export function kindOfOutcome(outcome: OutcomeName): Promised['kind'] {
+  return outcome === 'stops' ? 'runs' : 'safe';
 }

@@ -15,7 +15,9 @@ import type { Design } from './design.ts';
 import { textOf } from './print.ts';
 import { systems, wholeDesigns } from './systems.ts';
 
-const designs = fc.oneof({ arbitrary: systems, weight: 3 }, { arbitrary: wholeDesigns, weight: 1 }).filter(({ models }) => models.length > 0);
+const designs = fc
+  .oneof({ arbitrary: systems, weight: 3 }, { arbitrary: wholeDesigns, weight: 1 })
+  .filter(({ models }) => models.length > 0);
 
 const nameOf = ({ subject, kind, detail = '' }: PromiseRow) => `${subject} ${kind} ${detail}`.trim();
 
@@ -25,8 +27,15 @@ function tabulate(design: Design) {
   const { rows, faultModels } = buildPromiseTable(report, checked, system, statements);
   const cells = rows.flatMap((row) =>
     row.cells.map((cell, at) => {
-      const model = row.cells.length === faultModels.length && row.kind !== 'availability' && row.kind !== 'cut-off' ? faultModels[at] : undefined;
-      return { ...row, model, place: `${nameOf(row)} under ${model}`, mark: cell?.mark, reasons: cell?.mark === 'open' ? cell.reasons : [] };
+      const model =
+        row.cells.length === faultModels.length && row.kind !== 'availability' && row.kind !== 'cut-off' ? faultModels[at] : undefined;
+      return {
+        ...row,
+        model,
+        place: `${nameOf(row)} under ${model}`,
+        mark: cell?.mark,
+        reasons: cell?.mark === 'open' ? cell.reasons : [],
+      };
     }),
   );
   return { checked, system, errors, cells, open: statements.filter(isOpenPromise).map(({ gap }) => gap!) };
@@ -45,11 +54,19 @@ test('the worst mark of a table is that of its system, and no finding or open it
     const under = (model: string | undefined) => cells.filter((cell) => (model ?? cell.model) === (cell.model ?? model));
     for (const { code, service, deployment, caller, faultModel, outcomes = [], severity, expected } of checked.findings) {
       const own = under(faultModel).filter(({ subject }) => subject === (caller ?? service ?? deployment));
-      if (severity === 'error' && own.length > 0) expect(own.map(({ mark }) => mark), code).toContain('breaks');
+      if (severity === 'error' && own.length > 0)
+        expect(
+          own.map(({ mark }) => mark),
+          code,
+        ).toContain('breaks');
       // A goal that is missed needn't be a stop.
-      if (['DS3903', 'DS3904', 'DS3907', 'DS3911'].includes(code) || (!expected && severity !== 'error' && severity !== 'warning')) continue;
+      if (['DS3903', 'DS3904', 'DS3907', 'DS3911'].includes(code) || (!expected && severity !== 'error' && severity !== 'warning'))
+        continue;
       const kinds: string[] = outcomes.map((outcome) => (caller ? 'served' : outcome === 'stops' ? 'runs' : 'safe'));
-      expect(own.filter(({ kind, mark }) => mark === 'holds' && kinds.includes(kind)).map(({ place }) => place), code).toEqual([]);
+      expect(
+        own.filter(({ kind, mark }) => mark === 'holds' && kinds.includes(kind)).map(({ place }) => place),
+        code,
+      ).toEqual([]);
     }
     for (const { name, subjects, faultModels } of open) {
       for (const model of faultModels ?? [undefined]) {

@@ -18,8 +18,8 @@ import { topologyView } from '../../output/editor-api/topology-view.ts';
 import type { PlayedRun } from '../../output/editor-api/view-model.ts';
 import { listComparisons } from '../../output/report/compared-runs.ts';
 import { drawsServices, renderHtml } from '../../output/report/html.ts';
-import { withFailure, withOpenPromises } from '../../output/report/overview-parts.ts';
-import { type Report, type ScenarioReport, scenarioName } from '../../output/report/report.ts';
+import { withFailure, withPromises } from '../../output/report/overview-parts.ts';
+import { listShownScreens, type Report, type ScenarioReport, scenarioName } from '../../output/report/report.ts';
 import { markOfScenario } from '../../output/report/scenario-mark.ts';
 import type { SourceLocator } from '../../output/report/sources.ts';
 import { type CommandFailure, statementsOf } from '../../output/report/statements.ts';
@@ -90,14 +90,15 @@ export function testedSystems(report: Report, checks: readonly CheckReport[]): R
       const merged = (own: MappedOverview['overview']['assumed'], kind: StatementKind): typeof own =>
         uniqueBy([...premises(kind).map(named), ...own], ({ text }) => text);
       return {
-        overview: withOpenPromises(
+        overview: withPromises(
           {
             ...tested,
             notChecked: merged(overview.notChecked, 'not-checked'),
             accepted: merged(overview.accepted, 'accepted'),
             assumed: merged(overview.assumed, 'assumed'),
           },
-          premises('not-checked').map(named),
+          statements.filter(isOwn).map(named),
+          listShownScreens(report, check.uri).find(({ table }) => table.system === code.name) ?? null,
         ),
         ...drawn,
         system,

@@ -22,6 +22,7 @@ export function badge(run: RunView): HTMLElement {
   if (explored?.isOpen) return h('span', { class: 'badge open' }, 'Not proved');
   if (passed && unreproduced) return h('span', { class: 'badge open' }, 'Not reproduced');
   if (passed && isIdle(run)) return h('span', { class: 'badge open' }, 'Nothing happened');
+  if (passed && run.onlyRan) return h('span', { class: 'badge ran', title: 'It promises nothing. Add an expect line.' }, 'Ran');
   if (passed && skipsSeeds) return h('span', { class: 'badge open' }, `Seed ${seed} passed`);
   if (passed && run.verdicts.some(({ kind, isOpen }) => kind === 'expectation' && isOpen))
     return h('span', { class: 'badge open' }, '? Open');

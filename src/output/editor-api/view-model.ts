@@ -367,6 +367,8 @@ export interface RunView {
   readonly seeds: number;
   /** Whether a single seed was asked for, although the scenario has others. */
   readonly skipsSeeds?: boolean;
+  /** Whether the scenario promises nothing, so that it can't be said to pass. */
+  readonly onlyRan?: boolean;
   readonly durationMs: number;
   readonly digest: string;
   readonly topology: TopologyView;

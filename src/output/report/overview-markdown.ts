@@ -15,6 +15,7 @@ import {
   premiseLists,
   tableOf,
 } from './overview-parts.ts';
+import { promiseBlocks } from './report-markdown.ts';
 import { markdownTable } from './service-overview-text.ts';
 import type { SourceLocator } from './sources.ts';
 
@@ -71,6 +72,7 @@ export function systemMarkdown(overview: SystemOverview, places: SourceLocator, 
       ),
       ...problems.notes.map(markdownText),
     ]),
+    ...(overview.promises ? promiseBlocks(overview.promises) : []),
     ...(header.length === 0 ? [] : [markdownTable(['If this fails', ...header], cells), ...notes.map(markdownText)]),
     ...topologyMarkdown(overview.topology),
     ...loadMarkdown(overview),

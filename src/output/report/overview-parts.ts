@@ -1,5 +1,6 @@
 import { plainHeadline } from '../../analysis/views/overview/headlines.ts';
 import {
+  type FirstScreen,
   type Headline,
   needNotes,
   type OverviewCell,
@@ -14,6 +15,7 @@ import { isHint, isOpenPromise } from '../../base/mark.ts';
 import type { Statement } from '../../base/statement.ts';
 import { counted, formatSpacedTime } from '../../base/units.ts';
 import { joined } from '../../words/grammar.ts';
+import { addReasons, sumUpPromises } from './promise-table.ts';
 import { withProductsFolded } from './statement-lines.ts';
 import type { CommandFailure } from './statements.ts';
 
@@ -43,8 +45,23 @@ export function withFailure(overview: SystemOverview, failure: CommandFailure | 
     : { ...overview, headline: reason, others: [headline, ...others] };
 }
 
-/** The overview with the mark of its system: it has a `?` only if a promise is open, and then no ✓. */
-export function withOpenPromises(overview: SystemOverview, statements: readonly Statement[]): SystemOverview {
+/** The overview with the mark of its system, and with its table of promises if it has one. */
+export function withPromises(overview: SystemOverview, statements: readonly Statement[], screen: FirstScreen | null): SystemOverview {
+  if (!screen) return withOpenPromises(overview, statements);
+  const promises = addReasons(screen, statements);
+  if (promises.reasons.length === 0) return { ...withOpenPromises(overview, statements), promises };
+  const told = new Set(statements.filter((each) => each.subject === overview.system && isOpenPromise(each)).map(({ text }) => text));
+  const notChecked = overview.notChecked.map((each) => (told.has(each.text) ? { ...each, isTold: true as const } : each));
+  if (overview.headline.verdict === 'breaks') return { ...overview, promises, notChecked };
+  const { span } = overview;
+  const headline: Headline = { ...plainHeadline, verdict: 'not-checked', text: sumUpPromises(promises), namesSystem: true, span };
+  // The table has the claims.
+  const others = [overview.headline, ...overview.others].filter(({ verdict }) => verdict === 'at-risk' || verdict === 'accepted');
+  return { ...overview, headline, others, promises, notChecked };
+}
+
+/** It has a `?` only if a promise is open, and then no ✓. */
+function withOpenPromises(overview: SystemOverview, statements: readonly Statement[]): SystemOverview {
   const open = statements.filter(isOpenPromise);
   const [first] = open;
   const [replaced, verdict] = first ? (['holds', 'not-checked'] as const) : (['not-checked', 'at-risk'] as const);

@@ -1,5 +1,5 @@
 import stringWidth from 'fast-string-width';
-import { coalitionLists } from '../../analysis/views/overview/coalition-words.ts';
+import { coalitionLists, sumUpCoalitions } from '../../analysis/views/overview/coalition-words.ts';
 import { loadTable } from '../../analysis/views/overview/load.ts';
 import type { Headline, OverviewCell, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
 import { wordTopology } from '../../analysis/views/overview/topology-words.ts';
@@ -26,6 +26,7 @@ import {
   tightLimits,
   verdictMarks,
 } from './overview-parts.ts';
+import { describeReason, drawPromiseTable } from './promise-table.ts';
 import { tableLines } from './service-overview-text.ts';
 import type { SourceLocator } from './sources.ts';
 import { wrapped } from './wrap.ts';
@@ -71,9 +72,16 @@ class OverviewPrinter {
       ]),
       ...notes.flatMap(this.note),
     ];
-    return [head, this.table(), this.topology(), ...this.loads(), this.coalitions(), this.downtime(), this.premises()].filter(
-      (block) => block.length > 0,
-    );
+    return [
+      head,
+      ...this.promises(),
+      this.table(),
+      this.topology(),
+      ...this.loads(),
+      this.coalitions(),
+      this.downtime(),
+      this.premises(),
+    ].filter((block) => block.length > 0);
   }
 
   summary(): string[] {
@@ -105,6 +113,16 @@ class OverviewPrinter {
     const where = place === undefined ? '' : ` (${edit?.span.uri === this.overview.span.uri ? 'line ' : `${place.path}:`}${place.line})`;
     const advice = fix === null ? (help ?? []) : `Fix: ${fix.title}${where}.`;
     return [...this.marked(headline, true), ...[causeSentence(headline), advice].flat().flatMap((text) => this.lines('  ', text))];
+  }
+
+  private promises(): string[][] {
+    const { promises } = this.overview;
+    if (!promises) return [];
+    const { yellow } = this.options.style;
+    const reasons = promises.reasons.flatMap((reason, at) =>
+      this.lines(`  ?${at + 1} `, [describeReason(reason), reason.help ?? []].flat().join(' '), yellow),
+    );
+    return [drawPromiseTable(promises).map((row) => `  ${printable(row)}`), reasons];
   }
 
   /** If the columns don't fit, those that add nothing to another one are left out, and the rest continue below. */
@@ -184,6 +202,9 @@ class OverviewPrinter {
   }
 
   private coalitions(): string[] {
+    const { promises } = this.overview;
+    if (promises && !this.options.verbose)
+      return sumUpCoalitions(promises.coalitions).flatMap((sentence) => this.lines('', `${sentence}.`));
     return coalitionLists(this.overview).flatMap(({ title, items }) => [
       ...this.lines('', `${title}:`),
       ...items.flatMap((item) => this.lines('  ', item)),

@@ -2,6 +2,8 @@
 
 import { sumUpCoalitions } from '../../analysis/views/overview/coalition-words.ts';
 import type { FirstScreen, OpenReason, ReasonedPromises } from '../../analysis/views/overview/system-overview.ts';
+import { alignColumns } from '../../base/columns.ts';
+import { fateOf } from '../../base/gap-fates.ts';
 import { identifyGap } from '../../base/gap-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { isOpenPromise, markSigns } from '../../base/mark.ts';
@@ -32,16 +34,37 @@ export interface ShownCell {
 }
 
 /** What is needed to word a table, with or without the places of its reasons. */
-type Reasoned = Pick<FirstScreen, 'table'> & { readonly reasons: readonly Pick<OpenReason, 'id'>[] };
+type Reasoned = Pick<FirstScreen, 'table'> & { readonly reasons: readonly Pick<OpenReason, 'ids'>[] };
 
 /** Numbers the open promises of a system in the order of its table. */
 export function addReasons(screen: FirstScreen, statements: readonly Statement[]): ReasonedPromises {
-  const ids = screen.table.rows.flatMap(({ cells }) => cells.flatMap((cell) => (cell?.mark === 'open' ? cell.reasons : [])));
-  const placeOf = ({ id }: OpenReason): number => (ids.includes(id) ? ids.indexOf(id) : ids.length);
-  const reasons = statements
-    .filter((each) => each.subject === screen.table.system && isOpenPromise(each))
-    .map(({ gap, text, help, span }): OpenReason => ({ id: identifyGap(gap!), text, help: help ?? null, span }));
-  return { ...screen, reasons: reasons.toSorted((a, b) => placeOf(a) - placeOf(b)) };
+  const { system, rows } = screen.table;
+  const own = statements.filter(({ subject }) => subject === system);
+  const open = own.filter(isOpenPromise);
+  const hasErrors = own.some(({ failedModels }) => failedModels !== undefined);
+  const unplayed = hasErrors ? open.filter(({ gap }) => fateOf(gap!) === 'runs' && !gap!.obstacle) : [];
+  const reasons = [...open.filter((each) => !unplayed.includes(each)).map(toReason), ...mergeUnplayed(unplayed.map(toReason))];
+  const order = rows.flatMap(({ cells }) => cells.flatMap((cell) => (cell?.mark === 'open' ? cell.reasons : [])));
+  const placeOf = ({ ids }: OpenReason): number => order.findIndex((id) => ids.includes(id));
+  // An item about a broken promise has no cell.
+  const shown = reasons.filter((reason) => !hasErrors || placeOf(reason) >= 0);
+  return { ...screen, reasons: shown.toSorted((a, b) => placeOf(a) - placeOf(b)) };
+}
+
+function toReason({ gap, text, help, span }: Statement): OpenReason {
+  return { ids: [identifyGap(gap!)], text, help: help ?? null, span };
+}
+
+/** A file with errors gets no generated runs. */
+function mergeUnplayed(reasons: readonly OpenReason[]): OpenReason[] {
+  const [first] = reasons;
+  const text = 'what only generated runs can decide, which wait until the errors are fixed';
+  return first ? [{ ...first, ids: reasons.flatMap(({ ids }) => ids), text, help: null }] : [];
+}
+
+/** "Not checked: …." */
+export function describeReason({ text }: Pick<OpenReason, 'text'>): string {
+  return `Not checked: ${text}.`;
 }
 
 /** The headline of a system in which nothing breaks, without its mark and full stop. */
@@ -83,7 +106,7 @@ function mergeRows(same: readonly (readonly PromiseRow[])[], reasons: Reasoned['
     phrase: phrase(row, subjects.length > 1),
     cells: row.cells.map((cell, column) => {
       const ids = same.map((rows) => rows[at]!.cells[column]).flatMap((each) => (each?.mark === 'open' ? each.reasons : []));
-      const own = reasons.flatMap(({ id }, index) => (ids.includes(id) ? index : []));
+      const own = reasons.flatMap((reason, index) => (reason.ids.some((id) => ids.includes(id)) ? index : []));
       const numbers = integerRanges(
         own.map((index) => index + 1),
         '-',
@@ -92,6 +115,24 @@ function mergeRows(same: readonly (readonly PromiseRow[])[], reasons: Reasoned['
     }),
     figures: describeFigures(row),
   }));
+}
+
+/** It stays the same after an edit. */
+export function identifyRow({ subjects, phrase }: ShownRow): string {
+  return `${subjects[0]} ${phrase}`;
+}
+
+const meanings: Readonly<Record<ShownCell['mark'], string>> = {
+  holds: 'holds',
+  breaks: 'is broken',
+  open: 'is open',
+  'at-risk': 'has a known risk',
+  withdrawn: 'is accepted, or left to other goals',
+};
+
+/** "Under `Region`, “Rpc runs” holds" */
+export function describeCell({ subjects, phrase }: ShownRow, { mark }: ShownCell, model: string | undefined): string {
+  return `${model === undefined ? '' : `Under \`${model}\`, `}“${nameSubjects(subjects)} ${phrase}” ${meanings[mark]}`;
 }
 
 function nameSubjects(subjects: readonly string[]): string {
@@ -133,7 +174,7 @@ function describeFigures({ pause, externals, yearlyDowntime }: RowFigures): stri
 }
 
 function describePause({ least, isKnown }: NonNullable<RowFigures['pause']>): string {
-  return least === 0 ? 'pauses unknown' : `pauses ${formatPause(least)}${isKnown ? '' : ' or more'}`;
+  return least === 0 ? 'pause unknown' : `pauses ${formatPause(least)}${isKnown ? '' : ' or more'}`;
 }
 
 /** The heading and the rows as plain cells. The last column has the figures, if any row does. */
@@ -147,6 +188,12 @@ export function listPromiseRows(promises: Reasoned): string[][] {
   ]);
   const all = [['', ...faultModels, ''], ...body];
   return rows.some(({ figures }) => figures) ? all : all.map((row) => row.slice(0, -1));
+}
+
+/** The table and its legend, for a terminal. */
+export function drawPromiseTable(promises: Reasoned): string[] {
+  const rows = alignColumns(listPromiseRows(promises)).map((cells) => cells.join('  ').trimEnd());
+  return [...rows, ...describeLegend(promises.table)];
 }
 
 const legend = { '✓r': 'in generated runs', '!': 'a known risk', a: 'accepted, or left to other goals' } as const;

@@ -7,7 +7,7 @@ import { printable } from '../../base/printable.ts';
 import type { ByKind, Statement } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
 import { markdownCell, markdownCellCode, markdownCode, markdownFence, markdownHtml, markdownText } from './markdown.ts';
-import { addReasons, describeLegend, listPromiseRows, listWeakPoints } from './promise-table.ts';
+import { addReasons, describeLegend, describeReason, listPromiseRows, listWeakPoints } from './promise-table.ts';
 import {
   allFindings,
   countFindings,
@@ -63,7 +63,7 @@ export function promiseBlocks(promises: ReasonedPromises): string[] {
   const [[, ...head] = [], ...rows] = listPromiseRows(promises).map((row) => row.map((cell) => markdownCell(cell)));
   const weakPoints = listWeakPoints(promises).map((sentence) => `- ${markdownText(sentence)}`);
   const reasons = promises.reasons.map(
-    ({ text, help }, at) => `${at + 1}. ${markdownText(`Not checked: ${text}. ${help ?? ''}`.trimEnd())}`,
+    (reason, at) => `${at + 1}. ${markdownText([describeReason(reason), reason.help ?? []].flat().join(' '))}`,
   );
   return [
     weakPoints.join('\n'),

@@ -1,11 +1,10 @@
 import { adviseOnRisk } from '../../analysis/harms/accept-lines.ts';
 import type { FirstScreen, OpenReason, ReasonedPromises } from '../../analysis/views/overview/system-overview.ts';
-import { alignColumns } from '../../base/columns.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { isHint, isOpenPromise, type Mark, markOf, markSigns } from '../../base/mark.ts';
 import type { ByKind, Statement } from '../../base/statement.ts';
 import { adviseOnGap } from './gap-advice.ts';
-import { addReasons, describeLegend, listPromiseRows, listWeakPoints, sumUpPromises } from './promise-table.ts';
+import { addReasons, describeReason, drawPromiseTable, listWeakPoints, sumUpPromises } from './promise-table.ts';
 import { type StatementLine, withSameRisksOnce } from './statement-lines.ts';
 
 /** In display order. Verdicts need no label. */
@@ -56,12 +55,11 @@ export function screenLines(
   const mark = markSystem(whole);
   const file = place.path === null ? '' : `${place.path}: `;
   const plain = (text: string): StatementLine => ({ kind: 'accepted', text: `${indent}${text}`.trimEnd() });
-  const rows = alignColumns(listPromiseRows(promises)).map((cells) => cells.join('  '));
   const claims = shown.filter(({ kind }) => kind === 'holds');
   const blocks: StatementLine[][] = [
     [{ kind: mark, mark, text: `${markSigns[mark]} ${file}${writeHeadline(promises, whole)}.` }],
     listWeakPoints(promises).map(plain),
-    [...rows, ...describeLegend(promises.table)].map(plain),
+    drawPromiseTable(promises).map(plain),
     promises.reasons.flatMap(writeReason),
     [...listVerdicts(claims, mark, place), ...listLimits(shown.filter((each) => !isOpenPromise(each)))],
   ];
@@ -76,9 +74,10 @@ export function writeHeadline(promises: ReasonedPromises, statements: readonly S
   return isOpenInRuns ? `\`${promises.table.system}\`: nothing breaks, but a scenario is open` : sumUpPromises(promises);
 }
 
-function writeReason({ text, help }: OpenReason, at: number): StatementLine[] {
+function writeReason(reason: OpenReason, at: number): StatementLine[] {
+  const { help } = reason;
   const number = `${markSigns['not-checked']}${at + 1} `;
-  const lines = [`${number}Not checked: ${text}.`, ...(help ? [`${' '.repeat(number.length)}${help}`] : [])];
+  const lines = [`${number}${describeReason(reason)}`, ...(help ? [`${' '.repeat(number.length)}${help}`] : [])];
   return lines.map((line) => ({ kind: 'not-checked', text: `${indent}${line}` }));
 }
 

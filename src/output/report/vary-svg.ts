@@ -70,7 +70,9 @@ function chartsOf({ rows, metrics }: VarySeries): Chart[] {
     return { value: failures.seen / failures.runs, low: failures.low, high: failures.high };
   });
   const charts: Chart[] = [];
-  if (shares.some(({ value }) => value !== null)) charts.push({ title: 'runs that fail', points: shares, format: formatRatio });
+  // A line at 0% is only worth drawing if there is nothing else.
+  const isWorthDrawing = ({ value }: Point): boolean => value !== null && (value > 0 || metrics.length === 0);
+  if (shares.some(isWorthDrawing)) charts.push({ title: 'runs that fail', points: shares, format: formatRatio });
   metrics.forEach(({ text, unit }, at) => {
     const figures = rows.map(({ values }) => (Number.isFinite(values[at]) ? values[at]! : null));
     const points = figures.map((value): Point => ({ value, low: value ?? 0, high: value ?? 0 }));

@@ -5,9 +5,8 @@ import { listOwners } from '../../analysis/needs/goal-owners.ts';
 import { isExcused } from '../../analysis/needs/judged-by-goals.ts';
 import { acceptanceOf } from '../../analysis/rules/accept.ts';
 import { risksOf } from '../../analysis/views/summary/risks.ts';
-import type { Finding, FindingCode } from '../../base/finding.ts';
-import type { OutcomeName } from '../../base/outcomes.ts';
-import type { Promised } from '../../base/promise-table.ts';
+import type { Finding } from '../../base/finding.ts';
+import { kindOfOutcome, kindsOfCodes, type Promised } from '../../base/promise-table.ts';
 import { contains } from '../../base/source.ts';
 import type { Goal } from '../../language/model/service-goal.ts';
 import type { System } from '../../language/model/system.ts';
@@ -44,14 +43,6 @@ function markFinding({ severity, expected }: Finding): Limitation['mark'] | null
   return severity === 'warning' ? 'at-risk' : null;
 }
 
-/** These findings are about a goal, even if they name an outcome. */
-const kindsOfCodes: Readonly<Partial<Record<FindingCode, Promised['kind']>>> = {
-  DS3903: 'availability',
-  DS3904: 'downtime',
-  DS3907: 'load',
-  DS3911: 'cut-off',
-};
-
 function listHarmed(checked: CheckedSystem, system: System, finding: Finding): Promised[] {
   const { code, service, deployment, caller, outcomes, faultModel, span } = finding;
   if (caller !== undefined) return [{ subject: system.workloads.some(({ name }) => name === caller) ? caller : 'traffic', kind: 'served' }];
@@ -66,8 +57,10 @@ function listHarmed(checked: CheckedSystem, system: System, finding: Finding): P
     if (stated.length > 0) return stated.map((goal) => promiseOf(subject, goal));
     if (missed.length > 0) return missed.map(({ detail }) => ({ subject, kind, detail: detail! }));
   } else if (kind && own.some((cell) => cell.kind === kind)) return [{ subject, kind }];
-  if (!outcomes) return rest;
-  const harmed = outcomes.map((outcome): Promised => ({ subject, kind: kindOf(outcome) }));
+  // A restart cycle or an overload has no outcome of its own.
+  if (!outcomes)
+    return service !== undefined && (faultModel !== undefined || finding.severity === 'error') ? [{ subject, kind: 'runs' }] : rest;
+  const harmed = outcomes.map((outcome): Promised => ({ subject, kind: kindOfOutcome(outcome) }));
   // These outages are known to exceed any goal for downtime.
   const isTooLong = (code === 'DS3014' || code === 'DS5040') && outcomes.includes('stops');
   const hasGoal = own.some((cell) => cell.kind === 'downtime' && cell.faultModel === faultModel);
@@ -103,12 +96,8 @@ function listRisked(system: System, code: SystemCode): Limitation[] {
         .map((outcome): Limitation => {
           const isAccepted = acceptanceOf(code.acceptances, subject, [outcome], [model.name]).isAccepted;
           const mark = isAccepted || isExcused(system, subject, [outcome], model.name) ? 'withdrawn' : 'at-risk';
-          return { subject, kind: kindOf(outcome), mark, faultModel: model.name, isUnscored: true };
+          return { subject, kind: kindOfOutcome(outcome), mark, faultModel: model.name, isUnscored: true };
         });
     }),
   );
-}
-
-function kindOf(outcome: OutcomeName): Promised['kind'] {
-  return outcome === 'stops' ? 'runs' : 'safe';
 }

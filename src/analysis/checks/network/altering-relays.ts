@@ -50,7 +50,7 @@ function checkDeployment(checked: SystemUnderCheck, deployment: Deployment): Fin
   const names = unverified.map(({ name }) => name);
   const altered = usesSignatures(protocol) ? `parts of the ${listed(names, 3)} messages` : 'messages';
   checked.notChecked(
-    gapId('byzantine-relays'),
+    { ...gapId('byzantine-relays'), faultModels: models.map(({ name }) => name) },
     `whether ${deploymentName(system, deployment)} stays safe if a Byzantine node alters the unsigned ${altered} that it relays; test it with \`byzantine(…, corrupt)\``,
     deployment,
   );

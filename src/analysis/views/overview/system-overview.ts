@@ -60,8 +60,8 @@ export interface ReasonedPromises extends FirstScreen {
 }
 
 export interface OpenReason {
-  /** As in the cells. */
-  readonly id: string;
+  /** The items that it stands for, as the cells name them. */
+  readonly ids: readonly string[];
   readonly text: string;
   /** The ways to close it, as sentences. */
   readonly help: string | null;

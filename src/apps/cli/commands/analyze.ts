@@ -13,7 +13,8 @@ import { renderAnalysisJson } from '../../../output/report/analysis-json.ts';
 import { renderAnalysisMarkdown } from '../../../output/report/analysis-markdown.ts';
 import { type AnalysisTextOptions, CardPrinter, renderAnalysisSummary } from '../../../output/report/analysis-text.ts';
 import { addWaysOut } from '../../../output/report/gap-advice.ts';
-import { withFailure, withOpenPromises, withoutHints } from '../../../output/report/overview-parts.ts';
+import { judgeOverview } from '../../../output/report/judged-overview.ts';
+import { withFailure, withoutHints } from '../../../output/report/overview-parts.ts';
 import { overviewsText } from '../../../output/report/overview-text.ts';
 import { overviewText } from '../../../output/report/service-overview-text.ts';
 import { SourceLocator } from '../../../output/report/sources.ts';
@@ -167,7 +168,7 @@ class Analysis {
       if (this.stopped !== 'no') break;
       const view = await this.view({ ...report, systems }, checked);
       if (!view) continue;
-      const overview = withOpenPromises(view.overview, summarize({ ...report, systems }, checked));
+      const overview = judgeOverview(view.overview, { ...report, systems }, checked);
       this.systems.push({ ...view, overview, system: checked.system });
     }
     // The overview of a system that can't be checked has the errors of its file.
@@ -192,7 +193,9 @@ class Analysis {
       if (!overview) continue;
       const statements = summarize({ ...report, systems }, checked);
       const shown = showsHints(this.options) ? overview : withoutHints(overview, statements);
-      overviews.push(withFailure(withOpenPromises(shown, statements), this.options.strict ? strictFailureOf(statements) : null));
+      overviews.push(
+        withFailure(judgeOverview(shown, { ...report, systems }, checked), this.options.strict ? strictFailureOf(statements) : null),
+      );
     }
     return overviews;
   }

@@ -18,16 +18,19 @@ export interface Bar {
 export interface Frame {
   readonly bar: Bar;
   readonly words: readonly HTMLElement[];
+  /** What the user can choose to see in the words and the picture. */
+  readonly table?: HTMLElement | undefined;
   readonly picture: HTMLElement | undefined;
   readonly footer?: HTMLElement;
 }
 
-export function buildFrame({ bar, words, picture, footer }: Frame): HTMLElement {
+export function buildFrame({ bar, words, table, picture, footer }: Frame): HTMLElement {
   return h(
     'div',
     { class: picture ? 'first-screen has-picture' : 'first-screen' },
     h('div', { class: 'frame-bar' }, h('span', { class: 'frame-path' }, ...bar.path), ...bar.buttons, ...buildMenu(bar.more)),
     h('div', { class: 'frame-words' }, ...words),
+    ...(table ? [h('div', { class: 'frame-table' }, table)] : []),
     ...(picture ? [h('div', { class: 'frame-picture' }, picture)] : []),
     ...(footer ? [footer] : []),
   );

@@ -24,6 +24,8 @@ export interface SystemChoices {
   damage?: ConcreteFailure | undefined;
   /** The fault model whose worst case takes the place of the headline. */
   faultModel?: string | undefined;
+  /** The cell of the table of promises whose worst case does so instead. */
+  cell?: ChosenCell | undefined;
   /** The title of the fix to draw. */
   fix?: string;
   drawer?: string | undefined;
@@ -31,6 +33,12 @@ export interface SystemChoices {
   stage?: HTMLElement;
   /** The folds and lists that the user has opened or closed. */
   open: Record<string, boolean>;
+}
+
+export interface ChosenCell {
+  /** As `identifyRow` names it. */
+  readonly row: string;
+  readonly column: number;
 }
 
 export function forgetClicks(choices: SystemChoices): void {

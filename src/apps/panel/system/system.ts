@@ -13,7 +13,7 @@ import { downtimeView } from './downtime.ts';
 import { type CellActions, failureTable } from './failure-table.ts';
 import { buildFixCard, buildPreviewCard } from './fix-card.ts';
 import { goalTables } from './goals.ts';
-import { forgetClicks, type Surroundings, type SystemChoices, type SystemHost } from './host.ts';
+import { type ChosenCell, forgetClicks, type Surroundings, type SystemChoices, type SystemHost } from './host.ts';
 import { createLinkEditor } from './link-edits.ts';
 import { NetworkView } from './network-view.ts';
 import { buildNodeTable } from './node-table.ts';
@@ -21,6 +21,7 @@ import { fold, heading, mark, rich, toneOfVerdict } from './parts.ts';
 import { playerView } from './player.ts';
 import { keepStage } from './prediction.ts';
 import { premisesView } from './premises.ts';
+import { buildPromises } from './promises.ts';
 import { topologyViews } from './topology.ts';
 import { changesView, othersView, tellVerdict, tellWholeCause } from './verdict.ts';
 import { WhatIf } from './what-if.ts';
@@ -58,6 +59,7 @@ export function systemView(whole: SystemView, host: SystemHost, choices: SystemC
       more: host.savePicture ? [{ title: 'Save picture…', act: save }] : [],
     },
     words: [...tellVerdict(view, host), outcome],
+    table: offerPromises(whole, host, choices, page),
     picture: hasMap || hasNodes ? keepStage(choices) : undefined,
     footer,
   });
@@ -84,6 +86,23 @@ export function systemView(whole: SystemView, host: SystemHost, choices: SystemC
   return h('article', { class: isComplete ? 'system on-paper' : 'system' }, frame, ...details);
 }
 
+function offerPromises({ overview }: SystemView, host: SystemHost, choices: SystemChoices, page: Page): HTMLElement | undefined {
+  if (!overview.promises) return undefined;
+  const choose = (cell: ChosenCell): void => {
+    const { scrollTop } = table.parentElement!;
+    const isChosen = choices.cell?.row === cell.row && choices.cell.column === cell.column;
+    const at = [...table.querySelectorAll('.cell')].indexOf(document.activeElement!);
+    choices.cell = isChosen ? undefined : cell;
+    choices.faultModel = undefined;
+    forgetClicks(choices);
+    page.redraw('.promises [aria-pressed=true]');
+    document.querySelector('.frame-table')?.scrollTo(0, scrollTop);
+    document.querySelectorAll<HTMLElement>('.promises .cell')[at]?.focus();
+  };
+  const table: HTMLElement = buildPromises(overview.promises, host, { chosen: choices.cell, choose: page.isComplete ? undefined : choose });
+  return table;
+}
+
 /** An estimate asks for a run of its scenario. */
 function offerRun({ overview: { system, span, headline } }: SystemView, { runScenario }: SystemHost): HTMLElement[] {
   const { outcome, subject, arrivals } = headline.explanation ?? {};
@@ -107,6 +126,8 @@ function holdHeight(frame: HTMLElement): void {
 function buildCaseChooser({ overview }: SystemView, choices: SystemChoices, redraw: Page['redraw']): HTMLElement[] {
   const own = modelOf(overview.headline);
   const others = [...listCases(overview).keys()].filter((model) => model !== own);
+  // The table of promises offers the same cases.
+  if (overview.promises) return [];
   if (others.length === 0) return own ? [h('span', {}, `worst case of ${own}`)] : [];
   const options = [own, ...others].map((model) =>
     h(
