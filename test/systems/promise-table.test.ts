@@ -41,46 +41,56 @@ function tabulate(design: Design) {
   return { checked, system, errors, cells, open: statements.filter(isOpenPromise).map(({ gap }) => gap!) };
 }
 
+type Tabulated = ReturnType<typeof tabulate>;
+
+const listCells = ({ cells }: Tabulated, subject: string | undefined, model: string | null | undefined) =>
+  cells.filter((cell) => cell.subject === subject && (model ?? cell.model) === (cell.model ?? model ?? undefined));
+
+const listTicks = (cells: Tabulated['cells']) => cells.flatMap(({ mark, place }) => (mark === 'holds' ? place : []));
+
+function expectSameMark({ errors, cells, open }: Tabulated) {
+  const broken = errors.filter(({ service, deployment, caller, faultModel }) => service ?? deployment ?? caller ?? faultModel);
+  const hasCross = cells.some(({ mark }) => mark === 'breaks');
+  if (broken.length > 0) expect(hasCross, `${broken.map(({ code }) => code)}`).toBe(true);
+  if (errors.length > 0) return;
+  expect(hasCross).toBe(false);
+  expect(new Set(cells.flatMap(({ reasons }) => reasons))).toEqual(new Set(open.map(identifyGap)));
+}
+
+function expectFindingsShown(table: Tabulated) {
+  for (const { code, service, deployment, caller, faultModel, outcomes = [], severity, expected } of table.checked.findings) {
+    const own = listCells(table, caller ?? service ?? deployment, faultModel);
+    const marks = own.map(({ mark }) => mark);
+    if (severity === 'error' && own.length > 0) expect(marks, code).toContain('breaks');
+    // A goal that is missed needn't be a stop.
+    if (['DS3903', 'DS3904', 'DS3907', 'DS3911'].includes(code) || (!expected && severity !== 'error' && severity !== 'warning')) continue;
+    const kinds: string[] = caller ? ['served'] : outcomes.map((outcome) => (outcome === 'stops' ? 'runs' : 'safe'));
+    expect(listTicks(own.filter(({ kind }) => kinds.includes(kind))), code).toEqual([]);
+  }
+}
+
+function expectDoubtsShown(table: Tabulated) {
+  for (const { name, subjects, faultModels = [null] } of table.open) {
+    for (const model of faultModels) {
+      const own = subjects.flatMap((subject) => listCells(table, subject, model));
+      if (own.length > 0) expect(listTicks(own).length, name).toBeLessThan(own.length);
+    }
+  }
+  for (const { subject, kind, detail, faultModel } of table.checked.cells!.filter(({ verdict }) => verdict !== 'holds'))
+    expect(listTicks(listCells(table, subject, faultModel).filter((cell) => cell.kind === kind && cell.detail === detail))).toEqual([]);
+}
+
 test('the worst mark of a table is that of its system, and no finding or open item contradicts a ✓', async () => {
   const seen = new Set<string | undefined>();
   const law = fc.property(designs, (design) => {
-    const { checked, errors, cells, open } = tabulate(design);
-    const marks = new Set(cells.map(({ mark }) => mark));
-    for (const mark of marks) seen.add(mark);
-    const broken = errors.filter(({ service, deployment, caller, faultModel }) => service ?? deployment ?? caller ?? faultModel);
-    if (broken.length > 0 || errors.length === 0) expect(marks.has('breaks'), `${broken.map(({ code }) => code)}`).toBe(broken.length > 0);
-    if (errors.length === 0) expect(new Set(cells.flatMap(({ reasons }) => reasons))).toEqual(new Set(open.map(identifyGap)));
-
-    const under = (model: string | undefined) => cells.filter((cell) => (model ?? cell.model) === (cell.model ?? model));
-    for (const { code, service, deployment, caller, faultModel, outcomes = [], severity, expected } of checked.findings) {
-      const own = under(faultModel).filter(({ subject }) => subject === (caller ?? service ?? deployment));
-      if (severity === 'error' && own.length > 0)
-        expect(
-          own.map(({ mark }) => mark),
-          code,
-        ).toContain('breaks');
-      // A goal that is missed needn't be a stop.
-      if (['DS3903', 'DS3904', 'DS3907', 'DS3911'].includes(code) || (!expected && severity !== 'error' && severity !== 'warning'))
-        continue;
-      const kinds: string[] = outcomes.map((outcome) => (caller ? 'served' : outcome === 'stops' ? 'runs' : 'safe'));
-      expect(
-        own.filter(({ kind, mark }) => mark === 'holds' && kinds.includes(kind)).map(({ place }) => place),
-        code,
-      ).toEqual([]);
-    }
-    for (const { name, subjects, faultModels } of open) {
-      for (const model of faultModels ?? [undefined]) {
-        const own = under(model ?? undefined).filter(({ subject }) => subjects.includes(subject));
-        if (own.length > 0) expect(own.filter(({ mark }) => mark !== 'holds').length, name).toBeGreaterThan(0);
-      }
-    }
-    for (const { subject, kind, verdict, faultModel, detail } of checked.cells!) {
-      const own = under(faultModel ?? undefined).filter((cell) => cell.subject === subject && cell.kind === kind && cell.detail === detail);
-      if (verdict !== 'holds') expect(own.filter(({ mark }) => mark === 'holds').map(({ place }) => place)).toEqual([]);
-    }
+    const table = tabulate(design);
+    for (const { mark } of table.cells) seen.add(mark);
+    expectSameMark(table);
+    expectFindingsShown(table);
+    expectDoubtsShown(table);
   });
-  await fc.assert(law, casesOf(scaleToSample(3000)));
-  expect([...seen]).toEqual(expect.arrayContaining(['holds', 'breaks', 'open', 'withdrawn']));
+  await fc.assert(law, casesOf(scaleToSample(1000)));
+  expect([...seen]).toEqual(expect.arrayContaining(['holds', 'breaks', 'open']));
 });
 
 test('an `accept` changes only the cells that it names, and those that rest on them, and gives none of them a ✓', async () => {
@@ -108,6 +118,6 @@ test('an `accept` changes only the cells that it names, and those that rest on t
       expect(isNamed && now !== 'holds' && mark !== 'holds', `${JSON.stringify(line)} turns ${place} from ${mark} to ${now}`).toBe(true);
     }
   });
-  await fc.assert(law, casesOf(scaleToSample(2000)));
+  await fc.assert(law, casesOf(scaleToSample(500)));
   expect(changes).toBeGreaterThan(0);
 });

@@ -8,7 +8,7 @@ const maxNames = 5;
 const safetyLine = 'a `requires safety` line about that to its protocol';
 
 /** What to add to a file to close a gap. The other gaps name their line or command themselves, or no line closes them. */
-const additions: Partial<Record<GapName, (subjects: readonly string[]) => string>> = {
+const additions: Partial<Record<GapName, (subjects: readonly string[]) => string | undefined>> = {
   'no-system': () => 'a `system` that runs it',
   'no-protocol': () => 'a `run` line',
   'idle-nodes': () => 'a `run` line or a `service` that uses them',
@@ -25,7 +25,8 @@ const additions: Partial<Record<GapName, (subjects: readonly string[]) => string
   'lost-disks': () => safetyLine,
   'byzantine-members': () => safetyLine,
   'failover-downtime': ([deployment]) => `a \`service\` with \`needs ${deployment}\` and \`requires availability\``,
-  'bypassed-failovers': (deployments) => `\`needs ${deployments.join(', ')}\``,
+  // A service seldom needs all of several deployments, such as the keys of validators.
+  'bypassed-failovers': (deployments) => (deployments.length === 1 ? `\`needs ${deployments}\`` : undefined),
 };
 
 const obstacles: Readonly<Record<RunObstacle, string>> = {
@@ -40,7 +41,9 @@ const obstacles: Readonly<Record<RunObstacle, string>> = {
 export function adviseOnGap({ name, subjects, obstacle }: GapId): string | null {
   if (obstacle) return obstacles[obstacle];
   const addition = additions[name]?.(subjects);
-  return addition === undefined ? null : `To check it, add ${addition}.`;
+  if (addition === undefined) return null;
+  // A node can also stand for what doesn't crash, such as a contract.
+  return `${name === 'node-failure' ? 'If such a crash can happen' : 'To check it'}, add ${addition}.`;
 }
 
 /** Gives each open promise its `help`: what would decide it, and the line that withdraws it. */

@@ -177,12 +177,15 @@ function describePause({ least, isKnown }: NonNullable<RowFigures['pause']>): st
   return least === 0 ? 'pause unknown' : `pauses ${formatPause(least)}${isKnown ? '' : ' or more'}`;
 }
 
-/** The heading and the rows as plain cells. The last column has the figures, if any row does. */
-export function listPromiseRows(promises: Reasoned): string[][] {
+/**
+ * The heading and the rows as plain cells. The last column has the figures, if any row does.
+ * @param canIndent whether further rows of a subject can do without its name.
+ */
+export function listPromiseRows(promises: Reasoned, canIndent: boolean): string[][] {
   const { faultModels } = promises.table;
   const rows = listShownRows(promises);
-  const body = rows.map(({ name, phrase, cells, figures }) => [
-    `${name || ' '} ${phrase}`,
+  const body = rows.map(({ subjects, name, phrase, cells, figures }) => [
+    `${name || (canIndent ? ' ' : nameSubjects(subjects))} ${phrase}`,
     ...faultModels.map((_, at) => cells[at]?.sign ?? ''),
     figures,
   ]);
@@ -192,7 +195,7 @@ export function listPromiseRows(promises: Reasoned): string[][] {
 
 /** The table and its legend, for a terminal. */
 export function drawPromiseTable(promises: Reasoned): string[] {
-  const rows = alignColumns(listPromiseRows(promises)).map((cells) => cells.join('  ').trimEnd());
+  const rows = alignColumns(listPromiseRows(promises, true)).map((cells) => cells.join('  ').trimEnd());
   return [...rows, ...describeLegend(promises.table)];
 }
 

@@ -60,7 +60,7 @@ export function renderMarkdown(report: Report, places: SourceLocator): string {
 
 /** Who can halt or fork a system, its table, and the reasons of its open cells. */
 export function promiseBlocks(promises: ReasonedPromises): string[] {
-  const [[, ...head] = [], ...rows] = listPromiseRows(promises).map((row) => row.map((cell) => markdownCell(cell)));
+  const [[, ...head] = [], ...rows] = listPromiseRows(promises, false).map((row) => row.map((cell) => markdownCell(cell)));
   const weakPoints = listWeakPoints(promises).map((sentence) => `- ${markdownText(sentence)}`);
   const reasons = promises.reasons.map(
     (reason, at) => `${at + 1}. ${markdownText([describeReason(reason), reason.help ?? []].flat().join(' '))}`,

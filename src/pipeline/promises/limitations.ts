@@ -6,7 +6,7 @@ import { isExcused } from '../../analysis/needs/judged-by-goals.ts';
 import { acceptanceOf } from '../../analysis/rules/accept.ts';
 import { risksOf } from '../../analysis/views/summary/risks.ts';
 import type { Finding } from '../../base/finding.ts';
-import { kindOfOutcome, kindsOfCodes, type Promised } from '../../base/promise-table.ts';
+import { kindOfOutcome, kindsOfCodes, type Promised, type ScoredCell } from '../../base/promise-table.ts';
 import { contains } from '../../base/source.ts';
 import type { Goal } from '../../language/model/service-goal.ts';
 import type { System } from '../../language/model/system.ts';
@@ -44,27 +44,31 @@ function markFinding({ severity, expected }: Finding): Limitation['mark'] | null
 }
 
 function listHarmed(checked: CheckedSystem, system: System, finding: Finding): Promised[] {
-  const { code, service, deployment, caller, outcomes, faultModel, span } = finding;
+  const { code, severity, service, deployment, caller, outcomes, faultModel } = finding;
   if (caller !== undefined) return [{ subject: system.workloads.some(({ name }) => name === caller) ? caller : 'traffic', kind: 'served' }];
   const subject = service ?? deployment;
   const rest: Promised[] = faultModel !== undefined || code === 'DS5040' ? [{ subject: system.name, kind: 'rest' }] : [];
   if (subject === undefined) return code === 'DS5040' ? (findMissedGoal(checked, system, finding) ?? rest) : rest;
   const own = (checked.cells ?? []).filter((cell) => cell.subject === subject);
-  const kind = kindsOfCodes[code];
-  if (kind === 'load') {
-    const missed = own.filter((cell) => cell.kind === kind && cell.verdict === 'breaks');
-    const stated = listOwners(system).flatMap(({ goals }) => goals.filter((goal) => contains(goal.span, span)));
-    if (stated.length > 0) return stated.map((goal) => promiseOf(subject, goal));
-    if (missed.length > 0) return missed.map(({ detail }) => ({ subject, kind, detail: detail! }));
-  } else if (kind && own.some((cell) => cell.kind === kind)) return [{ subject, kind }];
+  const goals = listMissedGoals(system, own, finding);
+  if (goals.length > 0) return goals;
   // A restart cycle or an overload has no outcome of its own.
-  if (!outcomes)
-    return service !== undefined && (faultModel !== undefined || finding.severity === 'error') ? [{ subject, kind: 'runs' }] : rest;
+  const isStop = service !== undefined && (faultModel !== undefined || severity === 'error');
+  if (!outcomes) return isStop ? [{ subject, kind: 'runs' }] : rest;
   const harmed = outcomes.map((outcome): Promised => ({ subject, kind: kindOfOutcome(outcome) }));
   // These outages are known to exceed any goal for downtime.
   const isTooLong = (code === 'DS3014' || code === 'DS5040') && outcomes.includes('stops');
   const hasGoal = own.some((cell) => cell.kind === 'downtime' && cell.faultModel === faultModel);
   return isTooLong && hasGoal ? [...harmed, { subject, kind: 'downtime' }] : harmed;
+}
+
+/** @param cells those of the subject of the finding. */
+function listMissedGoals(system: System, cells: readonly ScoredCell[], { code, span }: Finding): Promised[] {
+  const ofKind = cells.filter(({ kind }) => kind === kindsOfCodes[code]);
+  const stated = listOwners(system).flatMap(({ goals }) => goals.filter((goal) => contains(goal.span, span)));
+  const isMeant = ({ detail, verdict }: ScoredCell): boolean =>
+    detail === undefined || (stated.length > 0 ? stated.some(({ measure }) => measure === detail) : verdict === 'breaks');
+  return ofKind.filter(isMeant).map(({ subject, kind, detail }) => ({ subject, kind, ...(detail !== undefined && { detail }) }));
 }
 
 /** The goal that a generated run has missed. Null if the finding isn't at a goal. */

@@ -121,6 +121,7 @@ class CellJudge {
     if (isLimited('breaks')) return { mark: 'breaks' };
     if (has('breaks') && limits.length === 0 && this.isReported(promise, column)) return { mark: 'breaks' };
     const items = this.listItems(promise, column, has('open'));
+    if (items.length === 0 && !has('breaks')) items.push(...this.listItemsOnNodes(promise, column));
     const open = openFor(items.filter(({ state }) => state === 'open'));
     if (open) return open;
     if (isLimited('at-risk')) return { mark: 'at-risk' };
@@ -138,6 +139,17 @@ class CellJudge {
     const related = all.filter(({ gap }) => mayExplain(this.system, gap, { subject: promise.subject }));
     const closest = [...naming, ...related.filter(({ gap }) => concernsKind(gap, promise.kind))];
     return closest.length > 0 ? closest : related;
+  }
+
+  /** The requirements of a deployment count a node without a zone as staying up, whereas the engine leaves that open. */
+  private listItemsOnNodes({ subject, kind }: Promised, column: Column): Item[] {
+    const { system } = this;
+    const items = this.items.filter(({ gap }) => gap.name === 'unplaced-nodes' && concernsColumn(gap, column));
+    const model = system.faultModels.find(({ name }) => name === column);
+    const component = this.findComponent(subject);
+    if (items.length === 0 || kind !== 'runs' || !model || component === undefined || component < system.services.length) return [];
+    const gaps = ifDecided(() => Engine.of(system).assess(component, model).gaps) ?? [];
+    return gaps.some((gap) => gap.kind === 'unplaced') ? items : [];
   }
 
   /** One error can stand for all that the same faults do to its subject, and to those that need it. */

@@ -57,7 +57,7 @@ function tellCell(overview: Overview, chosen: ChosenCell): Located<Headline> | u
   const own = rows.filter(({ name }) => shown.subjects.includes(name));
   const [worst] = model === undefined ? [] : listWorstCells(own.length > 0 ? own : rows, columns, model, shown.kind);
   const reasons = cell.reasons.map((at) => promises.reasons[at]!);
-  const outcome = worst ? `in the worst case, \`${worst.row.name}\`: ${cellText(worst.cell)}` : null;
+  const outcome = worst ? `the worst case for \`${worst.row.name}\`: ${cellText(worst.cell)}` : null;
   return {
     verdict: verdictsOfMarks[cell.mark],
     text: describeCell(shown, cell, model),
@@ -105,11 +105,12 @@ function listWorstCells(rows: Overview['rows'], columns: Overview['columns'], mo
   const cells = rows
     .filter((row) => row.kind !== 'group')
     .flatMap((row) => columns.flatMap((column, at) => (column.faultModels.includes(model) ? { row, column, cell: row.cells[at]! } : [])));
-  const fit = ({ cell }: PlacedCell): number =>
+  const rank = ({ cell }: PlacedCell): number =>
     kind ? 2 * Number(cell.failure.faultModel === model) + Number(cell.outcomes.some((outcome) => kindOfOutcome(outcome) === kind)) : 0;
   const size = ({ cell: { failure } }: PlacedCell): number => failure.zones.length + failure.byzantine.length;
   return cells.sort(
-    (a, b) => fit(b) - fit(a) || severityOf(b.cell) - severityOf(a.cell) || (b.cell.pause ?? 0) - (a.cell.pause ?? 0) || size(b) - size(a),
+    (a, b) =>
+      rank(b) - rank(a) || severityOf(b.cell) - severityOf(a.cell) || (b.cell.pause ?? 0) - (a.cell.pause ?? 0) || size(b) - size(a),
   );
 }
 

@@ -65,7 +65,7 @@ function buildRow(row: ShownRow, faultModels: readonly string[], { chosen, choos
       : cell.sign;
     return h('td', { class: `tone-${tones[cell.mark]}`, colspan: isOfAll && faultModels.length }, content);
   };
-  const words = [...(name ? [h('b', {}, name), ' '] : []), phrase, ...(figures ? [' ', h('span', { class: 'note' }, figures)] : [])];
+  const words = [...(name ? [h('b', {}, name), ' '] : []), phrase, ...(figures ? [' ', h('span', { class: 'note' }, `(${figures})`)] : [])];
   const title = subjects.length > 1 && subjects.join(', ');
   return h('tr', {}, h('th', { scope: 'row', class: name ? 'first' : 'further', title }, ...words), ...cells.map(buildCell));
 }
