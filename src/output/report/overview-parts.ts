@@ -1,4 +1,5 @@
 import { plainHeadline } from '../../analysis/views/overview/headlines.ts';
+import { addReasons, sumUpPromises } from '../../analysis/views/overview/promise-words.ts';
 import {
   type FirstScreen,
   type Headline,
@@ -15,7 +16,6 @@ import { isHint, isOpenPromise } from '../../base/mark.ts';
 import type { Statement } from '../../base/statement.ts';
 import { counted, formatSpacedTime } from '../../base/units.ts';
 import { joined } from '../../words/grammar.ts';
-import { addReasons, sumUpPromises } from './promise-table.ts';
 import { withProductsFolded } from './statement-lines.ts';
 import type { CommandFailure } from './statements.ts';
 

@@ -1,6 +1,7 @@
 import stringWidth from 'fast-string-width';
 import { coalitionLists, sumUpCoalitions } from '../../analysis/views/overview/coalition-words.ts';
 import { loadTable } from '../../analysis/views/overview/load.ts';
+import { describeReason, drawPromiseTable } from '../../analysis/views/overview/promise-words.ts';
 import type { Headline, OverviewCell, SystemOverview } from '../../analysis/views/overview/system-overview.ts';
 import { wordTopology } from '../../analysis/views/overview/topology-words.ts';
 import { alignColumns } from '../../base/columns.ts';
@@ -26,7 +27,6 @@ import {
   tightLimits,
   verdictMarks,
 } from './overview-parts.ts';
-import { describeReason, drawPromiseTable } from './promise-table.ts';
 import { tableLines } from './service-overview-text.ts';
 import type { SourceLocator } from './sources.ts';
 import { wrapped } from './wrap.ts';

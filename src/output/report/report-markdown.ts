@@ -1,3 +1,10 @@
+import {
+  addReasons,
+  describeLegend,
+  describeReason,
+  listPromiseRows,
+  listWeakPoints,
+} from '../../analysis/views/overview/promise-words.ts';
 import type { FirstScreen, ReasonedPromises } from '../../analysis/views/overview/system-overview.ts';
 import type { Finding, Severity } from '../../base/finding.ts';
 import { groupBy } from '../../base/group-by.ts';
@@ -7,7 +14,6 @@ import { printable } from '../../base/printable.ts';
 import type { ByKind, Statement } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
 import { markdownCell, markdownCellCode, markdownCode, markdownFence, markdownHtml, markdownText } from './markdown.ts';
-import { addReasons, describeLegend, describeReason, listPromiseRows, listWeakPoints } from './promise-table.ts';
 import {
   allFindings,
   countFindings,

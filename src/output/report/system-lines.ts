@@ -1,10 +1,16 @@
 import { adviseOnRisk } from '../../analysis/harms/accept-lines.ts';
+import {
+  addReasons,
+  describeReason,
+  drawPromiseTable,
+  listWeakPoints,
+  sumUpPromises,
+} from '../../analysis/views/overview/promise-words.ts';
 import type { FirstScreen, OpenReason, ReasonedPromises } from '../../analysis/views/overview/system-overview.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { isHint, isOpenPromise, type Mark, markOf, markSigns } from '../../base/mark.ts';
 import type { ByKind, Statement } from '../../base/statement.ts';
 import { adviseOnGap } from './gap-advice.ts';
-import { addReasons, describeReason, drawPromiseTable, listWeakPoints, sumUpPromises } from './promise-table.ts';
 import { type StatementLine, withSameRisksOnce } from './statement-lines.ts';
 
 /** In display order. Verdicts need no label. */

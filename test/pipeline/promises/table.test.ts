@@ -1,15 +1,15 @@
 /* The cells of the table of promises, and the first screen that shows them. */
 import { expect, test } from 'vitest';
+import { addReasons, listShownRows } from '../../../src/analysis/views/overview/promise-words.ts';
 import { addWaysOut } from '../../../src/output/report/gap-advice.ts';
-import { addReasons, listShownRows } from '../../../src/output/report/promise-table.ts';
 import { screenLines } from '../../../src/output/report/system-lines.ts';
 import { buildFirstScreen } from '../../../src/pipeline/promises/first-screen.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { judge } from '../../support/promises.ts';
 import { shopWith } from '../../support/tabled-systems.ts';
 
-async function tabulate(text: string) {
-  const { report } = await judge(text);
+async function tabulate(text: string, command?: 'test') {
+  const { report } = await judge(text, command);
   const statements = addWaysOut(summaryOf(report, { scenarios: 'apart' }));
   const screen = buildFirstScreen(report, report.systems[0]!, statements)!;
   expect(screen, report.findings.map(({ message }) => message).join('\n')).not.toBeNull();
@@ -125,9 +125,22 @@ test('a risk that nobody has accepted is no ✓', async () => {
   expect(marks('sql', 'safe')).not.toContain('holds');
 });
 
-test('a run that breaks a promise marks its cell', async () => {
-  const lines = 'faults Lossy { loss 30% }  workload users on web { call db0.Put(key: uniform_key(10), value: unique) }';
-  const { marks, codes } = await tabulate(shopWith(lines));
+test('a run that breaks a promise marks its cell, and those of what stops with it', async () => {
+  const lying = `protocol Lying {
+    requires liveness available(majority(members)) because "its author thinks so"
+    pauses never
+    operation Put(key: Int)
+    message Ask(call_of: Call)
+    message Done(call_of: Call)
+    on op: Put { send Ask(op) to members.last }
+    on m: Ask from p { send Done(m.call_of) to p }
+    on m: Done { reply to m.call_of }
+  }`;
+  const services = ['A', 'B', 'C'].map((name) => `service ${name} { needs Lying }`).join('  ');
+  const text = `${lying}
+    system S { node peer[3]  faults One { crash 1 of peer }  faults None { crash 0 of peer }  run Lying on peer  ${services} }`;
+  expect((await tabulate(text)).marks('A')).toEqual(['holds', 'holds']);
+  const { marks, codes } = await tabulate(text, 'test');
   expect(codes).toContain('DS5040');
-  expect(marks('users', 'served')![2]).toBe('breaks');
+  expect([marks('Lying')![0], marks('A')![0], marks('C')![0]]).toEqual(['breaks', 'breaks', 'breaks']);
 });

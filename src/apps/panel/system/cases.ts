@@ -1,8 +1,5 @@
 // The worst case of each fault model, which the user can put in the place of the headline.
 
-import { cellText, type Headline, type OverviewCell, severityOf } from '../../../analysis/views/overview/system-overview.ts';
-import { kindOfOutcome, kindsOfCodes } from '../../../base/promise-table.ts';
-import type { Located, SystemView } from '../../../output/editor-api/system-view.ts';
 import {
   describeCell,
   describeReason,
@@ -10,7 +7,10 @@ import {
   listShownRows,
   type ShownCell,
   type ShownRow,
-} from '../../../output/report/promise-table.ts';
+} from '../../../analysis/views/overview/promise-words.ts';
+import { cellText, type Headline, type OverviewCell, severityOf } from '../../../analysis/views/overview/system-overview.ts';
+import { kindOfOutcome, kindsOfCodes } from '../../../base/promise-table.ts';
+import type { Located, SystemView } from '../../../output/editor-api/system-view.ts';
 import type { ChosenCell, SystemChoices } from './host.ts';
 
 type Overview = SystemView['overview'];

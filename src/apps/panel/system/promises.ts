@@ -1,7 +1,6 @@
 // The table of promises. A click on a cell puts its worst case in the place of the headline.
 
 import type { Tone } from '../../../analysis/services/what-if-answers.ts';
-import type { SystemView } from '../../../output/editor-api/system-view.ts';
 import {
   describeCell,
   describeLegend,
@@ -11,7 +10,8 @@ import {
   listWeakPoints,
   type ShownCell,
   type ShownRow,
-} from '../../../output/report/promise-table.ts';
+} from '../../../analysis/views/overview/promise-words.ts';
+import type { SystemView } from '../../../output/editor-api/system-view.ts';
 import { button, h } from '../shared/dom.ts';
 import type { ChosenCell, SystemHost } from './host.ts';
 import { navigable, placeLink, rich } from './parts.ts';

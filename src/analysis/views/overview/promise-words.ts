@@ -1,15 +1,15 @@
 /* The words of the first screen of a system with a table of promises. The terminal, Markdown and the panel only lay them out. */
 
-import { sumUpCoalitions } from '../../analysis/views/overview/coalition-words.ts';
-import type { FirstScreen, OpenReason, ReasonedPromises } from '../../analysis/views/overview/system-overview.ts';
-import { alignColumns } from '../../base/columns.ts';
-import { fateOf } from '../../base/gap-fates.ts';
-import { identifyGap } from '../../base/gap-names.ts';
-import { groupBy } from '../../base/group-by.ts';
-import { isOpenPromise, markSigns } from '../../base/mark.ts';
-import type { PromiseCell, Promised, PromiseRow, PromiseTable, RowFigures } from '../../base/promise-table.ts';
-import type { Statement } from '../../base/statement.ts';
-import { counted, enumerated, formatPause, formatSpacedTime, integerRanges, listed } from '../../base/units.ts';
+import { alignColumns } from '../../../base/columns.ts';
+import { fateOf } from '../../../base/gap-fates.ts';
+import { identifyGap } from '../../../base/gap-names.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import { isOpenPromise, markSigns } from '../../../base/mark.ts';
+import type { PromiseCell, Promised, PromiseRow, PromiseTable, RowFigures } from '../../../base/promise-table.ts';
+import type { Statement } from '../../../base/statement.ts';
+import { counted, enumerated, formatPause, formatSpacedTime, integerRanges, listed } from '../../../base/units.ts';
+import { sumUpCoalitions } from './coalition-words.ts';
+import type { FirstScreen, OpenReason, ReasonedPromises } from './system-overview.ts';
 
 /** A row as it is shown. It can stand for several subjects. */
 export interface ShownRow {
