@@ -25,6 +25,9 @@ export type PromiseCell =
   /** The reasons are items that were not checked, as `identifyGap` names them. */
   | { readonly mark: 'open'; readonly reasons: readonly string[] };
 
+/** The reason of a cell whose subject shares a need with one that a run has stopped. Only the first such stop is reported. */
+export const doubtedByRun: string = 'doubted-by-run';
+
 /** What the marks of a row don't say. */
 export interface RowFigures {
   /** The longest failover among the faults that it survives, in ns. Unless `isKnown`, it can take longer. */

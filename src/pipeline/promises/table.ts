@@ -14,7 +14,14 @@ import { fateOf } from '../../base/gap-fates.ts';
 import { type GapId, identifyGap } from '../../base/gap-names.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
-import type { PromiseCell, Promised, PromiseRow, PromiseTable, ScoredCell } from '../../base/promise-table.ts';
+import {
+  doubtedByRun,
+  type PromiseCell,
+  type Promised,
+  type PromiseRow,
+  type PromiseTable,
+  type ScoredCell,
+} from '../../base/promise-table.ts';
 import type { Statement } from '../../base/statement.ts';
 import { ifDecided } from '../../base/work.ts';
 import type { System } from '../../language/model/system.ts';
@@ -87,8 +94,9 @@ class CellJudge {
     if (own?.mark !== 'holds' || column === undefined) return own;
     if (promise.kind === 'served') return this.followCallees(promise, column, own);
     if (promise.kind === 'safe') return this.followDeployments(promise, column, own);
-    if (promise.kind === 'runs') return this.followNeeds(promise, column, own);
-    return own;
+    if (promise.kind !== 'runs') return own;
+    const followed = this.followNeeds(promise, column, own);
+    return followed.mark === 'holds' && this.isDoubted(promise, column) ? { mark: 'open', reasons: [doubtedByRun] } : followed;
   }
 
   /** The errors and open items that no row shows, so that the table is never better than its system. */
@@ -188,6 +196,13 @@ class CellJudge {
     const worst = findWorst([own, ...passed.map(({ cell }) => cell)]);
     const isAllowed = this.isAllowedToStop(subject, column) || isExcused(this.system, subject, ['stops'], column);
     return worst.mark === 'breaks' && isAllowed ? { mark: 'withdrawn' } : worst;
+  }
+
+  private isDoubted({ subject }: Promised, column: string): boolean {
+    const witnesses = this.checked.runs?.findings ?? [];
+    const stops = witnesses.filter(({ outcome, faultModel }) => outcome === 'stops' && isIn(column, faultModel));
+    const suspects = stops.flatMap(({ service, deployment }) => this.listNeeds(service ?? deployment ?? ''));
+    return suspects.length > 0 && [subject, ...this.listNeeds(subject)].some((name) => suspects.includes(name));
   }
 
   private stopsWith(subject: string, need: string, column: string): boolean {

@@ -125,7 +125,7 @@ test('a risk that nobody has accepted is no ✓', async () => {
   expect(marks('sql', 'safe')).not.toContain('holds');
 });
 
-test('a run that breaks a promise marks its cell, and those of what stops with it', async () => {
+test('a run that breaks a promise marks its cell, and leaves no ✓ on what shares its needs', async () => {
   const lying = `protocol Lying {
     requires liveness available(majority(members)) because "its author thinks so"
     pauses never
@@ -140,7 +140,8 @@ test('a run that breaks a promise marks its cell, and those of what stops with i
   const text = `${lying}
     system S { node peer[3]  faults One { crash 1 of peer }  faults None { crash 0 of peer }  run Lying on peer  ${services} }`;
   expect((await tabulate(text)).marks('A')).toEqual(['holds', 'holds']);
-  const { marks, codes } = await tabulate(text, 'test');
+  const { marks, codes, promises } = await tabulate(text, 'test');
   expect(codes).toContain('DS5040');
-  expect([marks('Lying')![0], marks('A')![0], marks('C')![0]]).toEqual(['breaks', 'breaks', 'breaks']);
+  expect([marks('Lying')![0], marks('A')![0], marks('C')![0]]).toEqual(['open', 'breaks', 'open']);
+  expect(promises.reasons).toHaveLength(1);
 });

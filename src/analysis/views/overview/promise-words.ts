@@ -5,7 +5,14 @@ import { fateOf } from '../../../base/gap-fates.ts';
 import { identifyGap } from '../../../base/gap-names.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { isOpenPromise, markSigns } from '../../../base/mark.ts';
-import type { PromiseCell, Promised, PromiseRow, PromiseTable, RowFigures } from '../../../base/promise-table.ts';
+import {
+  doubtedByRun,
+  type PromiseCell,
+  type Promised,
+  type PromiseRow,
+  type PromiseTable,
+  type RowFigures,
+} from '../../../base/promise-table.ts';
 import type { Statement } from '../../../base/statement.ts';
 import { counted, enumerated, formatPause, formatSpacedTime, integerRanges, listed } from '../../../base/units.ts';
 import { sumUpCoalitions } from './coalition-words.ts';
@@ -41,12 +48,14 @@ export function addReasons(screen: FirstScreen, statements: readonly Statement[]
   const { system, rows } = screen.table;
   const own = statements.filter(({ subject }) => subject === system);
   const open = own.filter(isOpenPromise);
-  const hasErrors = own.some(({ failedModels }) => failedModels !== undefined);
+  const failure = own.find(({ failedModels }) => failedModels !== undefined);
+  const hasErrors = failure !== undefined;
   const unplayed = hasErrors ? open.filter(({ gap }) => fateOf(gap!) === 'runs' && !gap!.obstacle) : [];
   const reasons = [...open.filter((each) => !unplayed.includes(each)).map(toReason), ...mergeUnplayed(unplayed.map(toReason))];
+  if (failure) reasons.push({ ids: [doubtedByRun], text: 'whether the failing run stops this too', help: null, span: failure.span });
   const order = rows.flatMap(({ cells }) => cells.flatMap((cell) => (cell?.mark === 'open' ? cell.reasons : [])));
   const placeOf = ({ ids }: OpenReason): number => order.findIndex((id) => ids.includes(id));
-  // An item about a broken promise has no cell.
+  // Beside errors, a reason may have no cell, since it can be about a broken promise.
   const shown = reasons.filter((reason) => !hasErrors || placeOf(reason) >= 0);
   return { ...screen, reasons: shown.toSorted((a, b) => placeOf(a) - placeOf(b)) };
 }

@@ -57,7 +57,9 @@ function tellCell(overview: Overview, chosen: ChosenCell): Located<Headline> | u
   const own = rows.filter(({ name }) => shown.subjects.includes(name));
   const [worst] = model === undefined ? [] : listWorstCells(own.length > 0 ? own : rows, columns, model, shown.kind);
   const reasons = cell.reasons.map((at) => promises.reasons[at]!);
-  const outcome = worst ? `the worst case for \`${worst.row.name}\`: ${cellText(worst.cell)}` : null;
+  // The table of failures tells of outages, which say nothing about safety or about a caller.
+  const isTold = worst && own.length > 0 && worst.cell.status !== 'not-checked' && (shown.kind !== 'safe' || cell.mark !== 'holds');
+  const outcome = isTold ? `the worst case for \`${worst.row.name}\`: ${cellText(worst.cell)}` : null;
   return {
     verdict: verdictsOfMarks[cell.mark],
     text: describeCell(shown, cell, model),

@@ -9,7 +9,7 @@ import { listInsertions } from './fix-card.ts';
 import type { SystemChoices, SystemHost } from './host.ts';
 import { heading, mark, placeLink, rich, sentence, shortList, toneOfVerdict } from './parts.ts';
 
-export function tellVerdict({ overview: { headline, notChecked, rows } }: SystemView, host: SystemHost): HTMLElement[] {
+export function tellVerdict({ overview: { headline, notChecked, rows, promises } }: SystemView, host: SystemHost): HTMLElement[] {
   const { explanation, verdict, span } = headline;
   const title = buildHeadline(
     toneOfVerdict[verdict],
@@ -17,7 +17,7 @@ export function tellVerdict({ overview: { headline, notChecked, rows } }: System
   );
   const places = listLeadingFacts(explanation?.facts ?? []).map((fact, at) => fact.span ?? (at === 0 ? span : undefined));
   if (!explanation || places.length === 0) {
-    const [gap] = verdict === 'holds' ? notChecked : [];
+    const [gap] = verdict === 'holds' && !promises ? notChecked : [];
     const more = notChecked.length > 1 ? `, and ${notChecked.length - 1} more` : '';
     const open = gap ? [h('p', { class: 'lead reason' }, ...sentence(`Not checked: ${gap.briefText ?? gap.text}${more}`))] : [];
     return [title, h('p', { class: 'reason' }, ...causeOf(headline, host)), ...open];
