@@ -15,11 +15,13 @@ export function coalitionLists({
 /** The same in short, for the first screen. Kinds of parties with equal counts share a sentence. */
 export function sumUpCoalitions(coalitions: readonly Coalitions[]): string[] {
   const known = coalitions.filter(({ halt, fork }) => (halt.count ?? fork.count) !== null);
-  const keyOf = ({ deployment, total, halt, fork }: Coalitions): string => `${deployment} ${total} ${writeCount(halt)} ${writeCount(fork)}`;
+  const keyOf = ({ deployment, total, covered, halt, fork }: Coalitions): string =>
+    [deployment, total, shareText(covered), writeCount(halt), writeCount(fork)].join(' ');
   return Array.from(groupBy(known, keyOf).values(), (same) => {
-    const { deployment, total, halt, fork, kind } = same.at(-1)!;
+    const { deployment, total, covered, halt, fork, kind } = same.at(-1)!;
     const kinds = same.map((each) => (total === 1 ? each.kind : pluralOf(each.kind)));
-    const parties = `${formatCount(total)} ${[kinds.slice(0, -1).join(', '), kinds.at(-1)].filter(Boolean).join(' or ')}`;
+    const rest = covered < 1 - 1e-9 ? ` with ${shareText(covered)} of the votes` : '';
+    const parties = `${rest && 'the '}${formatCount(total)} ${[kinds.slice(0, -1).join(', '), kinds.at(-1)].filter(Boolean).join(' or ')}${rest}`;
     const first = halt.count === null ? fork : halt;
     const example = kind !== 'member' && first.names.length > 0 && first.names.length <= 3 ? ` (${listed(first.names)})` : '';
     const lead = (verb: string): string => `${writeCount(first)} of ${parties} can ${verb} \`${deployment}\`${example}`;
