@@ -45,6 +45,18 @@ outputs:
 runs:
   using: composite
   steps:
+    - name: Look for Node 26
+      id: node
+      shell: bash
+      run: node -e 'process.exitCode = parseInt(process.versions.node) >= 26 ? 0 : 1' || echo missing=true >> "$GITHUB_OUTPUT"
+
+    - name: Install Node 26
+      if: steps.node.outputs.missing == 'true'
+      uses: actions/setup-node@v7
+      with:
+        node-version: 26
+        package-manager-cache: false
+
     # A second use in one job finds the build of the first.
     - name: Identify the build
       id: build

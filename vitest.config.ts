@@ -3,7 +3,6 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { chosenSuite, projectsOf, slowFiles } from './test/support/suites.ts';
 import { isSample } from './test/support/tries.ts';
-import { briefRunFlags } from './test/support/v8-flags.ts';
 
 /** Starts the longest files first, so that no core is idle for long at the end. */
 class LongestFirst extends BaseSequencer {
@@ -22,7 +21,7 @@ const shared = {
   ...(isSample && { runner: 'test/support/sample-runner.ts', includeTaskLocation: true }),
   pool: 'forks',
   // Most objects die young.
-  execArgv: ['--max-semi-space-size=64', ...briefRunFlags],
+  execArgv: ['--max-semi-space-size=64'],
   // The files of a project share their processes, and thus the product's caches.
   isolate: false,
   // These only catch tests that hang, even on a busy machine.

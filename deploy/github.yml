@@ -15,7 +15,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 22 }
+        with: { node-version: 26 }
       # In two steps, since npm can't install from git with --global.
       - run: npm pack --silent --pack-destination /tmp "$DSYS" && npm install --global /tmp/dsys-*.tgz
       # Exit code 1 says that seeds fail: `merge` reports them.
@@ -30,7 +30,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 22 }
+        with: { node-version: 26 }
       - run: npm pack --silent --pack-destination /tmp "$DSYS" && npm install --global /tmp/dsys-*.tgz
       - uses: actions/download-artifact@v8
         with: { pattern: "shard-*", merge-multiple: true, path: shards }

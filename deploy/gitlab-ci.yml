@@ -1,6 +1,6 @@
 # A campaign in 8 shards, see docs/guides/queue.md.
 default:
-  image: node:22
+  image: node:26
   before_script:
     # In two steps, since npm can't install from git with --global.
     - npm pack --silent --pack-destination /tmp "$DSYS_PACKAGE" && npm install --global /tmp/dsys-*.tgz

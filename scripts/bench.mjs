@@ -83,7 +83,7 @@ function bundle(folder) {
     format: 'esm',
     // Inlines constants, as in the product.
     minifySyntax: true,
-    target: 'node20',
+    target: 'node26',
     external: ['bullmq', 'ioredis'],
     logLevel: 'warning',
     banner: {

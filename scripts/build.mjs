@@ -43,9 +43,11 @@ const common = {
   // The npm package keeps the source's names for its stack traces. Browsers download the standalone build, so it must be small.
   minifyIdentifiers: isMinified && isStandalone,
 };
+// The standalone build runs in VS Code's own Node, and in browsers.
+const target = isStandalone ? ['node24', 'es2025'] : 'node26';
 // The script that `start.ts` compiles can't use `import()`.
-const forNode = { ...common, platform: 'node', target: 'node20', format: 'cjs', supported: { 'dynamic-import': false } };
-const forBrowser = { ...common, platform: 'browser', target: 'es2022' };
+const forNode = { ...common, platform: 'node', target, format: 'cjs', supported: { 'dynamic-import': false } };
+const forBrowser = { ...common, platform: 'browser', target: 'es2025' };
 
 /** The folders of all packages that are bundled in what this build ships. */
 const packages = [];
@@ -68,20 +70,11 @@ const bothPlatforms = {
       const { browser, default: node } = manifest.imports[path];
       return { resolveDir: root, contents: `module.exports = ${isInBrowser} ? require('${browser}') : require('${node}');` };
     });
-    // The main entry points of these packages only run in Node. Each host imports that of its own platform.
-    onResolve({ filter: /^vscode-(jsonrpc|languageserver(-protocol)?)\/?$/ }, ({ path }) => ({
-      path: join(root, 'node_modules', path, 'lib/common/api.js'),
+    // These packages export their browser code only to a bundle that is made for browsers alone.
+    onResolve({ filter: /^vscode-(jsonrpc|languageserver(-protocol)?)\/browser$/ }, ({ path }) => ({
+      path: join(root, 'node_modules', dirname(path), 'lib/browser/main.js'),
     }));
   },
-};
-
-/** This file re-exports all of a CommonJS module, which would make esbuild keep all of Langium, including its parser. */
-const prunedLangium = {
-  name: 'pruned-langium',
-  setup: ({ onLoad }) =>
-    onLoad({ filter: /langium.lib.utils.event\.js$/ }, () => ({
-      contents: "export { Emitter, Event } from 'vscode-jsonrpc';",
-    })),
 };
 
 /**
@@ -102,7 +95,7 @@ async function buildShared() {
     // write-file-atomic derives the names of temporary files from `__filename`, which a script lacks.
     define: { 'import.meta.url': 'moduleUrl', __filename: 'moduleUrl' },
     external: isStandalone ? peers : [...peers, ...unbundled],
-    plugins: isStandalone ? [prunedLangium, bothPlatforms] : [prunedLangium],
+    plugins: isStandalone ? [bothPlatforms] : [],
   });
   const script = outputFiles.find(({ path }) => path.endsWith('.js'));
   const map = outputFiles.find(({ path }) => path.endsWith('.map'));

@@ -18,7 +18,7 @@ const files = {
 
 export function writeDeclarations(root, into) {
   rmSync(into, { recursive: true, force: true });
-  const options = '--ignoreConfig --declaration --emitDeclarationOnly --noCheck --noResolve --target es2022 --rootDir src'.split(' ');
+  const options = '--ignoreConfig --declaration --emitDeclarationOnly --noCheck --noResolve --target es2025 --rootDir src'.split(' ');
   const sources = Object.keys(files).map((name) => `src/${name}.ts`);
   const tsc = join(root, 'node_modules/typescript/bin/tsc');
   execFileSync(process.execPath, [tsc, ...options, '--outDir', into, ...sources], { cwd: root, stdio: 'inherit' });

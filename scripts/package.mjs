@@ -44,7 +44,7 @@ execFileSync(process.execPath, [resolve('scripts/redirect-links.mjs')], { cwd: f
 
 // vsce runs in that folder, so it needs an absolute path. The last `--out` wins.
 const { out = '.' } = parseArgs({ strict: false, options: { out: { type: 'string', short: 'o' } } }).values;
-const vsce = ['exec', '--yes', '--ignore-scripts', '--package=@vscode/vsce@3.9.2', '--', 'vsce', 'package'];
+const vsce = ['exec', '--yes', '--ignore-scripts', '--package=@vscode/vsce@4.1.1', '--', 'vsce', 'package'];
 const options = ['--allow-missing-repository', '--no-rewrite-relative-links', '--no-dependencies'];
 const { status } = npm([...vsce, ...options, ...process.argv.slice(2), '--out', resolve(out)], { cwd: folder });
 process.exitCode = status ?? 1;

@@ -40,7 +40,7 @@ async function writeScripts(texts) {
     bundle: true,
     minify: true,
     metafile: true,
-    target: 'es2022',
+    target: 'es2025',
     logLevel: 'warning',
   });
   // Pagefind copies its own scripts into the site.

@@ -1,7 +1,7 @@
 # A GitLab job that compares a merge request with its base: include this file and set its variables, see docs/guides/ci.md.
 dsys-diff:
   stage: test
-  image: node:22
+  image: node:26
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   script:

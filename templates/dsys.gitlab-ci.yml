@@ -2,7 +2,7 @@
 # merge request.
 dsys:
   stage: test
-  image: node:22
+  image: node:26
   script:
     # Without --install-links, an install from git leaves a dangling symlink.
     - npm install --global --install-links --no-audit --no-fund "${DSYS_PACKAGE:?Set it to the git URL or file of dsys.}"

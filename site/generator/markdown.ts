@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import Slugger from 'github-slugger';
-import MarkdownIt from 'markdown-it';
+import MarkdownIt, { type MarkdownIt as Markdown, type Token } from 'markdown-it';
 import { createHighlighter, type Grammar, type LanguageRegistration } from 'shiki';
 import type { BundledTexts } from '../../src/base/bundled-texts.ts';
 import dsysGrammar from '../../syntaxes/dsys.tmLanguage.json';
@@ -10,8 +10,6 @@ import { tokenKind } from '../shared/tokens.ts';
 import { type Block, exampleOf, fragmentFor, withImports } from './examples.ts';
 import { fileFor, type Page, readText } from './pages.ts';
 import { isExternal, isImage, pagePathOf, rootFrom, targetOf } from './paths.ts';
-
-type Tokens = ReturnType<MarkdownIt['parse']>;
 
 /** The data that Eleventy passes along with a page. */
 interface Environment {
@@ -21,7 +19,7 @@ interface Environment {
 const languages = ['sh', 'yaml', 'json', 'toml', 'js', 'python'];
 const { escapeHtml } = new MarkdownIt().utils;
 
-export async function createMarkdown(texts: BundledTexts): Promise<MarkdownIt> {
+export async function createMarkdown(texts: BundledTexts): Promise<Markdown> {
   const highlighter = await createHighlighter({ themes: [], langs: [dsysGrammar as unknown as LanguageRegistration, ...languages] });
   const known = new Set(highlighter.getLoadedLanguages());
   const markdown = new MarkdownIt({ html: true });
@@ -33,12 +31,13 @@ export async function createMarkdown(texts: BundledTexts): Promise<MarkdownIt> {
     rewriteLinks(tokens, source.file);
     // The policy of the pages forbids style attributes.
     for (const cell of tokens.filter((token) => token.attrGet('style') !== null)) {
-      cell.attrs = [['class', cell.attrGet('style')?.replace('text-align:', '') ?? '']];
+      cell.attrs = [['class', String(cell.attrGet('style')).replace('text-align:', '')]];
     }
   });
 
-  markdown.renderer.rules.fence = (tokens, at, _options, { source }: Required<Environment>) => {
-    const { language, ...block } = blockOf(tokens[at] as Tokens[number]);
+  markdown.renderer.rules.fence = (tokens, at, _options, env) => {
+    const source = (env as Environment).source as Page;
+    const { language, ...block } = blockOf(tokens[at] as Token);
     const code = known.has(language) ? highlight(highlighter.getLanguage(language), block.text) : escapeHtml(block.text);
     const fragment = language === 'dsys' ? playgroundFragment(source, block, tokens, texts) : null;
     const link = fragment && `<a class="try" href="${rootFrom(source.file)}playground/index.html${fragment}">Try it</a>`;
@@ -49,18 +48,18 @@ export async function createMarkdown(texts: BundledTexts): Promise<MarkdownIt> {
   return markdown;
 }
 
-function blockOf({ info, content }: Tokens[number]): Block & { readonly language: string } {
+function blockOf({ info, content }: Token): Block & { readonly language: string } {
   const [language = '', ...label] = info.trim().split(/\s+/);
   return { language, label: label.join(' '), text: content };
 }
 
-function playgroundFragment({ file, isSource }: Page, block: Block, tokens: Tokens, texts: BundledTexts): string | null {
+function playgroundFragment({ file, isSource }: Page, block: Block, tokens: readonly Token[], texts: BundledTexts): string | null {
   if (isSource) return /^system /m.test(block.text) ? fragmentFor(withImports([file, readText(file) ?? ''], readText)) : null;
   const files = exampleOf(file, block, tokens.filter(({ type }) => type === 'fence').map(blockOf), texts);
   return files && fragmentFor(files);
 }
 
-function addAnchors(tokens: Tokens): void {
+function addAnchors(tokens: readonly Token[]): void {
   const slugger = new Slugger();
   for (const [at, token] of tokens.entries()) {
     if (token.type !== 'heading_open') continue;
@@ -69,10 +68,10 @@ function addAnchors(tokens: Tokens): void {
   }
 }
 
-function rewriteLinks(tokens: Tokens, file: string): void {
+function rewriteLinks(tokens: readonly Token[], file: string): void {
   for (const token of tokens.flatMap(({ children }) => children ?? [])) {
     const link = token.attrGet('href');
-    if (link === null || isExternal(link) || /^[#/]/.test(link)) continue;
+    if (typeof link !== 'string' || isExternal(link) || /^[#/]/.test(link)) continue;
     const { path, fragment } = targetOf(file, link);
     if (!isImage(path)) token.attrSet('href', encodeURI(posix.relative(posix.dirname(file), pagePathOf(fileFor(path)))) + fragment);
   }

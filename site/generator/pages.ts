@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
-import type MarkdownIt from 'markdown-it';
+import type { MarkdownIt } from 'markdown-it';
 import { indexFile } from './navigation.ts';
 import { isExternal, isImage, targetOf } from './paths.ts';
 
@@ -42,7 +42,7 @@ export function collectPages(parser: MarkdownIt): { readonly pages: Page[]; read
     pages.push(page);
     for (const token of parser.parse(page.markdown, {}).flatMap(({ children }) => children ?? [])) {
       const link = token.attrGet('href') ?? token.attrGet('src');
-      if (link !== null && !isExternal(link)) files.add(fileFor(targetOf(file, link).path));
+      if (typeof link === 'string' && !isExternal(link)) files.add(fileFor(targetOf(file, link).path));
     }
   }
   return { pages, images };

@@ -80,7 +80,7 @@ export class Problems {
       from: offsetOf(text, diagnostic.range.start),
       to: offsetOf(text, diagnostic.range.end),
       severity: severityOf(diagnostic),
-      message: diagnostic.message,
+      message: messageOf(diagnostic),
       actions: fixes,
     }));
     editor.underline(uri, underlines);
@@ -125,9 +125,13 @@ export class Problems {
       'li',
       { class: severity },
       this.place(severity, { uri, ...range.start }),
-      ...rich(`: ${diagnostic.message.split('\n')[0]} `),
+      ...rich(`: ${messageOf(diagnostic).split('\n')[0]} `),
       ...(code === undefined ? [] : [h('a', { href: page, target: '_blank' }, String(code))]),
       h('div', { class: 'fixes' }, ...fixes.map(({ name, apply }) => button({ onclick: apply }, ...rich(name)))),
     );
   }
+}
+
+function messageOf({ message }: Diagnostic): string {
+  return typeof message === 'string' ? message : message.value;
 }

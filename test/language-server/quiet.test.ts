@@ -1,7 +1,7 @@
 // Each place of the editor says one short thing, in every example: as it is, and with faults that it doesn't survive.
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { CodeAction, Diagnostic, TextEdit } from 'vscode-languageserver-protocol';
+import { type CodeAction, Diagnostic, type TextEdit } from 'vscode-languageserver-protocol';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { PreviewParams, RepairResult } from '../../src/output/editor-api/messages.ts';
 import type { Change } from '../../src/output/editor-api/system-view.ts';
@@ -40,7 +40,7 @@ async function diagnose(uri: string, text: string): Promise<Diagnostic[]> {
 async function listExcesses(uri: string, text: string): Promise<string[]> {
   const { diagnostics, menus, hovers, hints, lenses } = await readEditor(client, uri, text);
   const titles = menus.flatMap(({ actions }) => actions.map(({ title }) => title));
-  const messages = diagnostics.map(({ message }) => message);
+  const messages = diagnostics.map(Diagnostic.getMessageString);
   const places = diagnostics.map(({ relatedInformation = [] }) => relatedInformation);
   const hovered = [...hovers.values()].map(render);
   const isOwn = (diagnostic: Diagnostic) => (action: CodeAction) =>
@@ -59,13 +59,16 @@ async function listExcesses(uri: string, text: string): Promise<string[]> {
     'finding in a hover': hovered.filter((each) => each.includes('Fix:') || messages.some((message) => each.includes(message))),
     'many places': places.flatMap((related) => related.slice(2).map(({ message }) => message)),
     'place in the library': places.flat().flatMap(({ location }) => (location.uri.startsWith('file:') ? [] : location.uri)),
-    'many fixes': menus.flatMap(({ diagnostic, actions }) => (actions.filter(isOwn(diagnostic)).length > 5 ? diagnostic.message : [])),
+    'many fixes': menus.flatMap(({ diagnostic, actions }) =>
+      actions.filter(isOwn(diagnostic)).length > 5 ? Diagnostic.getMessageString(diagnostic) : [],
+    ),
     'same title': menus.flatMap(({ actions }) => actions.map(({ title }) => title).filter((title, at, all) => all.indexOf(title) < at)),
     'no effect': [],
   };
-  const listErrors = (all: Diagnostic[]) => all.filter(({ severity }) => severity === 1).map(({ message }) => message);
+  const listErrors = (all: Diagnostic[]) => all.filter(({ severity }) => severity === 1).map(Diagnostic.getMessageString);
   // Another error can take over the words of the one that is gone.
-  const remains = (after: string[], { message }: Diagnostic) => after.includes(message) && after.length >= listErrors(diagnostics).length;
+  const remains = (after: string[], diagnostic: Diagnostic) =>
+    after.includes(Diagnostic.getMessageString(diagnostic)) && after.length >= listErrors(diagnostics).length;
   for (const { diagnostic, actions } of menus.filter((menu) => menu.diagnostic.severity === 1)) {
     for (const action of actions.filter(isOwn(diagnostic))) {
       const edits = editsOf(action, uri);

@@ -29,7 +29,7 @@ async function compileChanged(): Promise<void> {
     outbase: root,
     outdir,
     format: 'esm',
-    target: 'node20.10',
+    target: 'node26',
     sourcemap: 'external',
     logLevel: 'warning',
     write: false,

@@ -10,7 +10,6 @@ import {
 import type { ClientCapabilities, Diagnostic, Position, PublishDiagnosticsParams, Range } from 'vscode-languageserver-protocol';
 import { serverFlags } from '../../src/apps/extension/server-flags.ts';
 import type { InitializationOptions, PendingDiagnostics } from '../../src/output/editor-api/messages.ts';
-import { briefRunFlags } from './v8-flags.ts';
 
 const server = fileURLToPath(new URL('../../dist/server/server.cjs', import.meta.url));
 
@@ -79,9 +78,7 @@ export class LspClient {
 
   /** Starts a server for our extension, or for an editor with these capabilities. */
   static async start(folder?: string, capabilities?: ClientCapabilities, isExtension = false, script = server): Promise<LspClient> {
-    // Benchmarks use this client too, and need the flags of the editor.
-    const flags = process.env.VITEST ? [...serverFlags, ...briefRunFlags] : serverFlags;
-    const child = spawn(process.execPath, [...flags, script, '--stdio'], { stdio: ['pipe', 'pipe', 'inherit'] });
+    const child = spawn(process.execPath, [...serverFlags, script, '--stdio'], { stdio: ['pipe', 'pipe', 'inherit'] });
     if (!child.stdout || !child.stdin) throw new Error('the server has no streams');
     const connection = createMessageConnection(new StreamMessageReader(child.stdout), new StreamMessageWriter(child.stdin));
     const client = new LspClient(child, connection);

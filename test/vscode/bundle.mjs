@@ -14,7 +14,7 @@ export async function bundleSuite(folder) {
     bundle: true,
     platform: 'node',
     format: 'cjs',
-    target: 'node20',
+    target: 'node24',
     external: ['vscode'],
     logLevel: 'warning',
   });

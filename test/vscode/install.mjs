@@ -11,11 +11,11 @@ import { promisify } from 'node:util';
 
 const run = promisify(execFile);
 
-/** Exact versions: code-server 4.100.3 carries VS Code 1.100, the oldest version the extension supports. */
+/** Exact versions: code-server 4.134.0 carries VS Code 1.134, the oldest version the extension supports. */
 const packages = {
-  'code-server': '4.100.3',
-  'playwright-core': '1.65.1',
-  'axe-core': '4.14.1',
+  'code-server': '4.134.0',
+  'playwright-core': '1.66.1',
+  'axe-core': '4.14.2',
   '@vscode/ripgrep-linux-x64': '1.18.0',
 };
 

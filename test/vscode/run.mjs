@@ -3,7 +3,7 @@
 // extension host, through the VS Code API. Ends with the line `N passed, N failed`.
 // --pictures leaves pictures of the sessions in `artifacts`. --desktop downloads VS Code, or takes the one that DSYS_VSCODE names,
 // and runs the suite in it, without the sessions; so does any system but Linux on x64.
-// To test a newer VS Code, set DSYS_CODE_SERVER to the folder `lib/vscode` of its code-server, and use the Node that it needs.
+// To test a newer VS Code, set DSYS_CODE_SERVER to the folder `lib/vscode` of its code-server, and DSYS_VSCODE_NODE to its Node.
 
 import { cp, mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -70,7 +70,7 @@ async function runOnDesktop(folder) {
   if (status !== 0) throw new Error('the build failed');
   const folders = ['user-data', 'extensions'].map((name) => `--${name}-dir=${path.join(folder, name)}`);
   const problem = await runTests({
-    version: '1.100.0',
+    version: '1.134.0',
     vscodeExecutablePath: process.env.DSYS_VSCODE,
     cachePath: path.join(root, '.cache/vscode'),
     extensionDevelopmentPath: root,

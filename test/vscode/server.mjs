@@ -9,6 +9,8 @@ import { promisify } from 'node:util';
 
 const run = promisify(execFile);
 
+/** VS Code carries an older Node than the command line needs. `.ci/run` installs that one. */
+const node = process.env.DSYS_VSCODE_NODE ?? process.execPath;
 const readyTimeoutMs = 180_000;
 /** Loaded into each Node process of the server: refuses connections to other machines and notes them. */
 const guard = fileURLToPath(new URL('guard.cjs', import.meta.url));
@@ -17,7 +19,7 @@ const guard = fileURLToPath(new URL('guard.cjs', import.meta.url));
 export async function install({ codeServer, extensions, folder, vsix }) {
   const folders = [`--server-data-dir=${path.join(folder, 'srv')}`, `--extensions-dir=${extensions}`];
   const args = [path.join(codeServer, 'out/server-main.js'), '--accept-server-license-terms', ...folders, '--install-extension', vsix];
-  await run(process.execPath, args, { env: { ...process.env, EXTENSIONS_GALLERY: '{}' } });
+  await run(node, args, { env: { ...process.env, EXTENSIONS_GALLERY: '{}' } });
 }
 
 /** Where the extension itself is among those that are installed. */
@@ -68,7 +70,7 @@ export async function startServer({ codeServer, folder, extensions = path.join(f
     '--disable-getting-started-override',
     ...(trust ? ['--disable-workspace-trust'] : []),
   ];
-  const child = spawn(process.execPath, args, {
+  const child = spawn(node, args, {
     // A process group of its own: the extension host and the language server are stopped with it.
     detached: true,
     stdio: ['ignore', 'pipe', 'pipe'],

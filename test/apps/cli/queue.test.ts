@@ -78,7 +78,7 @@ it('names what to install for a queue', async () => {
   const { code, stderr } = await run(['worker', `redis://127.0.0.1:${await freePort()}`]);
   expect({ code, stderr }).toEqual({
     code: 2,
-    stderr: 'dsys: queues need two more packages; to install them, run: npm install --global bullmq@6 ioredis@5\n',
+    stderr: 'dsys: queues need two more packages; to install them, run: npm install --global bullmq@6 ioredis@6\n',
   });
 });
 

@@ -62,7 +62,7 @@ const bundle = async (entry, format) => {
     outdir: '/',
     format,
     globalName: 'bundle',
-    target: 'es2023',
+    target: 'es2025',
     logLevel: 'warning',
   });
   return Object.fromEntries(result.outputFiles.map((file) => [path.extname(file.path).slice(1), file.text]));

@@ -3,20 +3,13 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { gossipsub } from '@chainsafe/libp2p-gossipsub';
-import { yamux } from '@chainsafe/libp2p-yamux';
+import { gossipsub } from '@libp2p/gossipsub';
 import { identify } from '@libp2p/identify';
 import { plaintext } from '@libp2p/plaintext';
 import { tcp } from '@libp2p/tcp';
+import { yamux } from '@libp2p/yamux';
 import { multiaddr } from '@multiformats/multiaddr';
 import { createLibp2p } from 'libp2p';
-
-// libp2p needs it, and Node 20 lacks it.
-Promise.withResolvers ??= () => {
-  const resolvers = {};
-  resolvers.promise = new Promise((resolve, reject) => Object.assign(resolvers, { resolve, reject }));
-  return resolvers;
-};
 
 const host = '127.0.0.1';
 const topic = 'drill';
@@ -64,6 +57,11 @@ function createPeer() {
   });
 }
 
+function portOf(peer) {
+  const components = peer.getMultiaddrs()[0].getComponents();
+  return Number(components.find(({ name }) => name === 'tcp').value);
+}
+
 /** Connects two peers through a proxy, which delays their bytes and falls silent once either is dead. */
 async function link(from, to) {
   const relay = (source, sink) =>
@@ -72,7 +70,7 @@ async function link(from, to) {
       else if (!dead.has(from) && !dead.has(to)) after(plan.delayMs, () => sink.write(bytes));
     });
   const proxy = createServer({ noDelay: true }, (caller) => {
-    const callee = connect({ host, port: peers[to].getMultiaddrs()[0].toOptions().port, noDelay: true });
+    const callee = connect({ host, port: portOf(peers[to]), noDelay: true });
     relay(caller, callee);
     relay(callee, caller);
   });

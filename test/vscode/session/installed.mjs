@@ -10,7 +10,7 @@ export const order = 0;
 /** @param {import('../workbench.mjs').Workbench} workbench */
 export default async function installed(workbench) {
   const { page } = workbench;
-  await page.getByRole('button', { name: "No, I don't trust the authors" }).click();
+  await page.locator('.statusbar-item', { hasText: 'Restricted Mode' }).waitFor();
   // VS Code reads what extensions contribute after the window has opened.
   await page.locator('.dsys-lang-file-icon').first().waitFor();
   await workbench.command('dsys: Open Example…');

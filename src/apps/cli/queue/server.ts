@@ -18,7 +18,7 @@ export interface QueueServer {
 }
 
 /** The major versions are those of `peerDependencies`. */
-export const installCommand = 'npm install --global bullmq@6 ioredis@5';
+export const installCommand = 'npm install --global bullmq@6 ioredis@6';
 /** The longest delay between two attempts to reconnect. */
 const maxRetryMs = 5_000;
 /** A server that is silent for this long is reported as not answering, ms. */

@@ -50,10 +50,8 @@ export class Timer {
  * pass its own functions to `then`: they would run only after the simulation.
  */
 export class EventLoop {
-  // Without DONT_CONTEXTIFY (Node 20.18), each use of a global goes through a slow interceptor.
-  readonly context: Context = createContext(constants?.DONT_CONTEXTIFY ?? {}, {
-    microtaskMode: 'afterEvaluate',
-  });
+  // Without DONT_CONTEXTIFY, each use of a global goes through a slow interceptor.
+  readonly context: Context = createContext(constants.DONT_CONTEXTIFY, { microtaskMode: 'afterEvaluate' });
   readonly global: typeof globalThis = globalOf.runInContext(this.context);
   /** The latest first. Among timers that are due together, the one that was set first is last. */
   private readonly timers: Timer[] = [];
