@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
 import { bundledPackages, noticesFile, noticesOf } from '../scripts/notices.mjs';
+import { npm } from '../scripts/npm.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 const { scripts, test } = parseArgs({ options: { scripts: { type: 'boolean' }, test: { type: 'boolean' } } }).values;
@@ -14,7 +15,7 @@ const output = 'site/dist';
 const bundles = 'site/.cache/bundles';
 
 function run(command, ...args) {
-  const { status } = spawnSync(command, args, { stdio: 'inherit', shell: process.platform === 'win32' });
+  const { status } = command === 'npm' ? npm(args) : spawnSync(command, args, { stdio: 'inherit' });
   if (status !== 0) process.exit(status ?? 1);
 }
 
