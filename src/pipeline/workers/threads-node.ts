@@ -36,7 +36,7 @@ export function sharedMemory(words: number): Int32Array {
 export function serveThread<Start, Incoming, Outgoing>(serve: Serve<Start, Incoming, Outgoing>): void {
   const port = parentPort;
   if (!port) return;
-  const out: Port<Outgoing> = { post: (message, moved = []) => port.postMessage(message, moved) };
+  const out: Port<Outgoing> = { post: (message, moved = []) => port.postMessage(message, [...moved]) };
   const take = serve(out, workerData as Start);
   port.on('message', (message: unknown) => {
     if (message === dismissal) process.exit();
