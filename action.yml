@@ -48,7 +48,8 @@ runs:
     - name: Look for Node 26
       id: node
       shell: bash
-      run: node -e 'process.exitCode = parseInt(process.versions.node) >= 26 ? 0 : 1' || echo missing=true >> "$GITHUB_OUTPUT"
+      run: |
+        node -e 'if (parseInt(process.versions.node) < 26) process.exit(1)' || echo missing=true >> "$GITHUB_OUTPUT"
 
     - name: Install Node 26
       if: steps.node.outputs.missing == 'true'

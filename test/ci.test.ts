@@ -121,6 +121,14 @@ describe('the GitHub action', () => {
     expect(identify('a')).toBe(first);
   });
 
+  it('installs Node only if the job has none that is new enough', () => {
+    const given = { command: 'check', paths: 'good.dsys' };
+    const script = join(root, 'old-node.cjs');
+    writeFileSync(script, "Object.defineProperty(process.versions, 'node', { value: '24.0.0' });");
+    expect(runAction(given, { NODE_OPTIONS: `--require ${JSON.stringify(script)}` }).output).toContain('missing=true');
+    expect(runAction(given).output).not.toContain('missing=');
+  });
+
   it('passes where everything holds', () => {
     const { code, stdout, summary } = runAction({ paths: 'good.dsys' });
     expect(code).toBe(0);

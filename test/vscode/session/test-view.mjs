@@ -20,7 +20,7 @@ export default async function testView(workbench) {
 
 /**
  * Opens a row until a child shows. While files are still being found the rows move, so that a click may land on a neighbour,
- * and VS Code 1.100 now and then draws an opened row without the children that came meanwhile: a user would close and open it
+ * and VS Code now and then draws an opened row without the children that came meanwhile: a user would close and open it
  * again, and so does this.
  */
 async function expand(parent, child) {

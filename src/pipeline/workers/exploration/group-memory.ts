@@ -206,7 +206,7 @@ class SharedMemoryGroup implements WorkerGroup {
   exchange(parts: readonly Int32Array[]): readonly Int32Array[] {
     const { control } = this.memory;
     const lengths = this.workers.map(() => 0);
-    for (let sent = 0, isMore = true; isMore; ) {
+    for (let sent = 0, isMore = true; isMore;) {
       this.exchanges += 1;
       sent = this.write(parts, sent);
       Atomics.store(control, arrivedOf(this.worker), this.exchanges);

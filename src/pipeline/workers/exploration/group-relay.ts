@@ -51,7 +51,7 @@ export class GroupRelay {
     const base = Atomics.load(control, ControlWord.exchanges);
     const arrived = Atomics.load(control, arrivedOf(worker));
     // A worker that joins late continues the numbering of the exchanges that the others have had.
-    for (this.exchanges ||= Math.min(base, arrived); this.exchanges < arrived; ) {
+    for (this.exchanges ||= Math.min(base, arrived); this.exchanges < arrived;) {
       this.exchanges += 1;
       const board = (boards[worker] as readonly Int32Array[])[this.exchanges & 1] as Int32Array;
       for (const other of this.others) {
