@@ -347,6 +347,11 @@ it('the manual for users points to nothing in test/ but the systems that the pag
   ).toEqual([]);
 });
 
+it('every property is awaited, because otherwise it asserts nothing', () => {
+  const floating = /(?<!await )\b(fc\s*\.(assert|sample)|fuzz)\(/;
+  expect(sources('test').filter((file) => floating.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
+});
+
 describe('every finding has its page', () => {
   it('and every page its finding', () => {
     const inCode = new Set(

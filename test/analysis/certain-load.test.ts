@@ -16,8 +16,8 @@ const pool = (target: string, rate: number, more = '') => `protocol Echo { opera
 
 const isOverloaded = (text: string) => check(text).errors.some(({ code }) => code === 'DS3601');
 
-test('`bundle` neither hides an overload nor invents one', () => {
-  fc.assert(
+test('`bundle` neither hides an overload nor invents one', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom('any(server)', 'server[0]', 'nearest(server)'), fc.integer({ min: 1, max: 200 }), (target, rate) => {
       const busiest = { 'any(server)': 1.5, 'server[0]': 3, 'nearest(server)': 2 }[target] * rate;
       fc.pre(Math.abs(busiest - 100) > 15);

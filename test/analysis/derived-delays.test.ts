@@ -40,8 +40,8 @@ const designs = fc.record({
 const listSubsets = <T>(items: readonly T[], most: number): T[][] =>
   most === 0 ? [[]] : [[], ...items.flatMap((item, at) => listSubsets(items.slice(at + 1), most - 1).map((rest) => [item, ...rest]))];
 
-test('it is the slowest route that faults leave between members, and no message of a run takes longer', () => {
-  fc.assert(
+test('it is the slowest route that faults leave between members, and no message of a run takes longer', async () => {
+  await fc.assert(
     fc.property(designs, ({ wired, hasMetrics, hosts, members, crashes, cuts }) => {
       const listed = pairs.flatMap((pair, at) => (wired[at] ? { ...pair, ...wired[at] } : []));
       fc.pre(listed.length > 0);

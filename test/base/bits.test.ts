@@ -9,8 +9,8 @@ const whole = fc.oneof(
   fc.integer({ min: 0, max: 53 }).map((k) => Math.min(2 ** k, Number.MAX_SAFE_INTEGER)),
 );
 
-it('bits of whole numbers up to 2^53 - 1 are those of big integers', () => {
-  fc.assert(
+it('bits of whole numbers up to 2^53 - 1 are those of big integers', async () => {
+  await fc.assert(
     fc.property(whole, whole, (a, b) => {
       expect(xor(a, b)).toBe(Number(BigInt(a) ^ BigInt(b)));
       expect(bitAnd(a, b)).toBe(Number(BigInt(a) & BigInt(b)));

@@ -27,8 +27,8 @@ describe('the interval for a probability', () => {
     expect(interval.high).toBeCloseTo(high, high < 0.001 ? 6 : 6);
   });
 
-  test('leaves half of the rest on each side', () => {
-    fc.assert(
+  test('leaves half of the rest on each side', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 60 }), fc.double({ min: 0, max: 1, noNaN: true }), (trials, share) => {
         const seen = Math.floor(share * trials);
         const { low, high } = clopperPearson(seen, trials, 0.95);

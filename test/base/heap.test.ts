@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { Heap } from '../../src/base/heap.ts';
 import { casesOf } from '../support/tries.ts';
 
-it('behaves like a sorted list', () => {
+it('behaves like a sorted list', async () => {
   const steps = fc.array(fc.tuple(fc.constantFrom('push', 'push', 'push', 'pop', 'replace'), fc.nat(30)), { size: 'large' });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (all) => {
       const heap = new Heap<number>((a, b) => a < b);
       const sorted: number[] = [];

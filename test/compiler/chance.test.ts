@@ -24,8 +24,8 @@ function shuffled(items: readonly number[], count: number, draws: readonly numbe
 describe('choose', () => {
   const draws = fc.array(fc.double({ min: 0, max: 0.999_999, noNaN: true }), { minLength: 1, maxLength: 60 });
 
-  it('of several is the head of a shuffle, for few and for many', () => {
-    fc.assert(
+  it('of several is the head of a shuffle, for few and for many', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 90 }), fc.nat(90), draws, (length, count, drawn) => {
         const items = Array.from({ length }, (_, i) => 7 * i);
         expect(chooseSome(items, count, drawing(drawn), 0, span)).toEqual(shuffled(items, count, drawn));
@@ -33,8 +33,8 @@ describe('choose', () => {
     );
   });
 
-  it('of all is a shuffle, also for what `shuffle` gives', () => {
-    fc.assert(
+  it('of all is a shuffle, also for what `shuffle` gives', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 90 }), draws, (length, drawn) => {
         const items = Array.from({ length }, (_, i) => 7 * i);
         expect(shuffle(items, drawing(drawn), 0, span)).toEqual(shuffled(items, length, drawn));
@@ -42,8 +42,8 @@ describe('choose', () => {
     );
   });
 
-  it('among the peers is the same as among a list of all others', () => {
-    fc.assert(
+  it('among the peers is the same as among a list of all others', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 90 }), fc.nat(89), fc.nat(90), draws, (length, at, count, drawn) => {
         const members = Array.from({ length }, (_, i) => 3 * i);
         const place = at < length ? at : -1;

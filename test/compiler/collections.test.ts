@@ -23,8 +23,8 @@ interface Kind<T> {
 }
 
 /** Does the same to a collection and to a plain sorted array; copies must go their own ways. */
-function agrees<T>(kind: Kind<T>): void {
-  fc.assert(
+async function agrees<T>(kind: Kind<T>): Promise<void> {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       let set = kind.empty();
       let model = new Set<number>();
@@ -52,8 +52,8 @@ function agrees<T>(kind: Kind<T>): void {
 }
 
 describe('collections are gone through in ascending order, whatever was done to them', () => {
-  it('sets of primitives', () =>
-    agrees<PlainSet>({
+  it('sets of primitives', async () =>
+    await agrees<PlainSet>({
       empty: () => new PlainSet(new Set()),
       add: (set, value) => set.add(value),
       remove: (set, value) => set.delete(value),
@@ -62,8 +62,8 @@ describe('collections are gone through in ascending order, whatever was done to 
       merge: (set, other) => set.addAll(other, fuel, span),
     }));
 
-  it('sets of composite values', () =>
-    agrees<KeyedSet>({
+  it('sets of composite values', async () =>
+    await agrees<KeyedSet>({
       empty: () => new KeyedSet(new Map(), pairs),
       add: (set, value) => set.add([value]),
       remove: (set, value) => set.delete([value]),
@@ -72,8 +72,8 @@ describe('collections are gone through in ascending order, whatever was done to 
       merge: (set, other) => set.addAll(other, fuel, span),
     }));
 
-  it('sets of many nodes', () =>
-    agrees<NodeSet>({
+  it('sets of many nodes', async () =>
+    await agrees<NodeSet>({
       empty: () => NodeSet.of([]),
       add: (set, value) => set.add(value),
       remove: (set, value) => set.delete(value),
@@ -88,8 +88,8 @@ describe('collections are gone through in ascending order, whatever was done to 
       merge: (set, other) => set.addAll(other),
     }));
 
-  it('maps', () =>
-    agrees<PlainMap>({
+  it('maps', async () =>
+    await agrees<PlainMap>({
       empty: () => new PlainMap(new Map()),
       add: (map, value) => map.put(value, value),
       remove: (map, value) => map.delete(value),
@@ -107,9 +107,9 @@ describe('collections are gone through in ascending order, whatever was done to 
     ['close together', (value: number) => value],
     ['in clusters', (value: number) => (value & 3) * 1_000_000 + (value >> 2) - 5],
     ['far apart', (value: number) => value * 1_000_003 - 40_000_000],
-  ])('maps over integers %s', (_, spread) => {
+  ])('maps over integers %s', async (_, spread) => {
     const back = new Map(Array.from({ length: 81 }, (_, value) => [spread(value), value]));
-    agrees<IntMap>({
+    await agrees<IntMap>({
       empty: () => new IntMap(),
       add: (map, value) => map.put(spread(value), value),
       remove: (map, value) => map.delete(spread(value)),
@@ -140,8 +140,8 @@ describe('collections are gone through in ascending order, whatever was done to 
     }
   });
 
-  it('maps with composite keys', () =>
-    agrees<KeyedMap>({
+  it('maps with composite keys', async () =>
+    await agrees<KeyedMap>({
       empty: () => new KeyedMap(new Map(), pairs),
       add: (map, value) => map.put(String(value), [value], value),
       remove: (map, value) => map.delete(String(value)),

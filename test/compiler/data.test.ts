@@ -175,8 +175,8 @@ describe('values of any type', () => {
   const carried = typed.map(({ type, value }): DataValue => ({ kind: 'data', type, value }));
   const box = (value: DataValue): Data => program.fromValue(value, DATA) as Data;
 
-  it('come back as they went in, and are equal where they are the same', () => {
-    fc.assert(
+  it('come back as they went in, and are equal where they are the same', async () => {
+    await fc.assert(
       fc.property(carried, carried, (one, other) => {
         const [a, b] = [box(one), box(other)];
         const { type } = one;
@@ -191,8 +191,8 @@ describe('values of any type', () => {
     );
   });
 
-  it('have one order', () => {
-    fc.assert(
+  it('have one order', async () => {
+    await fc.assert(
       fc.property(carried, carried, carried, (one, other, third) => {
         const [a, b, c] = [box(one), box(other), box(third)];
         const { compare } = dataOperations;

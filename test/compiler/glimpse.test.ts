@@ -37,11 +37,11 @@ const text = `protocol P {
   }
 }`;
 
-it.each([3, 40])('what a trace of %i nodes shows of a variable is how it reads, and costs the run no step', (count) => {
+it.each([3, 40])('what a trace of %i nodes shows of a variable is how it reads, and costs the run no step', async (count) => {
   const { program } = compileText(text, { nodes: count });
   const step = fc.tuple(fc.nat(11), fc.nat(7), fc.nat(5));
   let kept = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 80 }), fc.constantFrom(12, 40, 200), (steps, most) => {
       const [watchedHost, host] = [new RecordingHost(count), new RecordingHost(count)];
       const watched = program.instantiate(0, watchedHost);

@@ -13,7 +13,7 @@ function expectItems(set: NodeSet, items: readonly number[]) {
   expect(set.equals(NodeSet.of(sorted(items)))).toBe(true);
 }
 
-test('sets of nodes behave alike as bits and as lists', () => {
+test('sets of nodes behave alike as bits and as lists', async () => {
   const law = (a: number[], b: number[], one: number) => {
     const [left, right] = [NodeSet.of(a), NodeSet.of(b)];
     const [both, onlyLeft] = [a.filter((each) => b.includes(each)), a.filter((each) => !b.includes(each))];
@@ -27,5 +27,5 @@ test('sets of nodes behave alike as bits and as lists', () => {
     expect([left.has(one), left.sharedWith(right)]).toEqual([a.includes(one), sorted(both).length]);
     expectItems(left, a);
   };
-  fc.assert(fc.property(nodes, nodes, node, law), { numRuns: 500 });
+  await fc.assert(fc.property(nodes, nodes, node, law), { numRuns: 500 });
 });

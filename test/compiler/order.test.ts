@@ -9,10 +9,10 @@ const step = fc.record({
   value: fc.nat(5000),
 });
 
-it('knows what it begins with, whatever was added, removed and looked at', () => {
+it('knows what it begins with, whatever was added, removed and looked at', async () => {
   let yes = 0;
   let no = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 100, maxLength: 400 }), fc.constantFrom(1, 2), (steps, stride) => {
       let order = new Order<number>([], (a, b) => a - b);
       let model: number[] = [];

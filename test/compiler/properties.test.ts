@@ -33,7 +33,7 @@ const text = `protocol P {
 }`;
 
 describe('properties', () => {
-  it('after a step, looking at the tuples with that node is enough', () => {
+  it('after a step, looking at the tuples with that node is enough', async () => {
     const { program } = compileText(text, { nodes: 4 });
     const step = fc.record({
       node: fc.nat(3),
@@ -43,7 +43,7 @@ describe('properties', () => {
       friend: fc.nat(3),
     });
     const broken = new Map<string, number>();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 12 }), fc.subarray([0, 1, 2, 3], { minLength: 2 }), (steps, members) => {
         const nodes = [0, 1, 2, 3].map((node) => program.instantiate(node, new RecordingHost(4)));
         const correct = members.slice(1);

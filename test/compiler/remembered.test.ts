@@ -79,10 +79,10 @@ function play(program: Program, steps: readonly Step[]): unknown[] {
   });
 }
 
-test('remembering changes no result, step or failure', () => {
+test('remembering changes no result, step or failure', async () => {
   const [quick, plain] = [compileDeployment(system, 0), compileDeployment(system, 0, { tracesLines: true })];
   const step = fc.tuple(fc.constantFrom(...kinds), fc.nat(1), fc.nat(2), fc.constantFrom(9, 70, 9999, 9999, 9999));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 60, maxLength: 60 }), (steps) => void expect(play(quick, steps)).toEqual(play(plain, steps))),
     casesOf(500),
   );

@@ -7,13 +7,13 @@ import { runOnce } from '../../src/execution/simulator/run-once.ts';
 import { systemOf } from '../support/compile-text.ts';
 import { casesOf } from '../support/tries.ts';
 
-test('sorting by primitive keys is stable, for short and long lists', () => {
+test('sorting by primitive keys is stable, for short and long lists', async () => {
   const law = (keys: number[]): void => {
     const places = [...keys.keys()];
     const sorted = sortedBy([...places], [...keys], null, { fuel: 1e6 }, { uri: '', start: 0, end: 0 });
     expect(sorted).toEqual(places.toSorted((a, b) => keys[a]! - keys[b]!));
   };
-  fc.assert(fc.property(fc.array(fc.integer({ min: -9, max: 9 }), { maxLength: 100, size: 'max' }), law), casesOf(500));
+  await fc.assert(fc.property(fc.array(fc.integer({ min: -9, max: 9 }), { maxLength: 100, size: 'max' }), law), casesOf(500));
 });
 
 test('a value is measured once for each program that asks in a row', () => {

@@ -11,8 +11,8 @@ const step = fc.record({
   key: fc.nat(120),
 });
 
-test('every version keeps its own entries, whichever is changed, copied or read', () => {
-  fc.assert(
+test('every version keeps its own entries, whichever is changed, copied or read', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 200, size: 'max' }), (steps) => {
       const entries = Array.from({ length: 70 }, (_, key) => [key, -1] as const);
       const table = new IntTable();
@@ -41,14 +41,14 @@ test('every version keeps its own entries, whichever is changed, copied or read'
   );
 });
 
-test('a map tells keys apart that share one half, while it grows, shrinks and is copied', () => {
+test('a map tells keys apart that share one half, while it grows, shrinks and is copied', async () => {
   const half = fc.integer({ min: -3, max: 3 });
   const key = fc.oneof(
     half,
     fc.maxSafeInteger(),
     fc.tuple(half, half).map(([upper, lower]) => upper * 2 ** 32 + lower),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(key, { minLength: 1, maxLength: 60 }), fc.array(step, { maxLength: 200, size: 'max' }), (keys, steps) => {
       let map = new IntMap();
       const model = new Map<number, number>();

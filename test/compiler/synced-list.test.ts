@@ -30,9 +30,9 @@ function play(steps: readonly Step[], isLazy: boolean, isWatched = false) {
   return { fuel: host.fuel, lists: [log, ...sent, ...((settledSnapshot(disk) ?? []) as List[])].map(({ items }) => items) };
 }
 
-test('a lazy snapshot gives the same lists as a copy, and takes the same fuel with and without a trace', () => {
+test('a lazy snapshot gives the same lists as a copy, and takes the same fuel with and without a trace', async () => {
   const steps = fc.array(fc.constantFrom<Step>('append', 'overwrite', 'sync', 'send', 'power cut'), { maxLength: 40, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (each) => {
       const [lazy, copying] = [play(each, true), play(each, false)];
       expect(lazy.lists).toEqual(copying.lists);

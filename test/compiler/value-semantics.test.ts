@@ -47,10 +47,10 @@ function compare(source: string, rounds: number, nodes: number): number {
 }
 
 describe('collections are values', () => {
-  it('random programs do the same as with full copies', () => {
+  it('random programs do the same as with full copies', async () => {
     const cases = casesOf(100);
     let compared = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 31 }), fc.constantFrom(3, 40), (seed, nodes) => {
         const source = new RandomProgram(seed).text();
         try {

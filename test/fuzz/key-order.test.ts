@@ -56,12 +56,12 @@ function shuffled(value: unknown, ranks: Iterator<number>): unknown {
   return Object.fromEntries(ranked.sort((a, b) => a.rank - b.rank).map(({ entry }) => entry));
 }
 
-it.each(samples)('%s reads the same in any order of its keys', (_name, values, read) => {
+it.each(samples)('%s reads the same in any order of its keys', async (_name, values, read) => {
   const textOf = (replace?: (key: string, value: unknown) => unknown): string =>
     values.map((value) => `${JSON.stringify(value, replace)}\n`).join('');
   const expected = read(textOf());
-  const property = fc.property(fc.infiniteStream(fc.nat()), (ranks) => {
+  const property = fc.property(fc.iterator(fc.nat(), { minLength: Infinity }), (ranks) => {
     expect(read(textOf((_, value) => shuffled(value, ranks)))).toEqual(expected);
   });
-  fc.assert(property, casesOf(200));
+  await fc.assert(property, casesOf(200));
 });

@@ -36,10 +36,10 @@ function checkAndFormat(text: string): void {
 }
 
 describe('a mutated specification is checked and formatted without an exception', () => {
-  it('bytes', () => fuzz(mutatedBytes(texts), 300, checkAndFormat));
+  it('bytes', async () => await fuzz(mutatedBytes(texts), 300, checkAndFormat));
 
   // Most of these texts still parse, so they reach the type checker and the checks.
-  it('names, numbers and lines', () => fuzz(mutatedTokens(texts), 300, checkAndFormat));
+  it('names, numbers and lines', async () => await fuzz(mutatedTokens(texts), 300, checkAndFormat));
 });
 
 describe.each(Object.entries(serviceSamples))('a mutated system with %s', (_, sample) => {
@@ -47,8 +47,8 @@ describe.each(Object.entries(serviceSamples))('a mutated system with %s', (_, sa
     workspace.setText(uri, sample);
     expect(checkFile(workspace, uri).findings.filter(({ code }) => /^DS([01]|20)/.test(code))).toEqual([]);
   });
-  it('bytes', () => fuzz(mutatedBytes([sample]), 200, checkAndFormat));
-  it('names, numbers and lines', () => fuzz(mutatedTokens([sample]), 300, checkAndFormat));
+  it('bytes', async () => await fuzz(mutatedBytes([sample]), 200, checkAndFormat));
+  it('names, numbers and lines', async () => await fuzz(mutatedTokens([sample]), 300, checkAndFormat));
 });
 
 describe.each(Object.entries({ ...networkSamples, ...callerSamples }))('a mutated small file with %s', (_, sample) => {
@@ -56,14 +56,14 @@ describe.each(Object.entries({ ...networkSamples, ...callerSamples }))('a mutate
     workspace.setText(uri, sample);
     expect(checkFile(workspace, uri).findings.filter(({ code }) => /^DS([01]|20)/.test(code))).toEqual([]);
   });
-  it('bytes', () => fuzz(mutatedBytes([sample]), 400, checkAndFormat));
-  it('names, numbers and lines', () => fuzz(mutatedTokens([sample]), 200, checkAndFormat));
+  it('bytes', async () => await fuzz(mutatedBytes([sample]), 400, checkAndFormat));
+  it('names, numbers and lines', async () => await fuzz(mutatedTokens([sample]), 200, checkAndFormat));
 });
 
-it('a mutated small file with typing mistakes', () => {
+it('a mutated small file with typing mistakes', async () => {
   const typed =
     'system S {\n  node a (capacity: 1,000/s, mtbf: 1h30min, mttr: ５min, cpu: 1e3us)\n  faults F { crash a }\n  service W { rto 15min }\n}';
-  fuzz(mutatedBytes([typed]), 1000, checkAndFormat);
+  await fuzz(mutatedBytes([typed]), 1000, checkAndFormat);
 });
 
 it('a list with as many items as fit into a file is formatted', () => {
@@ -71,7 +71,7 @@ it('a list with as many items as fit into a file is formatted', () => {
 });
 
 describe('one pass of the formatter is enough', () => {
-  it('with comments at random places', () => {
+  it('with comments at random places', async () => {
     const space = fc.constantFrom('', ' ', '    ', '\t', '\n', '\n\n\n', '\n      ', '\r\n');
     const comment = fc.constantFrom(
       ...['// a\n', '//\n', '// 漢字  \n', `// ${'long '.repeat(20)}\n`, '/* a */', '/**/', '/** a */', '/* a // b */'],
@@ -91,7 +91,7 @@ describe('one pass of the formatter is enough', () => {
           .reduce((result, { at, added }) => result.slice(0, at) + (result[at - 1] === '/' ? ' ' : '') + added + result.slice(at), text);
       });
     // A line break is a syntax error in some places, such as before the arguments of a call.
-    fuzz(commented, 1000, (text) => fc.pre(formatsInOnePass(text)));
+    await fuzz(commented, 1000, (text) => fc.pre(formatsInOnePass(text)));
   });
 
   it('with a comment of several lines right behind code', () => {

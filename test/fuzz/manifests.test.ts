@@ -99,8 +99,8 @@ const yaml = (value: unknown) => stringify(value, { aliasDuplicateObjects: false
 const indented = (value: unknown) => JSON.stringify(value, null, 1);
 
 describe('mutated manifests are audited and imported, or refused', () => {
-  it('JSON', () => fuzz(mutatedFiles(samples, indented), 600, auditAndImport));
-  it('YAML', () => fuzz(mutatedFiles(samples, yaml), 300, auditAndImport));
+  it('JSON', async () => await fuzz(mutatedFiles(samples, indented), 600, auditAndImport));
+  it('YAML', async () => await fuzz(mutatedFiles(samples, yaml), 300, auditAndImport));
 });
 
 describe('a field of the wrong type is refused with its line and its path', () => {
@@ -170,8 +170,8 @@ describe('valid manifests', () => {
     expect(text.slice(span.start - 18, span.end)).toBe('"maxUnavailable": 2');
   });
 
-  it('names of services, zones and files stay text in an imported file', () => {
-    fuzz(fc.string({ unit: fc.constantFrom(...awkwardTexts), maxLength: 3 }), 400, (name) => {
+  it('names of services, zones and files stay text in an imported file', async () => {
+    await fuzz(fc.string({ unit: fc.constantFrom(...awkwardTexts), maxLength: 3 }), 400, (name) => {
       const objects = list(statefulSet({}, name, 'own', { 'dsys-quorum': '2' }), ...running(name));
       expectPlainSource(imported([JSON.stringify(objects)], name));
     });

@@ -7,8 +7,8 @@ import { fuzz, mutatedBytes, mutatedFiles } from '../support/mutations.ts';
 
 it.each(Object.keys(samples) as (keyof typeof samples)[])(
   'mutated %s is a graph without self-loops, or is refused with its line',
-  (format) => {
-    fuzz(format === 'json' ? mutatedFiles([JSON.parse(samples.json)]) : mutatedBytes([samples[format]]), 2000, (text) => {
+  async (format) => {
+    await fuzz(format === 'json' ? mutatedFiles([JSON.parse(samples.json)]) : mutatedBytes([samples[format]]), 2000, (text) => {
       const map = readMap(format, text);
       if (map instanceof MapError) return expect(map.message).toMatch(/^line [1-9]\d* .+$|^it has no nodes or links$/);
       const { names, from, to } = map;
@@ -21,19 +21,19 @@ it.each(Object.keys(samples) as (keyof typeof samples)[])(
   },
 );
 
-it('a mutated lab shows no secret, and is read or refused with its line', () => {
-  fuzz(mutatedBytes([lab]), 500, (text) => {
+it('a mutated lab shows no secret, and is read or refused with its line', async () => {
+  await fuzz(mutatedBytes([lab]), 500, (text) => {
     const map = readMap('containerlab', text);
     if (map instanceof MapError) expect(map.message).toMatch(/^line [1-9]\d* .+$/);
     expect(JSON.stringify(map instanceof MapError ? [map.message, map.help] : map)).not.toContain('hunter2');
   });
 });
 
-it.each([false, true])('mutated traffic is positive, or is refused with its line (JSON: %s)', (isJson) => {
+it.each([false, true])('mutated traffic is positive, or is refused with its line (JSON: %s)', async (isJson) => {
   const texts = isJson
     ? mutatedFiles([{ graph: { demands: { 0: { 1: 2.5, b: '1Gbps' } } }, nodes: [{ id: 0, name: 'a' }] }])
     : mutatedBytes(['from,to,traffic (Mbps)\na,b,1.5\n"b",c,2 Gbps\n', 'Mbps;a;b;c\na;;1,5;2\nb;3;-;4\n', 'a b 1\nb c 2\n']);
-  fuzz(texts, 2000, (text) => {
+  await fuzz(texts, 2000, (text) => {
     const reading = readDemands(text, isJson);
     if (reading instanceof MapError) return expect(reading.message).toMatch(/^line [1-9]\d* \P{Cc}+$|^it has no traffic$/u);
     const { names, from, to, amounts } = reading.table;

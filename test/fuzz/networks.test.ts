@@ -42,8 +42,8 @@ function importing(read: (text: string) => ImportedNetwork, kind: 'slices' | 'li
 }
 
 describe('mutated networks become a file that parses, or are refused', () => {
-  it('Stellar', () => fuzz(mutatedFiles(stellar), 1000, importing(readStellar, 'slices')));
-  it('XRP Ledger', () => fuzz(fc.oneof(mutatedFiles(lists), published), 1000, importing(readUniqueNodeLists, 'lists')));
+  it('Stellar', async () => await fuzz(mutatedFiles(stellar), 1000, importing(readStellar, 'slices')));
+  it('XRP Ledger', async () => await fuzz(fc.oneof(mutatedFiles(lists), published), 1000, importing(readUniqueNodeLists, 'lists')));
 });
 
 it('names of nodes, organizations and files stay text in an imported file', () => {

@@ -84,10 +84,10 @@ describe('histories', () => {
     'Jepsen log': [[events, keyed], jepsenLog],
   } as const;
 
-  it.each(Object.entries(formats))('%s: a mutated history is judged or refused', (_, [samples, write]) => {
+  it.each(Object.entries(formats))('%s: a mutated history is judged or refused', async (_, [samples, write]) => {
     for (const sample of samples) expect(judged(write(sample)).verdict).toBe('holds');
     const inputs = fc.tuple(mutatedFiles(samples, write), fc.constantFrom(...(Object.keys(criteria) as Criterion[])));
-    fuzz(inputs, 600, ([text, criterion]) => resultOrError(RecordingError, () => judged(text, criterion)));
+    await fuzz(inputs, 600, ([text, criterion]) => resultOrError(RecordingError, () => judged(text, criterion)));
   });
 
   it('the keys of a JSON object are read as the key type of the map', () => {
@@ -169,9 +169,9 @@ describe('logs', () => {
     { node: 'a', event: 'recover' },
   ];
 
-  it('a mutated log is replayed or refused', () => {
+  it('a mutated log is replayed or refused', async () => {
     expect(replayed(jsonLines(log))).toMatchObject({ verdict: 'behaviour' });
-    fuzz(mutatedFiles([log], jsonLines), 1000, (text) => resultOrError(RecordingError, () => replayed(text)));
+    await fuzz(mutatedFiles([log], jsonLines), 1000, (text) => resultOrError(RecordingError, () => replayed(text)));
   });
 
   it.each([

@@ -39,7 +39,7 @@ function auditing(path: string, others: Record<string, string>): (text: string) 
 const objectOf = (apiVersion: string, kind: string, spec: object): object => ({ apiVersion, kind, metadata: { name: 'shop' }, spec });
 const patches = [{ target: { kind: 'Deployment' }, patch: '[{"op": "replace", "path": "/spec/replicas", "value": 1}]' }];
 
-it('mutated objects of Flux are audited or refused', () => {
+it('mutated objects of Flux are audited or refused', async () => {
   const sourceRef = { kind: 'GitRepository', name: 'own' };
   const samples = [
     objectOf('kustomize.toolkit.fluxcd.io/v1', 'Kustomization', { sourceRef, path: './apps' }),
@@ -55,10 +55,10 @@ it('mutated objects of Flux are audited or refused', () => {
       valuesFrom: [{ kind: 'Secret', name: 'a' }],
     }),
   ];
-  fuzz(mutatedFiles(samples, yaml), 500, auditing('cluster/shop.yaml', deployed));
+  await fuzz(mutatedFiles(samples, yaml), 500, auditing('cluster/shop.yaml', deployed));
 });
 
-it('mutated objects of Argo CD are audited or refused', () => {
+it('mutated objects of Argo CD are audited or refused', async () => {
   const repoURL = 'https://git.example/shop.git';
   const helm = { valueFiles: ['$own/small.yaml'], values: 'count: 3', parameters: [{ name: 'count', value: '1', forceString: true }] };
   const source = { repoURL, path: 'apps', kustomize: { replicas: [{ name: 'storefront', count: 1 }] } };
@@ -72,7 +72,7 @@ it('mutated objects of Argo CD are audited or refused', () => {
     objectOf('argoproj.io/v1alpha1', 'Application', { sources }),
     objectOf('argoproj.io/v1alpha1', 'ApplicationSet', { template: { spec: { source: { ...source, kustomize: { patches } } } } }),
   ];
-  fuzz(mutatedFiles(samples, yaml), 500, auditing('cluster/shop.yaml', deployed));
+  await fuzz(mutatedFiles(samples, yaml), 500, auditing('cluster/shop.yaml', deployed));
 });
 
 const services = {
@@ -90,15 +90,15 @@ const services = {
   signer: { image: 'sigp/lighthouse', command: ['lighthouse', 'vc', '--datadir', '/keys'], scale: 2, volumes: ['./keys:/keys'] },
 };
 
-it('mutated Compose files are audited or refused', () => {
-  fuzz(mutatedFiles([{ name: 'shop', services }], yaml), 300, auditing('compose.yaml', { '.git/HEAD': '', '.env': 'USER=a' }));
+it('mutated Compose files are audited or refused', async () => {
+  await fuzz(mutatedFiles([{ name: 'shop', services }], yaml), 300, auditing('compose.yaml', { '.git/HEAD': '', '.env': 'USER=a' }));
 });
 
-it('mutated service graphs are audited or refused', () => {
+it('mutated service graphs are audited or refused', async () => {
   const samples = [
     { data: [{ parent: 'web', child: 'db', callCount: 3 }] },
     { data: { resultType: 'vector', result: [{ metric: { client: 'db', server: 'web' }, value: [1, '2'] }] } },
   ];
   const compose = yaml({ services: { web: { image: 'web', ports: ['80:80'] }, db: { image: 'postgres' } } });
-  fuzz(mutatedFiles(samples), 200, auditing('graph.json', { '.git/HEAD': '', 'compose.yaml': compose }));
+  await fuzz(mutatedFiles(samples), 200, auditing('graph.json', { '.git/HEAD': '', 'compose.yaml': compose }));
 });

@@ -12,9 +12,9 @@ describe('dsys.json', () => {
   const sample = { paths: ['systems'], severity: { DS3004: 'off' }, format: 'json', limits: { jobs: 4, search: 10 } };
   const read = (text: string) => resultOrError(ConfigError, () => parseConfig('dsys.json', text, ['DS1003', 'DS3004']));
 
-  it('a mutated file is read or refused', () => {
+  it('a mutated file is read or refused', async () => {
     expect(read(JSON.stringify(sample))).toEqual(sample);
-    fuzz(mutatedFiles([sample]), 2000, (text) => {
+    await fuzz(mutatedFiles([sample]), 2000, (text) => {
       const { paths = [], limits = {} } = read(text) ?? {};
       expect(paths.every((path) => typeof path === 'string') && Object.values(limits).every(Number.isSafeInteger)).toBe(true);
     });
@@ -43,7 +43,7 @@ describe('a mutated option value is refused, or has only finite numbers', () => 
     integer: [values.integer(1, 1000), '20'],
   };
 
-  it.each(Object.entries(options))('%s', (_, [parse, ...samples]) => {
+  it.each(Object.entries(options))('%s', async (_, [parse, ...samples]) => {
     const check = (text: string) =>
       JSON.stringify(
         resultOrError(InvalidArgumentError, () => parse(text)),
@@ -54,16 +54,16 @@ describe('a mutated option value is refused, or has only finite numbers', () => 
       );
     for (const text of [...awkwardTexts, ...samples.flatMap((sample) => [sample.replace(/\d+/, huge), sample.replace(/\d+$/, huge)])])
       check(text);
-    fuzz(mutatedBytes(samples), 300, check);
+    await fuzz(mutatedBytes(samples), 300, check);
   });
 
-  it('--set', () => {
+  it('--set', async () => {
     const text = 'system S { const size = 3  const wait = 1s  const names = ["a"]  node a[size] }';
     const checker = new Checker(['file:///a.dsys'], { readNamed: () => text, host: { readText: () => undefined, library: emptyLibrary } });
     const settings = fc.oneof(
       mutatedBytes(['size=2 * (3 + 1)', 'wait = 1.5s', 'names=["x", "y"]']),
       fc.constantFrom(...awkwardTexts).map((value) => `size=${value}`),
     );
-    fuzz(settings, 600, (setting) => resultOrError(UsageError, () => checker.override([setting])));
+    await fuzz(settings, 600, (setting) => resultOrError(UsageError, () => checker.override([setting])));
   });
 });

@@ -56,6 +56,6 @@ describe.each([
     workspace.setText(uri, model);
     expect(auditModel(workspace.check(uri), new SourceInventory(facts)).judged).not.toEqual([]);
   });
-  it('if the model is mutated', () => fuzz(mutatedTokens([model]), runs, (text) => compare(text, facts)));
-  it('if the source is mutated', () => fuzz(mutatedFiles([source]), runs, (text) => compare(model, factsOf(text))));
+  it('if the model is mutated', async () => await fuzz(mutatedTokens([model]), runs, (text) => compare(text, facts)));
+  it('if the source is mutated', async () => await fuzz(mutatedFiles([source]), runs, (text) => compare(model, factsOf(text))));
 });

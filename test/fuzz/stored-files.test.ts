@@ -108,7 +108,7 @@ describe('a damaged campaign', () => {
 });
 
 describe('a damaged exploration keeps its complete saves or is refused', () => {
-  async function fuzz(whole: Buffer, start: number, name: string) {
+  async function damage(whole: Buffer, start: number, name: string) {
     const saved = join(folder, name);
     mkdirSync(saved, { recursive: true });
     const bounds = boundsOf(whole, start, (at) => whole.readDoubleLE(at));
@@ -124,14 +124,14 @@ describe('a damaged exploration keeps its complete saves or is refused', () => {
     }
   }
 
-  test('version 1', () => fuzz(sample('stored/5fc7739b-two-workers/Table.Rolls/0.search'), 64, 'version-1'));
+  test('version 1', () => damage(sample('stored/5fc7739b-two-workers/Table.Rolls/0.search'), 64, 'version-1'));
 
   test('version 2', async () => {
     const saved = join(folder, 'written');
     mkdirSync(saved);
     exploredText(sample('stored/table.dsys').toString(), { maxStates: 200, checkpoints: new OftenSaved(await savedIn(saved), true) });
     const whole = readFileSync(join(saved, '0.search'));
-    await fuzz(whole, whole.indexOf('\n') + 1, 'version-2');
+    await damage(whole, whole.indexOf('\n') + 1, 'version-2');
   });
 });
 

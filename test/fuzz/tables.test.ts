@@ -36,17 +36,17 @@ function imported(text: string): string | null {
   return set && writeValidators(set, 'validators.csv');
 }
 
-it('mutated validator sets become a file that parses, or are refused', () => {
-  fuzz(fc.oneof({ weight: 3, arbitrary: tables(validators) }, mutatedFiles([{ result: page }])), 2000, (text) => {
+it('mutated validator sets become a file that parses, or are refused', async () => {
+  await fuzz(fc.oneof({ weight: 3, arbitrary: tables(validators) }, mutatedFiles([{ result: page }])), 2000, (text) => {
     const source = imported(text);
     if (source !== null) expectPlainSource(source);
   });
 });
 
-it('mutated encodings of a validator set keep its rows, and become a file that parses', () => {
+it('mutated encodings of a validator set keep its rows, and become a file that parses', async () => {
   const pair = fc.uint8Array({ min: 0xa1, max: 0xf7, minLength: 2, maxLength: 2 });
   const character = fc.string({ unit: 'binary', maxLength: 2 }).map((text) => Buffer.from(text.replace(/\p{ASCII}/gu, 'a')));
-  fuzz(fc.array(fc.oneof(pair, character, fc.uint8Array({ min: 0x30, maxLength: 4 })), { maxLength: 3 }), 2000, (parts) => {
+  await fuzz(fc.array(fc.oneof(pair, character, fc.uint8Array({ min: 0x30, maxLength: 4 })), { maxLength: 3 }), 2000, (parts) => {
     const text = decodeOrExplain(Buffer.concat([Buffer.from('operator,stake\n'), ...parts, Buffer.from(',1\n')]));
     if (typeof text !== 'string') {
       expect(text.error).toMatch(/^line 2 /);
@@ -68,8 +68,8 @@ const latencies = [
   rowsOf('One-way, in µs', '|eu|us|asia', 'eu|0|40,000|-', 'us|41,000|0|60 ms', 'asia|n/a||0'),
 ];
 
-it('mutated latencies are positive times, or are refused', () => {
-  fuzz(tables(latencies), 2000, (text) => {
+it('mutated latencies are positive times, or are refused', async () => {
+  await fuzz(tables(latencies), 2000, (text) => {
     const table = resultOrError(TableError, () => readLatencyTable(text, new Set(['eu', 'us', 'asia'])));
     expect(table?.pairs.filter(({ time }) => !(time > 0 && Number.isFinite(time))) ?? []).toEqual([]);
   });
@@ -82,8 +82,8 @@ const links = [
 ];
 const isPositive = (figure: number): boolean => figure > 0 && Number.isFinite(figure);
 
-it('mutated sheets of links have positive figures, or are refused with their line', () => {
-  fuzz(tables(links), 2000, (text) => {
+it('mutated sheets of links have positive figures, or are refused with their line', async () => {
+  await fuzz(tables(links), 2000, (text) => {
     const map = readMap('csv', text);
     if (map instanceof MapError) return expect(map.message).toMatch(/^line [1-9]\d* \P{Cc}+$|^it has no nodes or links$/u);
     const { names, from, to, bandwidths = [], metrics = [] } = map;
@@ -97,8 +97,8 @@ const traffic = [
   rowsOf('Mbps|a|b|c|Summe', 'a||1,5|2|3,5', 'b|1.200|-|4|1.204', 'Summe|1.200|1,5|6|1.207,5'),
 ];
 
-it('mutated sheets of traffic are positive, or are refused with their line', () => {
-  fuzz(tables(traffic), 2000, (text) => {
+it('mutated sheets of traffic are positive, or are refused with their line', async () => {
+  await fuzz(tables(traffic), 2000, (text) => {
     const reading = readDemands(text, false);
     if (reading instanceof MapError) return expect(reading.message).toMatch(/^line [1-9]\d* \P{Cc}+$|^it has no traffic$/u);
     const { from, to, amounts } = reading.table;

@@ -27,14 +27,16 @@ function expectSound(files: Record<string, string>): void {
   for (const { uri, line } of errors) expect(line).toBeLessThanOrEqual(textOf(uri).split(/\r\n?|\n/).length);
 }
 
-it("survives damaged files of Terraform's source", () => {
-  fuzz(mutatedBytes([module, captured('aws/cache/main.tf')]), 1500, (text) => expectSound({ 'main.tf': call, 'm/main.tf': text }));
-  fuzz(mutatedBytes([call]), 500, (text) => expectSound({ 'main.tf': text, 'm/main.tf': module }));
-  fuzz(mutatedBytes(['size = { zones = ["a"] }\n']), 300, (text) => expectSound({ 'main.tf': module, 'terraform.tfvars': text }));
-  fuzz(mutatedBytes(['{"size": {"zones": ["a"]}}']), 300, (text) => expectSound({ 'main.tf': module, 'terraform.tfvars.json': text }));
+it("survives damaged files of Terraform's source", async () => {
+  await fuzz(mutatedBytes([module, captured('aws/cache/main.tf')]), 1500, (text) => expectSound({ 'main.tf': call, 'm/main.tf': text }));
+  await fuzz(mutatedBytes([call]), 500, (text) => expectSound({ 'main.tf': text, 'm/main.tf': module }));
+  await fuzz(mutatedBytes(['size = { zones = ["a"] }\n']), 300, (text) => expectSound({ 'main.tf': module, 'terraform.tfvars': text }));
+  await fuzz(mutatedBytes(['{"size": {"zones": ["a"]}}']), 300, (text) =>
+    expectSound({ 'main.tf': module, 'terraform.tfvars.json': text }),
+  );
 });
 
-it('survives any expression in the arguments that dsys reads', () => {
+it('survives any expression in the arguments that dsys reads', async () => {
   const samples = [...expressions.map(([text]) => text), ...awkwardTexts.map((text) => JSON.stringify(text))];
   const types = [
     'aws_db_instance',
@@ -47,8 +49,12 @@ it('survives any expression in the arguments that dsys reads', () => {
   const names = `count for_each provider region tags multi_az availability_zone replicate_source_db engine num_cache_clusters
     preferred_cache_cluster_azs number_of_broker_nodes broker_node_group_info deployment_mode cluster_config`.split(/\s+/);
   const values = fc.oneof(fc.constantFrom(...samples), mutatedBytes(samples));
-  fuzz(fc.tuple(fc.constantFrom(...types), fc.dictionary(fc.constantFrom(...names), values, { maxKeys: 3 })), 2000, ([type, settings]) => {
-    const lines = Object.entries(settings).map(([name, value]) => `${name} = ${value}\n`);
-    expectSound({ 'main.tf': `resource "${type}" "a" {\n${lines.join('')}}\n` });
-  });
+  await fuzz(
+    fc.tuple(fc.constantFrom(...types), fc.dictionary(fc.constantFrom(...names), values, { maxKeys: 3 })),
+    2000,
+    ([type, settings]) => {
+      const lines = Object.entries(settings).map(([name, value]) => `${name} = ${value}\n`);
+      expectSound({ 'main.tf': `resource "${type}" "a" {\n${lines.join('')}}\n` });
+    },
+  );
 });

@@ -78,7 +78,7 @@ it('says after any edits what a new server says', async () => {
     if (next !== now) said = await client.change(uri, next);
     now = next;
   };
-  for (const edits of fc.sample(fc.array(edit, { minLength: 6, maxLength: 8 }), { ...casesOf(20, 2), seed: seedFrom(1) })) {
+  for (const edits of await fc.sample(fc.array(edit, { minLength: 6, maxLength: 8 }), { ...casesOf(20, 2), seed: seedFrom(1) })) {
     for (const each of edits) await changeTo(edited(now, each));
     await changeTo(now.replace(/spare =\n/, 'spare = 1\n'));
     const fresh = await LspClient.start();

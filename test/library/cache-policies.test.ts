@@ -14,12 +14,12 @@ function hits(policy: string, keys: readonly number[]): number | null | undefine
   return resultsOf(systems[0]!)[0]!.verdicts[0]!.measured![0]!.value;
 }
 
-test.each(['Lru', 'Lfu', 'Fifo'])("the hits of %s don't depend on how the keys are numbered", (policy) => {
+test.each(['Lru', 'Lfu', 'Fifo'])("the hits of %s don't depend on how the keys are numbered", async (policy) => {
   const agrees = (keys: number[]): boolean =>
     hits(policy, keys) ===
     hits(
       policy,
       keys.map((key) => 5 - key),
     );
-  fc.assert(fc.property(fc.array(fc.nat(5), { minLength: 20, maxLength: 40 }), agrees), casesOf(100, 10));
+  await fc.assert(fc.property(fc.array(fc.nat(5), { minLength: 20, maxLength: 40 }), agrees), casesOf(100, 10));
 });

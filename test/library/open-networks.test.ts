@@ -81,36 +81,39 @@ describe('the vectors', () => {
 describe('brute force', () => {
   const between = (min: number, max: number) => fc.integer({ min, max });
 
-  test('all choices of peers', () => {
+  test('all choices of peers', async () => {
     const agrees = (n: number, s: number, k: number) =>
       expectChance(
         sybils(n, s, k, ', eclipse_risk: 11.1%'),
         shareOfSets(n - 1, k, (set) => set.filter((at) => at >= s).length < 2),
         0.111,
       );
-    fc.assert(fc.property(between(10, 12), between(1, 4), between(2, 5), agrees), casesOf(200));
+    await fc.assert(fc.property(between(10, 12), between(1, 4), between(2, 5), agrees), casesOf(200));
   });
 
-  test('all places of a file', () => {
+  test('all places of a file', async () => {
     const agrees = (n: number, s: number, r: number, kind: string) =>
       expectChance(
         open(n, `${kind} ${s} of peer`, `IPFS(pins: ${r}, acceptable_risk: 11.1%)`),
         shareOfSets(n, r, (set) => set.every((at) => at < s)),
         0.111,
       );
-    fc.assert(fc.property(between(9, 12), between(1, 5), between(1, 4), fc.constantFrom('crash', 'byzantine'), agrees), casesOf(200));
+    await fc.assert(fc.property(between(9, 12), between(1, 5), between(1, 4), fc.constantFrom('crash', 'byzantine'), agrees), casesOf(200));
   });
 
-  test('a file is down while all its pins are, however many peers there are', () => {
+  test('a file is down while all its pins are, however many peers there are', async () => {
     const agrees = (n: number, r: number, percent: number) => {
       const text = open(n, '', `IPFS(pins: ${r})`, `(availability: ${percent}%) service Site { needs IPFS }`);
       const { high } = new YearlyDowntime(new Engine(checkedFile('open.dsys', text).systems[0]!.system!)).of(0);
       expect(high / (1 - percent / 100) ** r).toBeCloseTo(1, 6);
     };
-    fc.assert(fc.property(between(30, 100), between(1, 4), between(80, 99), agrees), { ...casesOf(100, 10), examples: [[100, 3, 90]] });
+    await fc.assert(fc.property(between(30, 100), between(1, 4), between(80, 99), agrees), {
+      ...casesOf(100, 10),
+      examples: [[100, 3, 90]],
+    });
   });
 
-  test('all courses of a round of selfish mining', () => {
+  test('all courses of a round of selfish mining', async () => {
     const agrees = (percent: number, tenths: number) => {
       const [a, b, g] = [percent / 100, 1 - percent / 100, tenths / 10];
       const others = b + a * b * b * (g + 2 * (1 - g));
@@ -123,7 +126,7 @@ describe('brute force', () => {
       }
       expect(selfishRevenue(a, g)).toBeCloseTo(pool / (pool + others), 7);
     };
-    fc.assert(fc.property(between(0, 40), between(0, 10), agrees), casesOf(100, 10));
+    await fc.assert(fc.property(between(0, 40), between(0, 10), agrees), casesOf(100, 10));
   });
 });
 

@@ -91,7 +91,7 @@ const steps = fc.array(
 
 it.each(isSoak ? someOf(examples) : smallExamples)(
   '%s has the same findings, cards and summary without caches, also after edits',
-  (name) => {
+  async (name) => {
     const uri = new URL(name, folder).href;
     const workspace = newWorkspace();
     expectSameWithoutCaches(workspace, uri, readText(uri));
@@ -104,7 +104,7 @@ it.each(isSoak ? someOf(examples) : smallExamples)(
       }
     });
     // Shrinking would run on other cache contents, so it could not reproduce the failure.
-    fc.assert(property, { ...casesOf(smallExamples.includes(name) ? 10 : 1, 1), endOnFailure: true });
+    await fc.assert(property, { ...casesOf(smallExamples.includes(name) ? 10 : 1, 1), endOnFailure: true });
     // Without caches, these cards can take seconds. Stellar's timing section needs a bound that only its capacity section has the work for.
     if (isSoak && name !== 'stellar.dsys') expectSameWithoutCaches(workspace, uri, readText(uri), true);
   },

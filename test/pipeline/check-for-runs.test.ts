@@ -60,8 +60,8 @@ test.each(
   compare(readWithErrors(path));
 });
 
-test('generated systems have the same errors', () => {
-  fc.assert(
+test('generated systems have the same errors', async () => {
+  await fc.assert(
     fc.property(drafts, (design) => void compare(textOf(design))),
     casesOf(100, 10),
   );

@@ -57,10 +57,10 @@ const insertions = fc.array(
 
 describe.each(someOf(texts, 15))('%s', (name, text) => {
   const places = gaps(text);
-  it('is said the same after edits between tokens', () => {
+  it('is said the same after edits between tokens', async () => {
     const uri = `file:///incremental/${name}`;
     const workspace = new Workspace({ readText: read, library });
-    fc.assert(
+    await fc.assert(
       fc.property(insertions, (edits) => {
         let edited = text;
         const ordered = edits.map((edit) => ({ ...edit, at: places[edit.at % places.length] as number })).sort((a, b) => b.at - a.at);

@@ -18,7 +18,7 @@ const probe = (floods: boolean) => `protocol Probe {
   on m: Block { if not has { has = true  emit Heard(1)  ${floods ? 'send Block to neighbors & members' : ''} } }
 }`;
 
-test('every run lies between the bounds, and after a crash below the upper one', () => {
+test('every run lies between the bounds, and after a crash below the upper one', async () => {
   const line = fc.constantFrom('1Mbps', '8Mbps', '1000Gbps', 'lognormal(4Mbps, 1.0)');
   const designs = fc.record({
     floods: fc.boolean(),
@@ -29,7 +29,7 @@ test('every run lies between the bounds, and after a crash below the upper one',
     downlink: line,
     sender: fc.nat(3),
   });
-  for (const { floods, size, shape, bandwidth, uplink, downlink, sender } of fc.sample(designs, { numRuns: 60, seed: seedFrom(1) })) {
+  for (const { floods, size, shape, bandwidth, uplink, downlink, sender } of await fc.sample(designs, { numRuns: 60, seed: seedFrom(1) })) {
     const publish = `at 1s call Publish() from v[${sender}] to v[${sender}]  expect max(time_to_reach(Heard, 100%)) > 0s`;
     const text = `${probe(floods)} system S {
       node v[${size}] (uplink: ${uplink}, downlink: ${downlink})

@@ -3,9 +3,9 @@ import { decodeText } from '../../src/base/decode-text.ts';
 import { tries } from './tries.ts';
 
 /** Checks a property on `tries(runs)` generated inputs. FUZZ=50 tries fifty times as many. */
-export function fuzz<Input>(inputs: fc.Arbitrary<Input>, runs: number, check: (input: Input) => void): void {
+export async function fuzz<Input>(inputs: fc.Arbitrary<Input>, runs: number, check: (input: Input) => void): Promise<void> {
   const property = fc.property(inputs, (input) => void check(input));
-  fc.assert(property, { numRuns: tries(runs) * Number(process.env.FUZZ ?? 1) });
+  await fc.assert(property, { numRuns: tries(runs) * Number(process.env.FUZZ ?? 1) });
 }
 
 /** The result, or null if the input is refused with an error of the given class and a message that was written for people. */

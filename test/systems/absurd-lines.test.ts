@@ -91,9 +91,9 @@ function judge(design: Design, changes: Partial<Setting>) {
 
 const cases = casesOf(scaleToSample(300), 6);
 
-test.each(Object.entries(lines))('with %s, the ✓ goes and the run fails', (_, write) => {
+test.each(Object.entries(lines))('with %s, the ✓ goes and the run fails', async (_, write) => {
   let tried = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.noShrink(bases), (design) => {
       const { name, size } = findCalledGroup(design, design.services[0]!)!;
       const sane = judge(design, write(false, name, size));
@@ -109,8 +109,8 @@ test.each(Object.entries(lines))('with %s, the ✓ goes and the run fails', (_, 
   expect(tried).toBeGreaterThan(cases.numRuns / 10);
 });
 
-test.each(actions)('the run fails after %s', (action) => {
-  fc.assert(
+test.each(actions)('the run fails after %s', async (action) => {
+  await fc.assert(
     fc.property(fc.noShrink(bases), (design) => {
       const { text, passesRun } = judge(design, { faults: 'loss 100% on idle', network: 'node idle', actions: action });
       expect(passesRun(), text).toBe(false);

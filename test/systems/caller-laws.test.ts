@@ -123,7 +123,7 @@ function checkSentences({ result, rowsOf }: Run): string[] {
   });
 }
 
-test('zones and workloads add up to the whole, and sentences and JSON agree', () => {
+test('zones and workloads add up to the whole, and sentences and JSON agree', async () => {
   const seen = new Set<string>();
   const property = fc.property(visits, (visit) => {
     const lines = listChoices(visit).flatMap((choice) =>
@@ -132,11 +132,11 @@ test('zones and workloads add up to the whole, and sentences and JSON agree', ()
     const done = run(visit, lines);
     for (const part of [...checkFigures(done, lines, visit.measureFrom), ...checkJson(done), ...checkSentences(done)]) seen.add(part);
   });
-  fc.assert(property, casesOf(60, 6));
+  await fc.assert(property, casesOf(60, 6));
   expect([...seen].sort()).toEqual(['operation', 'sentence', 'service', 'zone']);
 });
 
-test("a line for one zone doesn't pay for the failures of another", () => {
+test("a line for one zone doesn't pay for the failures of another", async () => {
   const seen = new Set<boolean>();
   const property = fc.property(visits, fc.constantFrom(...visitorZones), (visit, paid) => {
     const lines = [undefined, ...visitorZones].map((zone): Line => ({ metric: 'max', callee: 'Put', ...(zone && { zone }) }));
@@ -147,6 +147,6 @@ test("a line for one zone doesn't pay for the failures of another", () => {
       seen.add(isUnpaid);
     }
   });
-  fc.assert(property, casesOf(60, 6));
+  await fc.assert(property, casesOf(60, 6));
   expect(seen.size).toBe(2);
 });

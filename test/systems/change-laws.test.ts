@@ -14,9 +14,9 @@ function failingModels(text: string): string[] {
   return [...new Set(errors.map(({ faultModel, message }) => faultModel ?? message))].sort();
 }
 
-test("a plan's verdict after each step is that of `check` on the same members, written out", () => {
+test("a plan's verdict after each step is that of `check` on the same members, written out", async () => {
   const seen = { safe: 0, exposed: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(changes, ({ text, states }) => {
       const after = planned(text).steps.map((step) => {
         const models = exposuresAfter(step).flatMap(({ model, kind }) => (model && kind !== 'risk' ? model.name : []));
@@ -30,9 +30,9 @@ test("a plan's verdict after each step is that of `check` on the same members, w
   expect(Math.min(seen.safe, seen.exposed)).toBeGreaterThan(20);
 });
 
-test('the stake that a plan names is safe, and the next one is not', () => {
+test('the stake that a plan names is safe, and the next one is not', async () => {
   let advised = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(changes, ({ text, withStake }) => {
       const fixes = withStake ? checked(text).findings.filter(({ fixes }) => fixes?.[0]?.title.startsWith('Change the stake')) : [];
       const [, side, stake] = /(largest|smallest) stake of \S+ that would be safe is (\d+)/.exec(fixes[0]?.help ?? '') ?? [];

@@ -32,9 +32,9 @@ const excused = Object.values(leftOut).flat();
 const possible = new Set([...constructsOfGrammar(skippedRules), ...constructsOfBuiltIns()]);
 // The seed is fixed, because another one could miss a rare construct.
 const texts = [
-  ...fc.sample(drafts, { numRuns: 1500, seed: 1 }).map(textOf),
-  ...fc.sample(networks, { numRuns: 300, seed: 1 }).map(({ text }) => text),
-  ...fc.sample(comparisons, { numRuns: 1, seed: 1 }).map(({ text }) => text),
+  ...(await fc.sample(drafts, { numRuns: 1500, seed: 1 })).map(textOf),
+  ...(await fc.sample(networks, { numRuns: 300, seed: 1 })).map(({ text }) => text),
+  ...(await fc.sample(comparisons, { numRuns: 1, seed: 1 })).map(({ text }) => text),
 ];
 const generated = new Set(texts.flatMap(constructsOfText));
 

@@ -37,8 +37,8 @@ function judge(text: string, lines: string, name: string) {
 /** A deployment's own requirements can add a doubt, or prove a miss that stays open for the service. */
 const allowedAfter = { holds: ['holds', 'open'], open: ['open', 'breaks'], breaks: ['breaks'] };
 
-test('a deployment meets a goal only if a service with that one need does, and misses it if that does', () => {
-  fc.assert(
+test('a deployment meets a goal only if a service with that one need does, and misses it if that does', async () => {
+  await fc.assert(
     fc.property(deployed, goals, fc.nat(), (design, goal, at) => {
       const { name } = design.deployments[at % design.deployments.length]!;
       const own = judge(textOf(design), goal.replace('$', name), name);

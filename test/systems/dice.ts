@@ -57,8 +57,8 @@ export function drawnBy<Drawn extends { readonly text: string }>(draw: (dice: Di
       return false;
     }
 
-    shrink(): fc.Stream<fc.Value<Drawn>> {
-      return fc.Stream.nil();
+    shrink(): IteratorObject<fc.Value<Drawn>> {
+      return [].values();
     }
   })();
 }

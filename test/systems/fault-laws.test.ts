@@ -43,10 +43,10 @@ const led = draftsWithout('products', 'traffic', 'extras', 'routes')
 
 const scenario = (name: string, ...actions: string[]) => `scenario ${name} under Bad (duration: 2s, seeds: 1) { ${actions.join('  ')} }`;
 
-test('upgrading the old words restores the model', () => {
+test('upgrading the old words restores the model', async () => {
   const seen = new Set<string>();
   const respelled = drafts.map(textOf).filter((text) => inOldWords(text) !== text);
-  fc.assert(
+  await fc.assert(
     fc.property(respelled, (text) => {
       for (const [word] of inOldWords(text).matchAll(/slowdown: 1, \w+|slowdown|heals/g)) seen.add(word);
       expect(modelsOf(upgraded(inOldWords(text)))).toBe(modelsOf(text));
@@ -57,10 +57,10 @@ test('upgrading the old words restores the model', () => {
   expect([...seen]).toEqual(expect.arrayContaining(['slowdown: 1, pause', 'slowdown', 'heals']));
 });
 
-test('upgrading the old words restores the run', () => {
+test('upgrading the old words restores the run', async () => {
   const actions = ['at 100ms cut(web, db, for: 300ms)', 'at 500ms loss(30%, for: 300ms)', 'at 1s omission(db, for: 300ms)'];
   const budgets = 'pause any db with (for: 1s)  skew any web with (offset: 1s)  slow any node with (factor: 3)  partition with (for: 1s)';
-  fc.assert(
+  await fc.assert(
     fc.property(led, (design) => {
       const own = runnableTextOf(design).replace('faults Bad {', `$& ${budgets} `);
       const text = withLines(own, scenario('S', ...actions, 'chaos(rate: 10/s)'));
@@ -71,9 +71,9 @@ test('upgrading the old words restores the run', () => {
   );
 });
 
-test.each(['zone', 'domain', 'provider', 'db', 'node', 'link'])('`any %s` equals its list', (label) => {
+test.each(['zone', 'domain', 'provider', 'db', 'node', 'link'])('`any %s` equals its list', async (label) => {
   const labeled = drafts.filter((design) => new RegExp(` (any|\\d) ${label}s?\\b(?! of)`).test(textOf(design)));
-  fc.assert(
+  await fc.assert(
     fc.property(labeled, (design) => {
       expect(modelsOf(textOf(design))).toBe(modelsOf(textWithoutLabelsOf(design)));
     }),
@@ -81,7 +81,7 @@ test.each(['zone', 'domain', 'provider', 'db', 'node', 'link'])('`any %s` equals
   );
 });
 
-test('`leader` equals `when` with a filter', () => {
+test('`leader` equals `when` with a filter', async () => {
   const actions = fc.constantFrom(
     'crash(LEADER, for: 500ms)',
     'isolate(LEADER, for: 1s)',
@@ -89,7 +89,7 @@ test('`leader` equals `when` with a filter', () => {
     'partition(LEADER + any(nodes), for: 1s)',
     'cut(LEADER, GROUP & any(nodes, 2))',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(led, actions, fc.constantFrom('', 'crash(any(GROUP), for: 700ms)'), (design, action, earlier) => {
       const filter = `correct.filter(m => ${leads('m.')})`;
       const lines = [

@@ -33,9 +33,9 @@ function listScores({ services, cards }: CheckedSystem) {
   return scores;
 }
 
-test('no offered fix worsens any score', () => {
+test('no offered fix worsens any score', async () => {
   let tried = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(systems, (design) => {
       const text = textOf(design);
       const { checked, errors } = check(text, true);
@@ -60,7 +60,7 @@ const scattered = fc.record({
   budget: fc.constantFrom('outage 1 of [north, south]', 'outage any zone', 'crash 1 of own'),
 });
 
-test('the edits of a fix do what was judged, even if maps and other files have a part in the system', () => {
+test('the edits of a fix do what was judged, even if maps and other files have a part in the system', async () => {
   const [uri, map, shared] = ['file:///main.dsys', 'file:///sites.gml', 'file:///shared.dsys'];
   const workspace = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
   const errorsOf = (texts: Record<string, string>, fixes: boolean) => {
@@ -68,7 +68,7 @@ test('the edits of a fix do what was judged, even if maps and other files have a
     return checkFile(workspace, uri, { fixes }).findings.filter(({ severity }) => severity === 'error');
   };
   let tried = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(scattered, ({ countries, declared, members, size, budget }) => {
       const sites = countries.map((name, at) => `node [ id ${at} label "s${at}" Country "${name}" ]`);
       const texts = {

@@ -31,8 +31,8 @@ const inService = (text: string, name: string, line: string) => text.replace(`se
 const about = (goal: string, name: string) => `requires ${goal.replaceAll('$', `(${name})`)}`;
 const pick = <Item>(items: readonly Item[], at: number) => items[at % items.length]!;
 
-test('a goal means the same in a service and in its system, with or without its subject', () => {
-  fc.assert(
+test('a goal means the same in a service and in its system, with or without its subject', async () => {
+  await fc.assert(
     fc.property(plain, goals, fc.nat(), (design, goal, at) => {
       const { name } = pick(design.services, at);
       const text = textOf(design);
@@ -49,8 +49,8 @@ test('a goal means the same in a service and in its system, with or without its 
   );
 });
 
-test('adding a goal never turns a failure into a pass', () => {
-  fc.assert(
+test('adding a goal never turns a failure into a pass', async () => {
+  await fc.assert(
     fc.property(plain, goals, fc.nat(), fc.boolean(), (drawn, goal, at, isLimited) => {
       // A `survives` line without an `rto` takes that of `requires downtime`, as it always has.
       const stated = drawn.services.map((each) => ({ ...each, survives: each.survives.map((line) => ({ ...line, rto: line.rto ?? 5 })) }));
@@ -66,9 +66,9 @@ test('adding a goal never turns a failure into a pass', () => {
   );
 });
 
-test('a goal under one fault model is judged as if there were no other', () => {
+test('a goal under one fault model is judged as if there were no other', async () => {
   let misses = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(plain, fc.constantFrom(...calculated), fc.nat(), (drawn, goal, at) => {
       const design = { ...drawn, accepts: [], services: drawn.services.map((service) => ({ ...service, survives: [] })) };
       const model = pick(design.models, at);
@@ -91,8 +91,8 @@ const impossible = fc.constantFrom(
   ...['downtime$ + 1s <= 0s', 'success$ == 200%', 'connected_share > 100%', 'messages < 0'],
 );
 
-test('a goal with an impossible limit never passes strictly', () => {
-  fc.assert(
+test('a goal with an impossible limit never passes strictly', async () => {
+  await fc.assert(
     fc.property(plain, impossible, fc.nat(), fc.boolean(), (design, goal, at, isRun) => {
       const scenarios = design.models.map(({ name }) => `scenario Try${name} under ${name} (duration: 2s, seeds: 1) { }`);
       const before = inSystem(runnableTextOf(design), ...(isRun ? scenarios : []));

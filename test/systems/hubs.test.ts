@@ -48,7 +48,7 @@ system Drawn {
 }`;
 }
 
-test('a bridge stops exactly if too few guardians reach both ledgers, in checks and in runs', () => {
+test('a bridge stops exactly if too few guardians reach both ledgers, in checks and in runs', async () => {
   const seen = new Set<boolean>();
   const law = fc.property(bridges, (bridge) => {
     const survives = crashes.every((crashed) => works(bridge, crashed));
@@ -65,6 +65,6 @@ test('a bridge stops exactly if too few guardians reach both ledgers, in checks 
     const failed = results.map(({ verdicts }) => verdicts.filter(({ passed, notChecked }) => !passed || notChecked).length);
     expect(failed, 'neither `Delivered` nor the downtime may pass').toEqual(crashes.map((crashed) => (works(bridge, crashed) ? 0 : 2)));
   });
-  fc.assert(law, casesOf(scaleToSample(300), 12));
+  await fc.assert(law, casesOf(scaleToSample(300), 12));
   expect(seen.size).toBe(2);
 });

@@ -57,8 +57,8 @@ function under(design: Design, ...budgets: Budget[]): Design {
   return { ...design, services, models: [{ name: 'Only', budgets }], accepts: [] };
 }
 
-test('equivalent spellings and orders give one verdict', () => {
-  fc.assert(
+test('equivalent spellings and orders give one verdict', async () => {
+  await fc.assert(
     fc.property(drafts, fc.nat(999), (design, spelling) => {
       const reversed = { ...design, spelling, services: design.services.toReversed(), backups: design.backups.toReversed() };
       const [first, second] = [answersOf(design), answersOf(reversed)];
@@ -71,7 +71,7 @@ test('equivalent spellings and orders give one verdict', () => {
 
 const calling = (name: string, calls: number): Need => ({ kind: 'called', name, calls, cache: null, keys: null });
 
-test('the order of declarations changes no verdict', () => {
+test('the order of declarations changes no verdict', async () => {
   // Load in a cycle is rare in the drawn systems, so half of them get a ring of calls.
   const withRing = (design: Design): Design => {
     const { services, groups } = design;
@@ -88,7 +88,7 @@ test('the order of declarations changes no verdict', () => {
     const hasChoice = design.standbys.length + design.backups.length > 0;
     return [meetsGoals, errors.length > 0, hasChoice || Object.fromEntries(services.map(({ name, holds }) => [name, holds]))];
   };
-  fc.assert(
+  await fc.assert(
     fc.property(drafts, fc.boolean(), (drawn, hasRing) => {
       const design = hasRing && drawn.services.length > 1 ? withRing(drawn) : drawn;
       fc.pre(isValid(design));
@@ -100,7 +100,7 @@ test('the order of declarations changes no verdict', () => {
   );
 });
 
-test('adding a goal never removes an error', () => {
+test('adding a goal never removes an error', async () => {
   const withRelay = (design: Design): Design => {
     const relay = { name: 'relay', size: 1, zones: [], capacity: 100, weight: null, rates: { mtbf: 864_000, mttr: 600 }, extras: [] };
     const scenery = [{ text: 'link star(relay, nodes \\ relay)', doubt: 'relays' }];
@@ -108,7 +108,7 @@ test('adding a goal never removes an error', () => {
   };
   // A `survives` line allows copies, graces and repairs that are fast enough. None is as fast as this one asks.
   const rto = 0.5;
-  fc.assert(
+  await fc.assert(
     fc.property(draftsWithout('accepts', 'oddFaults'), fc.boolean(), (drawn, hasRelay) => {
       const design = hasRelay ? withRelay(drawn) : drawn;
       const asking = (survives: Goal[]): Design => ({ ...design, services: design.services.map((each) => ({ ...each, survives })) });
@@ -122,8 +122,8 @@ test('adding a goal never removes an error', () => {
   );
 });
 
-test('nothing recovers before what it needs', () => {
-  fc.assert(
+test('nothing recovers before what it needs', async () => {
+  await fc.assert(
     fc.property(drafts, (drawn) => {
       // Without an `rto`, a row shows a short stop rather than a longer failover.
       const design = withGoals(drawn, (goal) => ({ ...goal, rto: goal.rto ?? 60 }));
@@ -140,8 +140,8 @@ test('nothing recovers before what it needs', () => {
   );
 });
 
-test('`accept` never makes a goal met', () => {
-  fc.assert(
+test('`accept` never makes a goal met', async () => {
+  await fc.assert(
     fc.property(drafts, (design) => {
       const outcomes = ['stops', 'lost_writes', 'data_loss'] as const;
       const accepts = [
@@ -163,8 +163,8 @@ test('`accept` never makes a goal met', () => {
   );
 });
 
-test('`prefers` hides no error', () => {
-  fc.assert(
+test('`prefers` hides no error', async () => {
+  await fc.assert(
     fc.property(draftsWithout('accepts', 'cycles'), (design) => {
       const need: Need = { kind: 'part', name: design.services[0]?.name ?? '' };
       const survives = design.models.map(({ name }) => ({ model: name, rto: 1000, rpo: 1000 }));
@@ -180,8 +180,8 @@ test('`prefers` hides no error', () => {
   );
 });
 
-test('looser goals never hurt', () => {
-  fc.assert(
+test('looser goals never hurt', async () => {
+  await fc.assert(
     fc.property(drafts, fc.nat(9), fc.nat(9), (design, time, loss) => {
       const looser = withGoals(design, ({ model, rto, rpo }) => ({ model, rto: rto && rto + time, rpo: (rpo ?? 0) + loss }));
       const [before, after] = [answersOf(design).meetsGoals, answersOf(looser).meetsGoals];
@@ -191,8 +191,8 @@ test('looser goals never hurt', () => {
   );
 });
 
-test('another backup never hurts', () => {
-  fc.assert(
+test('another backup never hurts', async () => {
+  await fc.assert(
     fc.property(drafts, fc.nat(9), fc.nat(9), fc.nat(9), (design, place, every, takes) => {
       // The first copy of a node group says that it holds data, which can then be lost.
       const original = [...design.standbys, ...design.backups][0]?.original;
@@ -206,12 +206,12 @@ test('another backup never hurts', () => {
   );
 });
 
-test('traffic that is far below every capacity keeps no service down for good', () => {
+test('traffic that is far below every capacity keeps no service down for good', async () => {
   const copiedIn = ({ standbys, backups, deployments, groups }: Design) => {
     const original = [...standbys, ...backups][0]?.original ?? '';
     return named(groups, named(deployments, original)?.group ?? original);
   };
-  fc.assert(
+  await fc.assert(
     fc.property(
       drafts.filter((design) => copiedIn(design) !== undefined),
       (copied) => {
@@ -233,8 +233,8 @@ test('traffic that is far below every capacity keeps no service down for good', 
   );
 });
 
-test('an endless freeze causes at least the downtime of a crash', () => {
-  fc.assert(
+test('an endless freeze causes at least the downtime of a crash', async () => {
+  await fc.assert(
     // What a crash has stopped must start again, so it can take longer if starting has conditions.
     fc.property(draftsWithout('startsAfter', 'cycles', 'dependencies'), fc.nat(9), fc.integer({ min: 1, max: 2 }), (design, at, count) => {
       const crash = crashOf(design.groups[at % design.groups.length]?.name ?? '', count);
@@ -253,9 +253,9 @@ test('an endless freeze causes at least the downtime of a crash', () => {
   );
 });
 
-test('a promotion preserves the load and the rules of the needs', () => {
+test('a promotion preserves the load and the rules of the needs', async () => {
   const plain = draftsWithout('deployments', 'externals', 'dependencies', 'backups', 'rebuilds');
-  fc.assert(
+  await fc.assert(
     fc.property(plain, fc.nat(1), (design, lost) => {
       fc.pre(design.standbys.length === 1);
       const { name: standby, original } = design.standbys[0]!;
@@ -277,12 +277,12 @@ test('a promotion preserves the load and the rules of the needs', () => {
   );
 });
 
-test('the limit of a condition meets the goal once it is assumed, and a second more misses it', () => {
+test('the limit of a condition meets the goal once it is assumed, and a second more misses it', async () => {
   const assuming = (design: Design, name: string, figure: Partial<Assumption>): Design => {
     const assumption = { name, maxLag: null, failover: null, ...named(design.assumptions, name), ...figure };
     return { ...design, assumptions: [...design.assumptions.filter((each) => each.name !== name), assumption] };
   };
-  fc.assert(
+  await fc.assert(
     fc.property(draftsWithout('unreachable', 'partitions', 'oddFaults'), (drawn) => {
       const isTimed = ({ protocol }: Deployment) => protocol === 'Pair' || protocol === 'Steady';
       const deployments = drawn.deployments.map((each): Deployment => (isTimed(each) ? { ...each, protocol: 'Opaque' } : each));
@@ -312,9 +312,9 @@ test('the limit of a condition meets the goal once it is assumed, and a second m
   );
 });
 
-test('nothing serves while something that it waits for is down', () => {
+test('nothing serves while something that it waits for is down', async () => {
   let jammed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       drafts.filter(({ traffic }) => traffic.length > 0),
       (design) => {
@@ -359,7 +359,7 @@ test('nothing serves while something that it waits for is down', () => {
   expect(jammed).toBeGreaterThan(0);
 });
 
-test('an alternative has the errors of a system of its own', () => {
+test('an alternative has the errors of a system of its own', async () => {
   const errorsOf = (text: string) =>
     check(text).report.systems.map(({ findings }) =>
       findings.flatMap(({ severity, code, service, deployment, faultModel, numbers }) =>
@@ -369,5 +369,5 @@ test('an alternative has the errors of a system of its own', () => {
   const law = fc.property(comparisons, ({ text, apart }) => {
     expect(errorsOf(text)).toEqual(apart.flatMap(errorsOf));
   });
-  fc.assert(law, casesOf(isSoak ? 2000 : 100, 10));
+  await fc.assert(law, casesOf(isSoak ? 2000 : 100, 10));
 });

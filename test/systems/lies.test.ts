@@ -11,10 +11,10 @@ import { answersOf } from './verdicts.ts';
 const listUnsafe = (design: Design) =>
   answersOf(design).errors.flatMap(({ service, outcome }) => (service && outcome === 'unsafe' ? service : []));
 
-test('a service is unsafe if and only if it believes the liars, and never if it verifies', () => {
+test('a service is unsafe if and only if it believes the liars, and never if it verifies', async () => {
   const counts = { misled: 0, honest: 0 };
   const drafts = draftsWithout('own', 'standbys', 'accepts', 'products');
-  fc.assert(
+  await fc.assert(
     fc.property(drafts, fc.nat(), fc.constantFrom(1, 1, 2), (drawn, pick, count) => {
       const group = drawn.groups[pick % drawn.groups.length]!;
       fc.pre(count <= group.size);

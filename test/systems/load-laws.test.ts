@@ -73,9 +73,9 @@ const busyDrafts = draftsWithout('standbys', 'backups', 'rebuilds', 'accepts', '
 
 const anyScaling = fc.constantFrom('load', 'capacity');
 
-test('more load or less capacity never turns an error into a pass', () => {
+test('more load or less capacity never turns an error into a pass', async () => {
   let missed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(busyDrafts, anyScaling, (drawn, scaling) => {
       // An overload makes requests take an alternative, which may really be better.
       const plain = mapLeaves(drawn, (need) => ('of' in need ? need.of[0]! : need));
@@ -105,9 +105,9 @@ test('more load or less capacity never turns an error into a pass', () => {
   expect(missed).toBeGreaterThan(10);
 });
 
-test('skipping the timelines changes no verdict', () => {
+test('skipping the timelines changes no verdict', async () => {
   let stops = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(busyDrafts, anyScaling, (drawn, scaling) => {
       // Retries always take the timelines.
       const traffic = drawn.traffic.map((each) => ({ ...each, retries: null }));

@@ -53,9 +53,9 @@ function compareViews(text: string): string[] {
   });
 }
 
-test('on generated systems', () => {
+test('on generated systems', async () => {
   let misses = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(systems, (design) => {
       misses += compareViews(textOf(design)).length;
     }),

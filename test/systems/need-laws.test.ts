@@ -22,9 +22,9 @@ function judge(text: string) {
   return gaps.includes('service-stop') ? 'open' : 'stays up';
 }
 
-test('`check` says that firewalled tiers stop exactly if a brute force does', () => {
+test('`check` says that firewalled tiers stop exactly if a brute force does', async () => {
   const verdicts = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(tiers, ({ text, losses, isUp }) => {
       const verdict = losses.every(isUp) ? 'stays up' : 'stops';
       verdicts.add(verdict);
@@ -35,8 +35,8 @@ test('`check` says that firewalled tiers stop exactly if a brute force does', ()
   expect(verdicts.size).toBe(2);
 });
 
-test('the what-if agrees with the brute force on any two crashes', () => {
-  fc.assert(
+test('the what-if agrees with the brute force on any two crashes', async () => {
+  await fc.assert(
     fc.property(tiers, ({ text, nodes, isUp }) => {
       const { report, checked, system } = check(text);
       const map = JSON.parse(JSON.stringify(mappedOverview(report, checked, { mostDowntimes: 0 }).map));
@@ -48,9 +48,9 @@ test('the what-if agrees with the brute force on any two crashes', () => {
   );
 });
 
-test('runs agree with the brute force', () => {
+test('runs agree with the brute force', async () => {
   const inject = (lost: Lost) => lost.map((each) => `at 1s ${typeof each === 'string' ? `crash(${each})` : `cut(${each.join()})`}`);
-  fc.assert(
+  await fc.assert(
     fc.property(tiers, ({ text, losses, isUp }) => {
       fc.pre(isUp([]));
       const tried = [...losses.filter(isUp).slice(-3), ...losses.filter((lost) => !isUp(lost)).slice(-3)];
@@ -64,14 +64,14 @@ test('runs agree with the brute force', () => {
   );
 });
 
-test('a service that only needs a deployment changes no exit code', () => {
+test('a service that only needs a deployment changes no exit code', async () => {
   const withoutServices = drafts.map((drawn) => {
     const isKept = ({ name }: { name: string }) => !named(drawn.services, name);
     const design = withLines(drawn, (lines) => lines.filter(({ need }) => leavesOf(need).every(isKept)));
     const scenery = design.scenery.filter(({ text }) => !/requires|service|accept/.test(text));
     return { ...design, services: [], traffic: [], accepts: [], scenery };
   });
-  fc.assert(
+  await fc.assert(
     fc.property(withoutServices, (design) => {
       fc.pre(design.deployments.length > 0 && design.dependencies.length > 0);
       const text = textOf(design);
@@ -108,9 +108,9 @@ function drawChain(dice: Dice) {
   return { text: write('v', [declare(`v[${names.length}]`, 'v', `[${stakes}]`, 'own(signer)')]), apart: write(names.join(' + '), apart) };
 }
 
-test('`own` gives the same verdicts as one group for each node', () => {
+test('`own` gives the same verdicts as one group for each node', async () => {
   const listVerdicts = (text: string) => [judge(text), ...check(text).errors.map(({ code, outcomes }) => `${code} ${outcomes}`)];
-  fc.assert(
+  await fc.assert(
     fc.property(drawnBy(drawChain), ({ text, apart }) => {
       expect(listVerdicts(text), apart).toEqual(listVerdicts(apart));
     }),
@@ -143,8 +143,8 @@ system Chain {
   return { text, verdict: subsets(fallible, count).every(isLive) ? 'stays up' : 'stops' };
 }
 
-test('validators with unequal stakes and their own signers stop exactly if a brute force does', () => {
-  fc.assert(
+test('validators with unequal stakes and their own signers stop exactly if a brute force does', async () => {
+  await fc.assert(
     fc.property(drawnBy(drawStakes), ({ text, verdict }) => {
       expect(judge(text)).toBe(verdict);
     }),

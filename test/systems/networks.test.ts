@@ -22,9 +22,9 @@ function judge(engine: Engine) {
   };
 }
 
-test('the goals, quorums and services of a network agree with the reference', () => {
+test('the goals, quorums and services of a network agree with the reference', async () => {
   const seen: unknown[] = [];
-  fc.assert(
+  await fc.assert(
     fc.property(networks, (network) => {
       const engine = engineOf(network.text);
       const verdictOf = judge(engine);
@@ -52,10 +52,10 @@ test('the goals, quorums and services of a network agree with the reference', ()
   expect(shareOf('undecided')).toBeLessThan(0.1);
 });
 
-test('removing the bandwidth of a link between routers never lets a missed goal pass', () => {
+test('removing the bandwidth of a link between routers never lets a missed goal pass', async () => {
   let missed = 0;
   const loaded = networks.filter(({ flows }) => flows.length > 0);
-  fc.assert(
+  await fc.assert(
     fc.property(loaded, fc.array(fc.boolean(), { minLength: 5, maxLength: 5 }), ({ text, goals, hosts, design }, drops) => {
       const isOfRouters = (line: string) => /^ *link /.test(line) && !hosts.some((host) => line.includes(host));
       const drop = (line: string, at: number) => (isOfRouters(line) && drops[at % 5] ? line.replace(/, bandwidth: \w+/, '') : line);
@@ -71,8 +71,8 @@ test('removing the bandwidth of a link between routers never lets a missed goal 
   expect(missed).toBeGreaterThan(0);
 });
 
-test('a goal changes no other verdict, adds only findings of its own, and shows in the headline', () => {
-  fc.assert(
+test('a goal changes no other verdict, adds only findings of its own, and shows in the headline', async () => {
+  await fc.assert(
     fc.property(networks, ({ text, withoutGoals }) => {
       const [before, after] = [check(withoutGoals), analyze(text)];
       const others = ({ checked }: Pick<typeof after, 'checked'>) =>
@@ -88,9 +88,9 @@ test('a goal changes no other verdict, adds only findings of its own, and shows 
   );
 });
 
-test('views and runs agree with the reference on failed ducts and links', () => {
+test('views and runs agree with the reference on failed ducts and links', async () => {
   const wired = networks.filter(({ carried }) => carried !== undefined);
-  fc.assert(
+  await fc.assert(
     fc.property(wired, (network) => {
       expect([...compareViews(network), ...compareRuns(network)]).toEqual([]);
     }),
@@ -98,9 +98,9 @@ test('views and runs agree with the reference on failed ducts and links', () => 
   );
 });
 
-test('a run shows each missed goal', () => {
+test('a run shows each missed goal', async () => {
   let runs = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(networks, ({ text }) => {
       const { findings, run } = replaysOf(text);
       for (const { replay, message } of findings.filter((each) => each.replay.measure.kind === 'network' && each.severity === 'error')) {

@@ -1,5 +1,5 @@
 /* Gives a generated system links, a map, and goals for its network. */
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import { type Design, namesOf, nodesOf } from './design.ts';
 import { type Dice, drawnBy } from './dice.ts';
 import { draw } from './draw.ts';

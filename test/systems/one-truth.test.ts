@@ -39,7 +39,7 @@ const fault = fc.record({
   lasts: fc.integer({ min: 1, max: 8 }),
 });
 
-test('no request succeeds while a deployment that it needs answers nothing', { timeout: 3_600_000 }, () => {
+test('no request succeeds while a deployment that it needs answers nothing', { timeout: 3_600_000 }, async () => {
   let judged = 0;
   const called = drafts.filter((design) => listNeeds(design).length > 0);
   const law = fc.property(fc.noShrink(called), fc.array(fault, { minLength: 2, maxLength: 4 }), (design, faults) => {
@@ -63,7 +63,7 @@ test('no request succeeds while a deployment that it needs answers nothing', { t
     const wrong = rows.find((row) => requestOutcomes[outcome[row]!] === 'answered' && isEarly(row));
     if (wrong !== undefined) throw new Error(`${scenario}\nThe request at ${start[wrong]! / 1e9}s succeeds.`);
   });
-  fc.assert(law, casesOf(scaleToSample(300), 4));
+  await fc.assert(law, casesOf(scaleToSample(300), 4));
   expect(judged).toBeGreaterThan(0);
 });
 

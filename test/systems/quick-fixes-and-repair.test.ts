@@ -28,9 +28,9 @@ function expectRepair(text: string) {
   return true;
 }
 
-test('in generated systems', () => {
+test('in generated systems', async () => {
   let tried = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(systems, fc.boolean(), (design, hasConstants) => {
       const text = textOf(design);
       if (expectRepair(hasConstants ? withPlacementConstants(text) : text)) tried++;

@@ -4,8 +4,8 @@ import { casesOf, isSoak, moreCasesThan, scaleToSample } from '../support/tries.
 import { compare, compareOtherGoals } from './disagreements.ts';
 import { drafts, languageErrorsOf, systems } from './systems.ts';
 
-test('the language accepts every generated system', () => {
-  fc.assert(
+test('the language accepts every generated system', async () => {
+  await fc.assert(
     fc.property(drafts, (design) => {
       expect(languageErrorsOf(design)).toEqual([]);
     }),
@@ -22,15 +22,15 @@ test('`check` agrees with the reference, which decides most goals', async ({ ann
   });
   const shareOf = (kind: string) => (counts.get(kind) ?? 0) / [...counts.values()].reduce((sum, count) => sum + count);
   const cases = casesOf(isSoak ? 20_000 : 6000);
-  fc.assert(agrees, cases);
-  if (shareOf('met') + shareOf('missed') <= 0.6) fc.assert(agrees, moreCasesThan(cases));
+  await fc.assert(agrees, cases);
+  if (shareOf('met') + shareOf('missed') <= 0.6) await fc.assert(agrees, moreCasesThan(cases));
   await annotate(`What the reference knows about the goals: ${[...counts].map((entry) => entry.join(' ')).join(', ')}`);
   expect(shareOf('met')).toBeGreaterThan(0.15);
   expect(shareOf('met') + shareOf('missed')).toBeGreaterThan(0.6);
 });
 
-test('`check` agrees with the reference on downtime goals, which few generated services have', () => {
-  fc.assert(
+test('`check` agrees with the reference on downtime goals, which few generated services have', async () => {
+  await fc.assert(
     fc.property(drafts, fc.constantFrom(2, 8, 20, 45, 200), (design, downtime) => {
       const services = design.services.map((service) => ({ ...service, survives: [], availability: null, downtime }));
       expect(compareOtherGoals({ ...design, services })).toEqual([]);

@@ -73,7 +73,7 @@ function compare(system: string, options: string, targets: readonly string[], go
   return grade(before);
 }
 
-test('in generated systems of services', { timeout: 600_000 }, () => {
+test('in generated systems of services', { timeout: 600_000 }, async () => {
   const grades = new Set<number>();
   // A further or longer fault can bring a takeover, which may be faster than a failover and moves a store out of harm's way.
   const quick = draftsWithout('standbys', 'backups', 'rebuilds').filter(({ deployments }) => !deployments.some(isProduct));
@@ -89,7 +89,7 @@ test('in generated systems of services', { timeout: 600_000 }, () => {
       ),
     );
   });
-  fc.assert(property, casesOf(scaleToSample(1000)));
+  await fc.assert(property, casesOf(scaleToSample(1000)));
   expect(grades.size).toBeGreaterThan(1);
 });
 
@@ -99,7 +99,7 @@ const called = fc.record({
   service: fc.constantFrom('needs Store, web', 'needs web', 'needs serving(web)'),
 });
 
-test('in generated systems with clients', { timeout: 600_000 }, () => {
+test('in generated systems with clients', { timeout: 600_000 }, async () => {
   const limits = ['success(Ask) >= 60%', 'p99(latency(Ask)) <= 1min', 'downtime(Ask) <= 8s', 'downtime(Api) <= 8s', 'messages >= 0'];
   const goals = ['', ...limits.map((limit) => `expect ${limit}`)];
   const property = fc.property(called, plans, ({ target, patience, service }, plan) => {
@@ -126,13 +126,13 @@ test('in generated systems with clients', { timeout: 600_000 }, () => {
   // The lost quorum, which calls measure, comes before the loss of `web`, which nothing measures.
   const crash = (target: number, at: number) => ({ action: 'crash', target, at, lasts: 7 }) as const;
   const hidden: Plan = { faults: [crash(1, 3), crash(3, 5)], extra: crash(2, 4), longer: 3, goal: 0 };
-  fc.assert(property, {
+  await fc.assert(property, {
     ...casesOf(scaleToSample(3000)),
     examples: [[{ target: 'n[0]', patience: 'timeout: 300ms', service: 'needs Store, web' }, hidden]],
   });
 });
 
-test('a run blames too few members only if it lacks a majority, however tight the timeouts are', () => {
+test('a run blames too few members only if it lacks a majority, however tight the timeouts are', async () => {
   const cases = fc.record({ size: fc.constantFrom(5, 7, 9), down: fc.integer({ min: 1, max: 4 }), latency: fc.constantFrom(1, 30, 60) });
   const property = fc.property(cases, ({ size, down, latency }) => {
     const text = `import Raft from "dsys/consensus/raft"
@@ -149,5 +149,5 @@ test('a run blames too few members only if it lacks a majority, however tight th
     const { facts } = runScenarios(request).results[0]!.summary!.explanation!;
     expect(facts.flatMap((fact) => (fact.kind === 'too-few' ? fact.needed : []))).toEqual(2 * down > size ? [(size + 1) / 2] : []);
   });
-  fc.assert(property, { ...casesOf(scaleToSample(200)), examples: [[{ size: 9, down: 3, latency: 60 }]] });
+  await fc.assert(property, { ...casesOf(scaleToSample(200)), examples: [[{ size: 9, down: 3, latency: 60 }]] });
 });

@@ -92,8 +92,8 @@ test.for(families)('the findings of $name replay', { timeout: 3_600_000 }, async
   });
   const cases = casesOf(scaleToSample(3000 * share), 10);
   const measureShare = () => counts.harm / (counts.harm + counts['no-harm'] + counts['not-checked']);
-  fc.assert(replays, cases);
-  if (measureShare() < 0.95) fc.assert(replays, moreCasesThan(cases));
+  await fc.assert(replays, cases);
+  if (measureShare() < 0.95) await fc.assert(replays, moreCasesThan(cases));
   await annotate(`Replays: ${JSON.stringify(counts)}`);
   expect(measureShare()).toBeGreaterThanOrEqual(0.95);
 });
@@ -177,7 +177,7 @@ test.for(families)('no allowed disaster breaks a met goal of $name', { timeout: 
       if (broken) throw new Error(`${scenarios[at]}\n${broken.detail}`);
     });
   });
-  fc.assert(holds, casesOf(scaleToSample(1500 * share), 10));
+  await fc.assert(holds, casesOf(scaleToSample(1500 * share), 10));
   await annotate(`Goals that were tried: ${claims}`);
   expect(claims).toBeGreaterThan(scaleToSample(100 * share));
   if (designs === drafts) expect(requests).toBeGreaterThan(0);

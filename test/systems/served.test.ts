@@ -67,7 +67,7 @@ test('after a ✓, every caller gets answers again within its goal, and each rep
     if (gaps.some((gap) => excuses.includes(gap))) counts.excused++;
     else counts.served += checkCallers(wired);
   });
-  fc.assert(law, casesOf(scaleToSample(600), 12));
+  await fc.assert(law, casesOf(scaleToSample(600), 12));
   await annotate(JSON.stringify(counts));
   expect(Math.min(counts.served, counts.stops)).toBeGreaterThan(0);
 });

@@ -66,9 +66,8 @@ class Systems extends fc.Arbitrary<Design> {
     return false;
   }
 
-  shrink(design: Design): fc.Stream<fc.Value<Design>> {
-    return fc
-      .stream(simpler(design) as Generator<Design>)
+  shrink(design: Design): IteratorObject<fc.Value<Design>> {
+    return (simpler(design) as Generator<Design>)
       .filter((other) => hasAlternatives(other) && isValid(other))
       .map((other) => this.printable(other));
   }

@@ -56,7 +56,7 @@ async function run(draft: Draft) {
 }
 
 test('the results of a table give the exit code, and its failed calls are those of the runs', { timeout: 120_000 }, async () => {
-  const law = fc.asyncProperty(drafts, async (draft) => {
+  const law = fc.property(drafts, async (draft) => {
     fc.pre(draft.rivals.length > 1 || draft.vary !== '');
     const { code, scenarios, stdout, rows } = await run(draft);
     const isSweep = draft.rivals.length === 1 && draft.vary.includes('[');

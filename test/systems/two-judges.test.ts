@@ -11,7 +11,7 @@ import { textOf } from './print.ts';
 import { runnableTextOf } from './runnable.ts';
 import { systems, wholeDesigns } from './systems.ts';
 
-test('every generated scenario is valid, and stays within its fault model', () => {
+test('every generated scenario is valid, and stays within its fault model', async () => {
   let count = 0;
   const law = fc.property(fc.oneof(systems, wholeDesigns), (design) => {
     const text = textOf(design);
@@ -22,13 +22,13 @@ test('every generated scenario is valid, and stays within its fault model', () =
     expect(runs.filter(({ scenario }) => !scenarios.has(scenario.name)).map(({ scenario }) => scenario.lines.join('\n'))).toEqual([]);
     count += runs.length;
   });
-  fc.assert(law, casesOf(scaleToSample(2000)));
+  await fc.assert(law, casesOf(scaleToSample(2000)));
   expect(count).toBeGreaterThan(0);
 });
 
 test('no run of `test` contradicts a ✓ of `check`, and a ✗ of `check` stays', async () => {
   let agreed = 0;
-  const law = fc.asyncProperty(systems, async (design) => {
+  const law = fc.property(systems, async (design) => {
     const text = runnableTextOf(design);
     const checked = await judge(text);
     if (checked.mark === 'open') return;

@@ -67,9 +67,9 @@ test('a backup in an external service fails with the zone of that service', () =
   expect(check(text).checked.findings.map(({ code }) => code)).toContain('DS3906');
 });
 
-test('on generated systems', () => {
+test('on generated systems', async () => {
   let divided = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(systems, (design) => {
       fc.pre(!/\blink\b/.test(textOf(design)));
       divided += expectSameAsWhole(textOf(design).replace('system Generated {', `$&\n${others}`));

@@ -31,8 +31,8 @@ function mapOf(design: Design) {
   };
 }
 
-test('the headline has a tick only if nothing is an error and every goal is met', () => {
-  fc.assert(
+test('the headline has a tick only if nothing is an error and every goal is met', async () => {
+  await fc.assert(
     fc.property(systems, (design) => {
       const { errors, services, meetsGoals } = answersOf(design);
       const goals = services.flatMap(({ availability, downtime, servesCutOff }) => [availability?.holds, downtime?.holds, servesCutOff]);
@@ -44,8 +44,8 @@ test('the headline has a tick only if nothing is an error and every goal is met'
   );
 });
 
-test('the table shows every goal that is missed or open, and every stop', () => {
-  fc.assert(
+test('the table shows every goal that is missed or open, and every stop', async () => {
+  await fc.assert(
     fc.property(systems, (design) => {
       const { services, row } = answersOf(design);
       const { rows, columns } = analyze(textOf(design)).overview;
@@ -64,8 +64,8 @@ test('the table shows every goal that is missed or open, and every stop', () => 
   );
 });
 
-test('a click on the failures of an error shows the problem', () => {
-  fc.assert(
+test('a click on the failures of an error shows the problem', async () => {
+  await fc.assert(
     fc.property(systems, (design) => {
       const { errors } = answersOf(design);
       const map = mapOf(design);
@@ -82,8 +82,8 @@ test('a click on the failures of an error shows the problem', () => {
   );
 });
 
-test('a click is no greener than the reference', () => {
-  fc.assert(
+test('a click is no greener than the reference', async () => {
+  await fc.assert(
     fc.property(systems, (design) => {
       const [map, reference] = [mapOf(design), new Reference(design)];
       for (const { disaster, courses, demands } of design.models.flatMap(({ name }) => reference.casesUnder(name))) {

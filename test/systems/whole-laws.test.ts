@@ -38,7 +38,7 @@ function withNamedTargets(design: Design): Design {
 
 const perfect: Omit<Group, 'name' | 'size' | 'extras'> = { zones: [], capacity: 100, weight: null, rates: null };
 
-test('a perfect router without latency in a link changes no decided cell', () => {
+test('a perfect router without latency in a link changes no decided cell', async () => {
   // A partition can put any router on the other side.
   const unsplit = fc
     .oneof(designs, tieredDesigns('availability'))
@@ -57,10 +57,10 @@ test('a perfect router without latency in a link changes no decided cell', () =>
     const longer = { ...design, groups: [...design.groups, wire], cables: cables.flatMap((each) => (each === cable ? halves : each)) };
     expectKept(cellsOf(cardOf(design)), cellsOf(cardOf(longer)));
   });
-  fc.assert(law, cases);
+  await fc.assert(law, cases);
 });
 
-test('the order of services, fault models and questions changes no cell', () => {
+test('the order of services, fault models and questions changes no cell', async () => {
   const law = fc.property(designs, fc.constantFrom({ effort: 1 }, { limit: 50_000 }), (design, options) => {
     const cells = cellsOf(cardOf(design, options));
     const reversed = { ...design, services: design.services.toReversed(), models: design.models.toReversed() };
@@ -70,21 +70,21 @@ test('the order of services, fault models and questions changes no cell', () => 
     ).toEqual(cells);
     expect(cellsOf(cardOf(reversed, options)), 'other declarations first').toEqual(cells);
   });
-  fc.assert(law, cases);
+  await fc.assert(law, cases);
 });
 
-test('a higher work limit changes no decided cell', () => {
+test('a higher work limit changes no decided cell', async () => {
   let opened = 0;
   const law = fc.property(fc.oneof(designs, tieredDesigns('availability')), fc.constantFrom(1000, 10_000, 100_000), (design, limit) => {
     const [hasty, thorough] = [cellsOf(cardOf(design, { limit })), cellsOf(cardOf(design))];
     expectKept(hasty, thorough);
     if (Object.keys(hasty).some((key) => hasty[key] !== thorough[key])) opened++;
   });
-  fc.assert(law, cases);
+  await fc.assert(law, cases);
   expect(opened).toBeGreaterThan(0);
 });
 
-test('telling twins apart changes no cell, and no worst latency', () => {
+test('telling twins apart changes no cell, and no worst latency', async () => {
   const law = fc.property(fc.oneof(designs, tieredDesigns('latency')), (drawn) => {
     const design = withNamedTargets(drawn);
     const hosts = design.groups.filter((group) => !isRouter(group)).flatMap(nodesOf);
@@ -101,10 +101,10 @@ test('telling twins apart changes no cell, and no worst latency', () => {
       }
     }
   });
-  fc.assert(law, casesOf(scaleToSample(2000)));
+  await fc.assert(law, casesOf(scaleToSample(2000)));
 });
 
-test('a check with its summary has one engine for the system, and plans for no disaster twice', () => {
+test('a check with its summary has one engine for the system, and plans for no disaster twice', async () => {
   type Searching = { search(...question: unknown[]): unknown; keyOf(disaster: unknown): string };
   const engines = [vi.spyOn(Engine.prototype, 'assess'), vi.spyOn(Engine.prototype, 'rulesOf')];
   const search = vi.spyOn(Planner.prototype as unknown as Searching, 'search');
@@ -127,6 +127,6 @@ test('a check with its summary has one engine for the system, and plans for no d
     expect(keys.filter((key, at) => keys.indexOf(key) < at)).toEqual([]);
     played += keys.length;
   });
-  fc.assert(law, cases);
+  await fc.assert(law, cases);
   expect(played).toBeGreaterThan(0);
 });

@@ -48,7 +48,7 @@ const describeSet = (failures: readonly Failure[] = []) => failures.map(({ name 
 
 const judge = (isSurelyMet: boolean, isSurelyMissed: boolean) => (isSurelyMissed ? 'breaks' : (isSurelyMet || null) && 'holds');
 
-test('a service stays up exactly if it does after each set of faults', () => {
+test('a service stays up exactly if it does after each set of faults', async () => {
   const tally = new Tally();
   const withoutRepairs = ({ name, budgets }: Model) => ({
     name,
@@ -67,11 +67,11 @@ test('a service stays up exactly if it does after each set of faults', () => {
       tally.compare(cells[key], judge(!possible, certain !== undefined), `${key}, after ${describeSet(certain)}`);
     }
   });
-  fc.assert(law, casesOf(scaleToSample(5000)));
+  await fc.assert(law, casesOf(scaleToSample(5000)));
   tally.expectDecided();
 });
 
-test('a goal for downtime or recovery is met exactly if it is after each set of faults and their repairs', () => {
+test('a goal for downtime or recovery is met exactly if it is after each set of faults and their repairs', async () => {
   const tally = new Tally();
   const law = fc.property(tieredDesigns('downtime'), (design) => {
     const card = cardOf(design);
@@ -96,7 +96,7 @@ test('a goal for downtime or recovery is met exactly if it is after each set of 
       expect(said, message).toBeLessThanOrEqual(most);
     }
   });
-  fc.assert(law, casesOf(scaleToSample(3000)));
+  await fc.assert(law, casesOf(scaleToSample(3000)));
   tally.expectDecided();
 });
 
@@ -132,7 +132,7 @@ function judgeSides(design: Design, model: Model, demand: Demand, disasters: rea
   return [disasters.every(isMet) ? 'holds' : null, ''];
 }
 
-test('with any constructs, a service recovers in time exactly if one side of the network does', () => {
+test('with any constructs, a service recovers in time exactly if one side of the network does', async () => {
   const tally = new Tally();
   const law = fc.property(wholeDesigns, (design) => {
     const cells = cellsOf(cardOf(design));
@@ -150,11 +150,11 @@ test('with any constructs, a service recovers in time exactly if one side of the
       }
     }
   });
-  fc.assert(law, casesOf(scaleToSample(1200)));
+  await fc.assert(law, casesOf(scaleToSample(1200)));
   tally.expectDecided();
 });
 
-test('the yearly bounds contain the sum over all states', () => {
+test('the yearly bounds contain the sum over all states', async () => {
   const tally = new Tally();
   const law = fc.property(tieredDesigns('availability'), (design) => {
     const card = cardOf(design);
@@ -168,7 +168,7 @@ test('the yearly bounds contain the sum over all states', () => {
       }
     }
   });
-  fc.assert(law, casesOf(scaleToSample(4000)));
+  await fc.assert(law, casesOf(scaleToSample(4000)));
   tally.expectDecided();
 });
 
@@ -186,7 +186,7 @@ function measureLatency(design: Design, failures: readonly Failure[]): number | 
 test.each([
   { clients: 'work', losesClients: false, cases: 5000 },
   { clients: 'can fail', losesClients: true, cases: 10_000 },
-])('a goal for latency follows the worst set of faults, if the clients $clients', ({ losesClients, cases }) => {
+])('a goal for latency follows the worst set of faults, if the clients $clients', async ({ losesClients, cases }) => {
   const tally = new Tally();
   const law = fc.property(tieredDesigns('latency'), (drawn) => {
     const hitsClient = (set: readonly Failure[]) => nodesIn(drawn, 'user').some((node) => set.some(({ lost }) => lost.includes(node)));
@@ -214,6 +214,6 @@ test.each([
       if (isExact) expect(said, message).toBeLessThan(worst + 0.1);
     }
   });
-  fc.assert(law, casesOf(scaleToSample(cases)));
+  await fc.assert(law, casesOf(scaleToSample(cases)));
   tally.expectDecided();
 });

@@ -1,5 +1,5 @@
 /* Products and a service behind routers, each with a client. It keeps its own account of the links, and imports nothing from `src`. */
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import { type Dice, drawnBy } from './dice.ts';
 
 export interface WiredCaller {

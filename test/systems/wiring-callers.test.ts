@@ -25,7 +25,7 @@ const isLinked = ({ sizes, wires }: Tiers) =>
   new Set(wires.flatMap(({ ends }) => ends)).size === Object.values(sizes).reduce((sum, size) => sum + size);
 const drawn = wiredTiers.filter(({ tiers }) => isLinked(tiers) && judgeTiers({ ...tiers, crashes: 0, cuts: 0, omissions: 0 }) !== 'stops');
 
-test('the longest outage of a caller is that of a brute force', () => {
+test('the longest outage of a caller is that of a brute force', async () => {
   const seen = new Set<string>();
   const property = fc.property(drawn, ({ tiers }) => {
     const expected = judgeTiers(tiers);
@@ -34,12 +34,12 @@ test('the longest outage of a caller is that of a brute force', () => {
     expect(judgeByCheck(tiers), printTiers(tiers)).toBe(expected === 30 ? 0 : expected);
   });
   const kinds = ['0', '90', '200', 'Infinity'];
-  fc.assert(property, casesOf(400));
-  if (!kinds.every((kind) => seen.has(kind))) fc.assert(property, moreCasesThan(casesOf(400)));
+  await fc.assert(property, casesOf(400));
+  if (!kinds.every((kind) => seen.has(kind))) await fc.assert(property, moreCasesThan(casesOf(400)));
   expect([...seen]).toEqual(expect.arrayContaining(kinds));
 });
 
-test('a further target or link puts no caller out, and a larger budget serves none', () => {
+test('a further target or link puts no caller out, and a larger budget serves none', async () => {
   const property = fc.property(drawn, ({ tiers, wired }) => {
     const verdict = judgeByCheck(tiers);
     fc.pre(typeof verdict === 'number');
@@ -53,15 +53,15 @@ test('a further target or link puts no caller out, and a larger budget serves no
     const richer = [tiers.targets && { ...tiers, targets: [...new Set([...tiers.targets, 'web[0]'])] }, isPlain && wired];
     for (const each of richer) if (each) expect(judgeByCheck(each), printTiers(each)).toBe(0);
   });
-  fc.assert(property, casesOf(100, 10));
+  await fc.assert(property, casesOf(100, 10));
 });
 
-test("the replay of a caller's finding fails its calls", () => {
+test("the replay of a caller's finding fails its calls", async () => {
   const property = fc.property(drawn, ({ tiers }) => {
     const { checked, run } = replaysOf(printTiers(tiers));
     const finding = checked.findings.find(({ caller }) => caller === 'w');
     fc.pre(finding !== undefined && !checked.findings.some(({ severity }) => severity === 'error'));
     expect(run(finding!.replay!).outcome, `${printTiers(tiers)}${finding!.message}`).toBe('harm');
   });
-  fc.assert(property, casesOf(80, 8));
+  await fc.assert(property, casesOf(80, 8));
 });

@@ -18,7 +18,7 @@ function withQuietModels(design: Design): Design {
   return { ...design, models: [...design.models, ...models] };
 }
 
-test('a worst case has faults, and leaves open what `check` leaves open', { timeout: 3_600_000 }, () => {
+test('a worst case has faults, and leaves open what `check` leaves open', { timeout: 3_600_000 }, async () => {
   const seen = { cuts: 0, open: 0 };
   const agrees = (design: Design) => {
     const { system, checked, run } = replaysOf(runnableTextOf(design));
@@ -39,8 +39,8 @@ test('a worst case has faults, and leaves open what `check` leaves open', { time
       seen.open++;
     }
   };
-  fc.assert(fc.property(drafts.map(withQuietModels).filter(isValid), agrees), casesOf(200));
-  fc.assert(fc.property(wholeDesigns.map(withQuietModels), agrees), casesOf(scaleToSample(200), 5));
+  await fc.assert(fc.property(drafts.map(withQuietModels).filter(isValid), agrees), casesOf(200));
+  await fc.assert(fc.property(wholeDesigns.map(withQuietModels), agrees), casesOf(scaleToSample(200), 5));
   expect(Math.min(seen.cuts, seen.open)).toBeGreaterThan(0);
 });
 

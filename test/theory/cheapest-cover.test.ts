@@ -14,8 +14,8 @@ const covers = fc.record({
   below: fc.integer({ min: 1, max: 12 }),
 });
 
-test('the cheapest cover is that of a brute force', () => {
-  fc.assert(
+test('the cheapest cover is that of a brute force', async () => {
+  await fc.assert(
     fc.property(covers, ({ counts, columns, below }) => {
       const costOf = (chosen: readonly number[]): number => {
         const isCover = counts.every((count, row) => chosen.filter((at) => columns[at]!.rows.includes(row)).length >= count);

@@ -53,8 +53,8 @@ const graphs = fc.integer({ min: 1, max: 8 }).chain((n) =>
 );
 
 describe('against the removal of every set', () => {
-  it('grows sets that no small cut tears apart', () => {
-    fc.assert(
+  it('grows sets that no small cut tears apart', async () => {
+    await fc.assert(
       fc.property(graphs, fc.integer({ min: 1, max: 4 }), ({ n, links, directed }, wanted) => {
         const set = maskOf(inseparable(directed ? makeGraph(n, links) : undirected(n, links), wanted, new Work()));
         for (const gone of range(1 << n)) {
@@ -68,8 +68,8 @@ describe('against the removal of every set', () => {
     );
   });
 
-  it('finds the least set of nodes that parts two members', () => {
-    fc.assert(
+  it('finds the least set of nodes that parts two members', async () => {
+    await fc.assert(
       fc.property(graphs, ({ n, links, members, directed }) => {
         const graph = directed ? makeGraph(n, links) : undirected(n, links);
         const inside = maskOf(members);

@@ -19,7 +19,7 @@ function expectMoments({ mean, pairs }: Count, outcomes: Outcomes): void {
   expect(pairs).toBeCloseTo(outcomes.reduce((sum, [chance, count]) => sum + chance * count * (count - 1), 0));
 }
 
-test('the moments of counts are those of all their outcomes', () => {
+test('the moments of counts are those of all their outcomes', async () => {
   const times = fc.nat(40).map((tenths) => tenths / 10);
   const agree = fc.property(times, times, (a, b) => {
     const [first, second] = [outcomesOf(a), outcomesOf(b)];
@@ -31,5 +31,5 @@ test('the moments of counts are those of all their outcomes', () => {
     const oneOrOther = either(compound(countOf(0.3), countOf(a)), compound(countOf(0.7), countOf(b)));
     expectMoments(oneOrOther, [...weighted(0.3, first), ...weighted(0.7, second)]);
   });
-  fc.assert(agree, casesOf(500));
+  await fc.assert(agree, casesOf(500));
 });

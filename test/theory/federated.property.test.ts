@@ -30,8 +30,8 @@ const federated = size.chain((nodes) => slicesOf(nodes).map((slices) => ({ nodes
 const labels = fc.array(fc.option(fc.integer({ min: 0, max: 2 }), { freq: 5 }), { minLength: 7, maxLength: 7 });
 
 describe('federated systems against every subset', () => {
-  it('contain a quorum exactly when some non-empty subset is content', () => {
-    fc.assert(
+  it('contain a quorum exactly when some non-empty subset is content', async () => {
+    await fc.assert(
       fc.property(federated, fc.nat(63), ({ nodes, slices }, mask) => {
         const system: QuorumSystem = { kind: 'slices', slices };
         const present = mask & ((1 << nodes) - 1);
@@ -41,8 +41,8 @@ describe('federated systems against every subset', () => {
     );
   });
 
-  it('are split by an admissible set of liars exactly when two disjoint quorums say so', () => {
-    fc.assert(
+  it('are split by an admissible set of liars exactly when two disjoint quorums say so', async () => {
+    await fc.assert(
       fc.property(federatedCases, ({ system, model, slices }) => {
         const nodes = system.nodes.length;
         const federation = federationOf(slices, nodes);
@@ -63,8 +63,8 @@ describe('federated systems against every subset', () => {
     );
   });
 
-  it('are unsafe exactly when an admissible set of liars splits them, though there may be no quorum without liars', () => {
-    fc.assert(
+  it('are unsafe exactly when an admissible set of liars splits them, though there may be no quorum without liars', async () => {
+    await fc.assert(
       fc.property(federatedCases, ({ system, model, slices }) => {
         const quorum: QuorumSystem = { kind: 'slices', slices };
         const nodes = system.nodes.length;
@@ -82,8 +82,8 @@ describe('federated systems against every subset', () => {
     );
   });
 
-  it('are split by these smallest sets of nodes, and of groups of nodes', () => {
-    fc.assert(
+  it('are split by these smallest sets of nodes, and of groups of nodes', async () => {
+    await fc.assert(
       fc.property(federated, labels, fc.boolean(), ({ nodes, slices }, label, grouped) => {
         const federation = federationOf(slices, nodes);
         const units = grouped ? groupedUnits(label.slice(0, nodes)) : singleUnits(nodes);
@@ -99,8 +99,8 @@ describe('federated systems against every subset', () => {
     );
   });
 
-  it('have these minimal quorums, and the top tier made of them', () => {
-    fc.assert(
+  it('have these minimal quorums, and the top tier made of them', async () => {
+    await fc.assert(
       fc.property(federated, ({ nodes, slices }) => {
         const federation = federationOf(slices, nodes);
         const minimal = inOrder(minimalOnes(quorumsDespite(slices, nodes, 0)));
@@ -115,8 +115,8 @@ describe('federated systems against every subset', () => {
     );
   });
 
-  it('are blocked by exactly the sets that hit all minimal quorums', () => {
-    fc.assert(
+  it('are blocked by exactly the sets that hit all minimal quorums', async () => {
+    await fc.assert(
       fc.property(federated, labels, fc.boolean(), ({ nodes, slices }, label, grouped) => {
         const federation = federationOf(slices, nodes);
         const units = grouped ? groupedUnits(label.slice(0, nodes)) : singleUnits(nodes);
@@ -132,8 +132,8 @@ describe('federated systems against every subset', () => {
     );
   });
 
-  it('lose every connected quorum to an admissible fault set exactly when there is such a set', () => {
-    fc.assert(
+  it('lose every connected quorum to an admissible fault set exactly when there is such a set', async () => {
+    await fc.assert(
       fc.property(federatedCases, ({ system, model, links, directed, slices }) => {
         const quorum: QuorumSystem = { kind: 'slices', slices };
         const nodes = system.nodes.length;
@@ -154,8 +154,8 @@ describe('federated systems against every subset', () => {
     );
   });
 
-  it('keep these nodes intact: those outside the intersection of all dispensable sets', () => {
-    fc.assert(
+  it('keep these nodes intact: those outside the intersection of all dispensable sets', async () => {
+    await fc.assert(
       fc.property(federated, fc.nat(63), ({ nodes, slices }, mask) => {
         const all = (1 << nodes) - 1;
         const ill = mask & all;
@@ -175,8 +175,8 @@ describe('federated systems against every subset', () => {
     );
   });
 
-  it('keep the fewest nodes intact with this admissible set of liars', () => {
-    fc.assert(
+  it('keep the fewest nodes intact with this admissible set of liars', async () => {
+    await fc.assert(
       fc.property(federatedCases, ({ system, model, slices }) => {
         const nodes = system.nodes.length;
         const federation = federationOf(slices, nodes);
@@ -191,8 +191,8 @@ describe('federated systems against every subset', () => {
     );
   });
 
-  it('are split by given liars exactly when two quorums are disjoint despite them', () => {
-    fc.assert(
+  it('are split by given liars exactly when two quorums are disjoint despite them', async () => {
+    await fc.assert(
       fc.property(federated, fc.nat(63), ({ nodes, slices }, mask) => {
         const lying = mask & ((1 << nodes) - 1);
         const federation = federationOf(slices, nodes);
@@ -211,8 +211,8 @@ describe('federated systems under changes', () => {
     );
   };
 
-  it('renaming nodes changes no number', () => {
-    fc.assert(
+  it('renaming nodes changes no number', async () => {
+    await fc.assert(
       fc.property(federated, fc.nat(), ({ nodes, slices }, by) => {
         const renamed = (node: number): number => (node + by) % nodes;
         const rename = (system: QuorumSystem): QuorumSystem => {
@@ -227,8 +227,8 @@ describe('federated systems under changes', () => {
     );
   });
 
-  it('one more slice never brings quorums together, nor takes one away', () => {
-    fc.assert(
+  it('one more slice never brings quorums together, nor takes one away', async () => {
+    await fc.assert(
       fc.property(
         federated.chain((of) => needs(of.nodes).map((more) => ({ ...of, more }))),
         ({ nodes, slices, more }) => {
@@ -248,8 +248,8 @@ describe('federated systems under changes', () => {
     );
   });
 
-  it('a newcomer whom nobody trusts and who is in no minimal quorum leaves the minimal quorums as they are', () => {
-    fc.assert(
+  it('a newcomer whom nobody trusts and who is in no minimal quorum leaves the minimal quorums as they are', async () => {
+    await fc.assert(
       fc.property(
         federated.filter(({ slices }) => slices.length > 0),
         ({ nodes, slices }) => {

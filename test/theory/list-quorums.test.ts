@@ -8,7 +8,7 @@ const upTo = (length: number) => Array.from({ length }, (_, at) => at);
 const atLeast = (count: number, of: Formula[]): Formula => ({ kind: 'atleast', count, of });
 const nodes = (numbers: number[]) => numbers.map((node): Formula => ({ kind: 'node', node }));
 
-test('the quorums of groups of nodes are the minimal sets that brute force finds', () => {
+test('the quorums of groups of nodes are the minimal sets that brute force finds', async () => {
   const groups = fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 1, maxLength: 4 });
   const property = fc.property(groups, fc.integer({ min: 1, max: 5 }), (needs, count) => {
     const membersOf = (group: number) => [2 * group, 2 * group + 1];
@@ -19,7 +19,7 @@ test('the quorums of groups of nodes are the minimal sets that brute force finds
     const parts = needs.map((need, at) => atLeast(need, nodes(membersOf(at))));
     expect(listQuorums(atLeast(count, parts), 1000)?.sort()).toEqual(minimal.sort());
   });
-  fc.assert(property, casesOf(1000));
+  await fc.assert(property, casesOf(1000));
 });
 
 test('a few large quorums are listed without all their subsets', () => {

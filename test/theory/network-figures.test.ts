@@ -97,8 +97,8 @@ class Scarce extends Work {
   }
 }
 
-test.each(networkFigures)('%s is the worst of all allowed faults, and too little work only widens its range', (figure) => {
-  fc.assert(
+test.each(networkFigures)('%s is the worst of all allowed faults, and too little work only widens its range', async (figure) => {
+  await fc.assert(
     fc.property(
       networks(7, ['two-way', 'two-way', 'one-way', 'mesh'], [50, 70, 90]),
       fc.integer({ min: 200, max: 2000 }),
@@ -129,10 +129,10 @@ test.each(networkFigures)('%s is the worst of all allowed faults, and too little
   );
 });
 
-test.each(['links', 'length'] as const)('a repair has the least %s of all that work', (minimize) => {
+test.each(['links', 'length'] as const)('a repair has the least %s of all that work', async (minimize) => {
   const lengthOf = ([a, b]: Pair) => 1 + (((a + 2) * (b + 2)) % 7);
   const costOf = (links: Pairs) => links.reduce((sum, link) => sum + (minimize === 'links' ? 1 : lengthOf(link)), 0);
-  fc.assert(
+  await fc.assert(
     fc.property(networks(6, ['two-way'], [45, 65]), ({ system, model, members }) => {
       const works = (links: Pairs) => {
         for (const value of measureAll('stays_connected', { ...system, network: withLinks(system.network, links) }, members, model))
@@ -149,8 +149,8 @@ test.each(['links', 'length'] as const)('a repair has the least %s of all that w
   );
 });
 
-test('a tree needs half as many links as it has leaves, or one fewer than its largest degree', () => {
-  fc.assert(
+test('a tree needs half as many links as it has leaves, or one fewer than its largest degree', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(), { minLength: 2, maxLength: 60, size: 'max' }), fc.integer({ min: 1, max: 40 }), (parents, inner) => {
       const n = parents.length + 1;
       const system = sketch({ nodes: n, links: parents.map((parent, at): Pair => [parent % Math.min(inner, at + 1), at + 1]) });
@@ -180,13 +180,13 @@ test('random faults are judged by their true probability', () => {
   expect(atEdge.filter(({ value }) => value > 0).length).toBeLessThan(19);
 });
 
-test('the profile has the paths, clustering and hubs of the definitions', () => {
+test('the profile has the paths, clustering and hubs of the definitions', async () => {
   const graphs = fc
     .integer({ min: 2, max: 45 })
     .chain((n) =>
       fc.tuple(fc.constant(n), fc.subarray([...allPairs(n)], { minLength: 1, maxLength: Math.min(3 * n, allPairs(n).length) })),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(graphs, ([n, links]) => {
       const system = sketch({ nodes: n, links });
       const { paths, clustering, percolation } = profileNetwork(system.network, n, false);
@@ -207,8 +207,8 @@ test('the profile has the paths, clustering and hubs of the definitions', () => 
   );
 });
 
-test('the greedy search never finds more disjoint paths than there are', () => {
-  fc.assert(
+test('the greedy search never finds more disjoint paths than there are', async () => {
+  await fc.assert(
     fc.property(fc.subarray(allPairs(8).slice(1)), (links) => {
       const graph = graphOf(sketch({ nodes: 8, links }).network, 8);
       const { value } = connectivity(graph, [0, 1], new Work());

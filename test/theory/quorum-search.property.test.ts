@@ -151,8 +151,8 @@ const cases: fc.Arbitrary<Case> = fc.integer({ min: 1, max: 4 }).chain((nodes) =
 });
 
 describe('the best quorum system', () => {
-  it('is the best of all that there are', () => {
-    fc.assert(
+  it('is the best of all that there are', async () => {
+    await fc.assert(
       fc.property(cases, (given) => {
         const expected = bruteForce(given);
         const { found, bound, isProved } = searchSystem(taskOf(given), new Work());
@@ -168,8 +168,8 @@ describe('the best quorum system', () => {
     );
   });
 
-  it('is never claimed when the search ends early', () => {
-    fc.assert(
+  it('is never claimed when the search ends early', async () => {
+    await fc.assert(
       fc.property(cases, fc.integer({ min: 1, max: 20_000 }), (given, steps) => {
         const expected = bruteForce(given);
         const { found, bound, isProved } = searchSystem(taskOf(given), new Work(steps));
@@ -184,8 +184,8 @@ describe('the best quorum system', () => {
 });
 
 describe('a formula for quorums', () => {
-  it('has these quorums', () => {
-    fc.assert(
+  it('has these quorums', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.integer({ min: 1, max: 63 }), { minLength: 1, maxLength: 8 }), (sets) => {
         const family = Uint8Array.from(range(64), (set) => (sets.some((quorum) => (quorum & ~set) === 0) ? 1 : 0));
         const formula = factor(smallest(family), 6);
@@ -195,7 +195,7 @@ describe('a formula for quorums', () => {
     );
   });
 
-  it('names every node once if that is possible', () => {
+  it('names every node once if that is possible', async () => {
     const tree = (nodes: readonly number[]): fc.Arbitrary<Formula> =>
       nodes.length === 1
         ? fc.constant({ kind: 'node', node: nodes[0] as number })
@@ -205,7 +205,7 @@ describe('a formula for quorums', () => {
               .tuple(fc.integer({ min: 1, max: parts }), fc.tuple(...groups.map(tree)))
               .map(([count, of]): Formula => ({ kind: 'atleast', count, of }));
           });
-    fc.assert(
+    await fc.assert(
       fc.property(tree(range(7)), (formula) => {
         const family = Uint8Array.from(range(128), (set) => (holds(formula, asSet(set, 7)) ? 1 : 0));
         const found = factor(smallest(family), 7);

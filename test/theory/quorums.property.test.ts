@@ -13,8 +13,8 @@ import { admissible, available, intersects, maskOf, met } from './brute-force.ts
 /** Random quorum systems and fault models against the definitions, tried over every subset. */
 
 describe('against every subset', () => {
-  it('finds two quorums that share only faulty nodes exactly when there are some', () => {
-    fc.assert(
+  it('finds two quorums that share only faulty nodes exactly when there are some', async () => {
+    await fc.assert(
       fc.property(cases, fc.boolean(), ({ system, model, q1, q2 }, same) => {
         const nodes = system.nodes.length;
         const other = same ? q1 : q2;
@@ -34,8 +34,8 @@ describe('against every subset', () => {
     );
   });
 
-  it('finds the same by search alone, also with nodes that are free to stand on both sides', () => {
-    fc.assert(
+  it('finds the same by search alone, also with nodes that are free to stand on both sides', async () => {
+    await fc.assert(
       fc.property(cases, fc.boolean(), fc.nat(), ({ system, model, q1, q2 }, same, mask) => {
         const nodes = system.nodes.length;
         const other = same ? q1 : q2;
@@ -54,8 +54,8 @@ describe('against every subset', () => {
     );
   });
 
-  it('finds a fault set that leaves no connected quorum exactly when there is one', () => {
-    fc.assert(
+  it('finds a fault set that leaves no connected quorum exactly when there is one', async () => {
+    await fc.assert(
       fc.property(cases, ({ system, model, links, directed, q1 }) => {
         const answer = isAvailable(new FaultFamily(system, model), q1, new Work());
         const all = maskOf(range(system.nodes.length));
@@ -74,8 +74,8 @@ describe('against every subset', () => {
     );
   });
 
-  it('counts and weighs the worst fault set', () => {
-    fc.assert(
+  it('counts and weighs the worst fault set', async () => {
+    await fc.assert(
       fc.property(
         cases,
         fc.array(fc.constantFrom(1, 2, 0.1, 0.7, 5), { minLength: 7, maxLength: 7 }),

@@ -17,7 +17,7 @@ const questions = fc.record({
   direction: fc.constantFrom('out', 'in'),
 });
 
-test('it finds a route with the fewest live routers, exactly if there is one', () => {
+test('it finds a route with the fewest live routers, exactly if there is one', async () => {
   const lengths = new Set<number | undefined>();
   const law = fc.property(questions, ({ pairs, hosts, failed, order, direction }) => {
     const has = (from: number, to: number) => from !== to && pairs.some(([a, b]) => a === from && b === to);
@@ -45,6 +45,6 @@ test('it finds a route with the fewest live routers, exactly if there is one', (
       expect(route.slice(1).every((each, at) => leads(route[at]!, each))).toBe(true);
     }
   });
-  fc.assert(law, casesOf(3000));
+  await fc.assert(law, casesOf(3000));
   expect([...lengths]).toEqual(expect.arrayContaining([undefined, 0, 1, 2]));
 });

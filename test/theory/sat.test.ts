@@ -34,9 +34,9 @@ const problems = fc.integer({ min: 3, max: 14 }).chain((variables) => {
 });
 
 describe('the solver', () => {
-  it('agrees with MiniSat, and its models satisfy every clause', () => {
+  it('agrees with MiniSat, and its models satisfy every clause', async () => {
     let refuted = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(problems, ({ variables, clauses }) => {
         const model = solve(clauses, variables);
         expect(model !== null).toBe(isSatisfiable(clauses));
@@ -48,8 +48,8 @@ describe('the solver', () => {
     expect(refuted).toBeGreaterThan(0);
   });
 
-  it('agrees with all assignments tried, also under assumptions', () => {
-    fc.assert(
+  it('agrees with all assignments tried, also under assumptions', async () => {
+    await fc.assert(
       fc.property(problems, fc.integer({ min: -3, max: 3 }), fc.integer({ min: -3, max: 3 }), ({ variables, clauses }, a, b) => {
         const assumptions = [a, b].filter((literal) => literal !== 0);
         const model = solve(clauses, variables, assumptions);

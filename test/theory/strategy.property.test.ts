@@ -14,8 +14,8 @@ import { bits, maskOf, met, minimalQuorums } from './brute-force.ts';
 const systems = fc.integer({ min: 1, max: 6 }).chain((nodes) => fc.tuple(fc.constant(nodes), quorumSystem(nodes)));
 
 describe('minimal quorums by symmetry', () => {
-  it('stand for all minimal quorums', () => {
-    fc.assert(
+  it('stand for all minimal quorums', async () => {
+    await fc.assert(
       fc.property(systems, ([nodes, quorum]) => {
         const formula = compile(quorum);
         const classes = classesOf([formula], nodes, () => '');
@@ -28,8 +28,8 @@ describe('minimal quorums by symmetry', () => {
     );
   });
 
-  it('that survive losses are those which stay quorums', () => {
-    fc.assert(
+  it('that survive losses are those which stay quorums', async () => {
+    await fc.assert(
       fc.property(systems, fc.integer({ min: 0, max: 2 }), ([nodes, quorum], failures) => {
         const formula = compile(quorum);
         const classes = classesOf([formula], nodes, () => '');
@@ -85,8 +85,8 @@ describe('like parts exchanged as a whole', () => {
     })
     .filter(({ nodes }) => nodes <= 9);
 
-  it('give the same quorums, as many, and the same load', () => {
-    fc.assert(
+  it('give the same quorums, as many, and the same load', async () => {
+    await fc.assert(
       fc.property(formulas, fc.array(fc.constantFrom(1, 2), { minLength: 9, maxLength: 9 }), ({ formula, nodes }, capacity) => {
         const both = [formula, dual(formula)];
         const keyOf = (node: number): string => `${capacity[node]}`;
@@ -140,8 +140,8 @@ describe('like parts exchanged as a whole', () => {
 describe('the load of an optimal strategy', () => {
   const capacities = fc.array(fc.constantFrom(1, 2, 4), { minLength: 6, maxLength: 6 });
 
-  it('is the same with every node by itself, and within the bounds of Naor & Wool', () => {
-    fc.assert(
+  it('is the same with every node by itself, and within the bounds of Naor & Wool', async () => {
+    await fc.assert(
       fc.property(systems, systems, fc.constantFrom(0, 0.25, 0.5, 1), capacities, ([n1, q1], [n2, q2], reads, capacity) => {
         const nodeCount = Math.max(n1, n2);
         const [one, two] = [compile(q1), compile(q2)];
@@ -163,8 +163,8 @@ describe('the load of an optimal strategy', () => {
     );
   });
 
-  it('is at least max(1/c, c/n), and the resilience at most n times it (Naor & Wool 1998)', () => {
-    fc.assert(
+  it('is at least max(1/c, c/n), and the resilience at most n times it (Naor & Wool 1998)', async () => {
+    await fc.assert(
       fc.property(systems, ([nodeCount, quorum]) => {
         const formula = compile(quorum);
         if (!hasChoice(formula, nodeCount)) return;
@@ -189,8 +189,8 @@ describe('the load of an optimal strategy', () => {
 });
 
 describe('a load that is a fraction', () => {
-  it('is exactly that fraction', () => {
-    fc.assert(
+  it('is exactly that fraction', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2000 }), fc.integer({ min: 1, max: 2000 }), (p, q) => {
         expect(snap((p / q) * (1 + 3e-12))).toBe(p / q);
       }),

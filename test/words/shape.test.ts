@@ -134,8 +134,8 @@ test.each(['Ledger', 'atleast(2, [Ledger, Vault])'])('the picture fails what clo
   expect(judge('generated.dsys', text)).toEqual([]);
 });
 
-test('generated systems', () => {
-  fc.assert(
+test('generated systems', async () => {
+  await fc.assert(
     fc.property(drafts, (design) => {
       expect(judge('generated.dsys', textOf(design)), textOf(design)).toEqual([]);
     }),

@@ -36,9 +36,9 @@ function factsOf(system: System, model: FaultModel): Facts {
 const all = (system: System): number => (1 << system.nodes.length) - 1;
 
 describe('against every subset', () => {
-  it('finds three quorums that share only faulty nodes exactly when there are some', () => {
+  it('finds three quorums that share only faulty nodes exactly when there are some', async () => {
     const third = fc.integer({ min: 1, max: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(cases, third, ({ system, model, q1, q2 }, shape) => {
         const nodes = system.nodes.length;
         const byzantine = admissible(system, model, ['byzantine']);
@@ -72,8 +72,8 @@ describe('against every subset', () => {
     );
   });
 
-  it('finds two quorums whose common nodes two fault sets cover exactly when there are some', () => {
-    fc.assert(
+  it('finds two quorums whose common nodes two fault sets cover exactly when there are some', async () => {
+    await fc.assert(
       fc.property(cases, fc.boolean(), ({ system, model, q1, q2 }, same) => {
         const nodes = system.nodes.length;
         const systems = [q1, same ? q1 : q2];
@@ -97,9 +97,9 @@ describe('against every subset', () => {
     );
   });
 
-  it('waits for a quorum as long as the worst faults of others make it', () => {
+  it('waits for a quorum as long as the worst faults of others make it', async () => {
     const times = fc.array(fc.integer({ min: 0, max: 20 }), { minLength: 8, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(cases, times, fc.nat(), ({ system: plain, model, q1 }, cpu, pick) => {
         const nodes = plain.nodes.length;
         if (!plain.network.complete || !met(q1, all(plain))) return;
@@ -121,9 +121,9 @@ describe('against every subset', () => {
     );
   });
 
-  it('finds fault sets that cover some nodes exactly when there are some', () => {
+  it('finds fault sets that cover some nodes exactly when there are some', async () => {
     const kinds = fc.constantFrom<FaultKinds>(unresponsive, ['byzantine'], ['crash'], ['crash', 'byzantine']);
-    fc.assert(
+    await fc.assert(
       fc.property(cases, fc.integer({ min: 1, max: 4 }), kinds, fc.nat(127), ({ system, model }, times, of, mask) => {
         const nodes = range(system.nodes.length).filter((node) => (mask >> node) & 1);
         const sets = factsOf(system, model).cover(nodes, times, of);
@@ -140,8 +140,8 @@ describe('against every subset', () => {
     );
   });
 
-  it('finds the smallest set that meets every quorum', () => {
-    fc.assert(
+  it('finds the smallest set that meets every quorum', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 7 }).chain((nodes) => fc.tuple(fc.constant(nodes), quorumSystem(nodes))),
         ([nodes, quorum]) => {
@@ -182,11 +182,11 @@ describe('what does not matter', () => {
     };
   }
 
-  it('the order in which nodes are declared', () => {
+  it('the order in which nodes are declared', async () => {
     const shuffled = cases.chain((of) =>
       fc.tuple(fc.constant(of), fc.shuffledSubarray(range(of.system.nodes.length), { minLength: of.system.nodes.length })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, ([of, names]) => {
         // The network is not renamed with them: what follows does not ask for it.
         const before = factsOf({ ...of.system, network: { ...of.system.network, complete: true } }, of.model);
@@ -205,9 +205,9 @@ describe('what does not matter', () => {
     );
   });
 
-  it('whether a system or the dual of its dual is asked', () => {
+  it('whether a system or the dual of its dual is asked', async () => {
     const formulas = fc.integer({ min: 1, max: 7 }).chain((nodes) => fc.tuple(fc.constant(nodes), quorumSystem(nodes)));
-    fc.assert(
+    await fc.assert(
       fc.property(formulas, ([nodes, quorum]) => {
         const formula = compile(quorum);
         const other = dual(formula);
@@ -223,7 +223,7 @@ describe('what does not matter', () => {
     );
   });
 
-  it('a budget more never makes a predicate true', () => {
+  it('a budget more never makes a predicate true', async () => {
     const more = cases.chain((of) =>
       fc.tuple(
         fc.constant(of),
@@ -231,7 +231,7 @@ describe('what does not matter', () => {
         subset(range(of.system.nodes.length)),
       ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(more, ([{ system, model, q1, q2 }, kind, nodes]) => {
         const before = factsOf(system, model);
         const after = factsOf(system, { ...model, budgets: [...model.budgets, strike(kind, 1, nodes)] });

@@ -49,8 +49,8 @@ function spansOf({ span, labels, fixes }: Finding): Finding['span'][] {
 }
 
 describe('whatever is written', () => {
-  it('findings are whole sentences at a place in the text, with a page', () => {
-    fc.assert(
+  it('findings are whole sentences at a place in the text, with a page', async () => {
+    await fc.assert(
       fc.property(files, (file) => {
         const text = textOf(file);
         for (const finding of check(text).findings) {
@@ -71,13 +71,13 @@ describe('whatever is written', () => {
     );
   });
 
-  it('cards are whole sentences and finite numbers', () => {
+  it('cards are whole sentences and finite numbers', async () => {
     const told = (value: unknown): unknown[] => {
       if (Array.isArray(value)) return value.flatMap(told);
       if (typeof value === 'object' && value !== null) return Object.values(value).flatMap(told);
       return (typeof value === 'string' && odd.test(value)) || (typeof value === 'number' && !Number.isFinite(value)) ? [value] : [];
     };
-    fc.assert(
+    await fc.assert(
       fc.property(files, fc.constantFrom(1, 5), (file, effort) => {
         for (const { code, system } of check(textOf(file)).systems) {
           if (system === null) continue;
@@ -94,14 +94,14 @@ describe('whatever is written', () => {
     );
   });
 
-  it('fixes give texts that parse; of requirements the finding is then gone and no other comes', () => {
+  it('fixes give texts that parse; of requirements the finding is then gone and no other comes', async () => {
     const requirements = /^DS300[1-6]$|^DS310[1-3]$/;
     // A violation that a fix leaves can have another witness.
     const identity = (text: string, { code, deployment, faultModel, labels }: Finding): string => {
       const clause = labels?.[0]?.span;
       return `${code} ${deployment} ${faultModel} ${clause && text.slice(clause.start, clause.end)}`;
     };
-    fc.assert(
+    await fc.assert(
       fc.property(files, (file) => {
         const text = textOf(file);
         const { findings } = check(text);
@@ -127,8 +127,8 @@ describe('whatever is written', () => {
     );
   });
 
-  it('predicates hold exactly when trying every subset says so', () => {
-    fc.assert(
+  it('predicates hold exactly when trying every subset says so', async () => {
+    await fc.assert(
       fc.property(files, (file) => {
         for (const { system, runnable, cards } of check(textOf(file)).systems) {
           // With explicit links of both kinds the definitions would need a graph of their own: see quorums.property.test.ts.
@@ -165,8 +165,8 @@ describe('whatever is written', () => {
     );
   });
 
-  it('the check and the analysis come to the same verdicts', () => {
-    fc.assert(
+  it('the check and the analysis come to the same verdicts', async () => {
+    await fc.assert(
       fc.property(files, (file) => {
         const { findings, systems } = check(textOf(file));
         for (const { code, system, cards } of systems) {
@@ -189,8 +189,8 @@ describe('whatever is written', () => {
     );
   });
 
-  it('a card tells the resilience of each quorum system as trying every subset does', () => {
-    fc.assert(
+  it('a card tells the resilience of each quorum system as trying every subset does', async () => {
+    await fc.assert(
       fc.property(files, (file) => {
         for (const { code, system } of check(textOf(file)).systems) {
           if (system === null || system.nodes.length > 8) continue;
@@ -208,7 +208,7 @@ describe('whatever is written', () => {
     );
   });
 
-  it('says the same again, under other names, and of the same declarations in another order', () => {
+  it('says the same again, under other names, and of the same declarations in another order', async () => {
     const letters: Readonly<Record<string, string>> = { g: 'h', z: 'y', F: 'E', Q: 'R', P: 'O' };
     const renamed: Naming = (name) => (/^[gzFQP]\d/.test(name) ? `${letters[name.charAt(0)]}${name.slice(1)}` : name);
     const back = (text: string): string =>
@@ -225,7 +225,7 @@ describe('whatever is written', () => {
           requirements.map(({ text, holds }) => `${protocol} ${faultModel} ${text}: ${holds}`),
         )
         .sort();
-    fc.assert(
+    await fc.assert(
       fc.property(files, (file) => {
         const first = check(textOf(file));
         expect(told(check(textOf(file)))).toEqual(told(first));
@@ -237,7 +237,7 @@ describe('whatever is written', () => {
     );
   });
 
-  it('one more fault budget never fixes a predicate', () => {
+  it('one more fault budget never fixes a predicate', async () => {
     const predicate = /^(?:available|intersect|masking|q[234])\([^()]*\)$/;
     const failing = ({ systems }: CheckReport): string[] =>
       systems
@@ -247,7 +247,7 @@ describe('whatever is written', () => {
             .filter(({ text, holds }) => holds === false && predicate.test(text))
             .map(({ text }) => `${deployment} ${faultModel} ${text}`),
         );
-    fc.assert(
+    await fc.assert(
       fc.property(
         files,
         fc.constantFrom('crash 1 of nodes', 'byzantine 1 of nodes', 'omission 1 of nodes', 'partition'),

@@ -69,7 +69,7 @@ const samples = fc
   });
 
 describe('expectations that say nothing', () => {
-  it('no run contradicts what is said of them', () => {
+  it('no run contradicts what is said of them', async () => {
     let told = 0;
     const property = fc.property(terms.condition, fc.array(samples, { minLength: 12, maxLength: 12 }), (condition, runs) => {
       const workspace = workspaceOf(`protocol P {
@@ -104,7 +104,7 @@ describe('expectations that say nothing', () => {
         else if (whole) expect(held).toBe(true);
       }
     });
-    fc.assert(property, casesOf(600));
+    await fc.assert(property, casesOf(600));
     expect(told).toBeGreaterThan(tries(20, 0));
   });
 });

@@ -216,8 +216,8 @@ const cycling: [Regions, Wish] = [
 ];
 
 describe('quorums over several regions', () => {
-  it('are the best of all, with a strategy that does what it says', () => {
-    fc.assert(
+  it('are the best of all, with a strategy that does what it says', async () => {
+    await fc.assert(
       fc.property(regions, wishes, (of, wish) => {
         const [code] = checkText(textOf(of)).systems;
         const answer = designFor(code as NonNullable<typeof code>, wishFor(of, wish), { effort: 1 });
@@ -242,8 +242,8 @@ describe('quorums over several regions', () => {
     );
   });
 
-  it('are never better than what is known of systems too large to try all quorums', () => {
-    fc.assert(
+  it('are never better than what is known of systems too large to try all quorums', async () => {
+    await fc.assert(
       fc.property(regions, wishes, (of, { goal, reads }) => {
         const { stores, rates } = of;
         const wait = waits(of);

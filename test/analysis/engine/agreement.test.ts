@@ -19,8 +19,8 @@ function stopsOf(of: Design) {
   );
 }
 
-test('`check` reports exactly the stops that can happen, and fails on those that no line accepts', () => {
-  fc.assert(
+test('`check` reports exactly the stops that can happen, and fails on those that no line accepts', async () => {
+  await fc.assert(
     fc.property(designs, (of) => {
       const { checked } = check(textOf(of));
       const found = checked.findings
@@ -35,8 +35,8 @@ test('`check` reports exactly the stops that can happen, and fails on those that
   );
 });
 
-test('the table, the hover and the JSON report show every harm, and no other', () => {
-  fc.assert(
+test('the table, the hover and the JSON report show every harm, and no other', async () => {
+  await fc.assert(
     fc.property(designs, (of) => {
       const { checked } = check(textOf(of));
       const { rows, columns } = analyze(textOf(of)).overview;
@@ -59,9 +59,9 @@ test('the table, the hover and the JSON report show every harm, and no other', (
   );
 });
 
-test('a click on a zone shows what its outage does, whatever other fault models there are', () => {
+test('a click on a zone shows what its outage does, whatever other fault models there are', async () => {
   const others = fc.constantFrom('', 'faults Disk { crash 1 of etcd with (recovers: true, loses: all) }', 'faults Link { cut 1 of etcd }');
-  fc.assert(
+  await fc.assert(
     fc.property(designs, others, (of, other) => {
       const { click } = analyze(textOf(of, other));
       for (const place of placesOf(of)) {
@@ -77,9 +77,9 @@ test('a click on a zone shows what its outage does, whatever other fault models 
   );
 });
 
-test('no command passes what one of them leaves unchecked', () => {
+test('no command passes what one of them leaves unchecked', async () => {
   const gaps = fc.constantFrom('unplaced', 'deaf');
-  fc.assert(
+  await fc.assert(
     fc.property(designs, gaps, (drawn, gap) => {
       const nodes = { ...drawn.nodes, etcd: [...'abcd'], web: [...'ab'] };
       const of: Design = { ...drawn, nodes, storage: null, models: gap === 'deaf' ? [] : ['Zone'] };
@@ -97,8 +97,8 @@ test('no command passes what one of them leaves unchecked', () => {
   );
 });
 
-test('`plan` calls a step safe exactly if it leaves no stop but those that were accepted before', () => {
-  fc.assert(
+test('`plan` calls a step safe exactly if it leaves no stop but those that were accepted before', async () => {
+  await fc.assert(
     fc.property(designs, (drawn) => {
       // Accepting what is wrong at the start makes the step decide.
       const of = { ...drawn, accepts: stopsOf(drawn).map(({ name, model }) => [name, model]) } as Design;
@@ -112,8 +112,8 @@ test('`plan` calls a step safe exactly if it leaves no stop but those that were 
   );
 });
 
-test('`diff` calls a move worse if a failure does new harm, and reports no harm as gone that remains', () => {
-  fc.assert(
+test('`diff` calls a move worse if a failure does new harm, and reports no harm as gone that remains', async () => {
+  await fc.assert(
     fc.property(designs, placements, fc.constantFrom('etcd', 'log', 'log', 'web', 'san'), (old, others, group) => {
       const now = { ...old, nodes: { ...old.nodes, [group]: old.nodes[group].map((zone, at) => others[group][at] ?? zone) } };
       const harmsMore = (before: Design, after: Design) =>
@@ -127,10 +127,10 @@ test('`diff` calls a move worse if a failure does new harm, and reports no harm 
   );
 });
 
-test('no quick fix causes a stop', () => {
+test('no quick fix causes a stop', async () => {
   const stopsIn = (text: string) =>
     check(text).checked.findings.flatMap((each) => (each.outcomes ? `${each.service ?? each.deployment} ${each.faultModel}` : []));
-  fc.assert(
+  await fc.assert(
     fc.property(designs, (of) => {
       const text = textOf(of);
       for (const { edits } of check(text, true).errors.flatMap(({ fixes = [] }) => fixes.slice(0, 1))) {

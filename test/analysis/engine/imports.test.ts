@@ -19,9 +19,9 @@ function expectSameDrain(text: string) {
   );
 }
 
-test('a drain stops the imported system exactly if it stops the audited one', () => {
+test('a drain stops the imported system exactly if it stops the audited one', async () => {
   expectSameDrain(read('search'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...names), fc.integer({ min: 3, max: 7 }), fc.integer({ min: 1, max: 3 }), (name, replicas, most) => {
       const metadata = `\n  annotations: { dsys-product: ${name} }`;
       expectSameDrain(together(set({ image: 'own', replicas, spec: apart, metadata }), budget(`maxUnavailable: ${most}`)));

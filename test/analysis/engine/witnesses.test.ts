@@ -39,13 +39,13 @@ function downtimeAfter(text: string, system: System, service: string, { faults }
 }
 
 /** The assessments of a service that needs the product, as more and more members crash in this order. */
-function crashing(product: LibraryProduct, orderOf: (deployment: Deployment) => readonly number[]) {
+async function crashing(product: LibraryProduct, orderOf: (deployment: Deployment) => readonly number[] | Promise<readonly number[]>) {
   const plain = check(exampleFile(product, [])).system;
   const deployment = plain.deployments.findLast(({ protocol }) => plain.protocols[protocol]?.product?.name === product.name)!;
   const text = exampleFile(product, [`service Watched { needs ${deployment.called} }`]);
   const { system } = check(text);
   const engine = new Engine(system);
-  const order = orderOf(deployment);
+  const order = await orderOf(deployment);
   return Array.from({ length: order.length + 1 }, (_, count) => {
     const crashed = order.slice(0, count).sort((a, b) => a - b);
     const model = modelOf(system, [nodeBudget(system, 'crash', crashed, crashed.length)]);
@@ -66,24 +66,24 @@ function crashing(product: LibraryProduct, orderOf: (deployment: Deployment) => 
 }
 
 describe.each(allOf(libraryProducts()))('$name', (product) => {
-  test('recovers in time from the most crashes that it is said to survive', () => {
-    const shuffled = ({ members }: Deployment) =>
-      fc.sample(fc.shuffledSubarray([...members], { minLength: members.length }), { seed: generatorSeed, numRuns: 1 })[0]!;
-    const steps = crashing(product, shuffled);
+  test('recovers in time from the most crashes that it is said to survive', async () => {
+    const shuffled = async ({ members }: Deployment) =>
+      (await fc.sample(fc.shuffledSubarray([...members], { minLength: members.length }), { seed: generatorSeed, numRuns: 1 }))[0]!;
+    const steps = await crashing(product, shuffled);
     const survived = steps.findLast(({ assessment, risksStop }) => staysUp(assessment) === true && !risksStop()) ?? steps[0]!;
     const limit = slowRecoveries[product.name] ?? limitOf(survived.assessment);
     expect(survived.run(limit + 5)).toBeLessThanOrEqual(limit);
   });
 
-  test('stays down after the fewest crashes that are said to stop it', () => {
+  test('stays down after the fewest crashes that are said to stop it', async () => {
     // A run has one partition, and starts with the first member as its leader.
-    const steps = crashing(product, ({ members, sharding }) => [...new Set([...(sharding?.replicas ?? []), ...members])]);
+    const steps = await crashing(product, ({ members, sharding }) => [...new Set([...(sharding?.replicas ?? []), ...members])]);
     expect(steps.find(({ assessment }) => assessment.keepsQuorum === false)?.run(70)).toBeGreaterThan(40);
   });
 });
 
-test('in generated systems, the witness stops the service, or pauses it for no longer than predicted', () => {
-  fc.assert(
+test('in generated systems, the witness stops the service, or pauses it for no longer than predicted', async () => {
+  await fc.assert(
     fc.property(designs, (of) => {
       const text = textOf({ ...of, shop: 'both' });
       const { system } = check(text);

@@ -30,8 +30,8 @@ const subjects = fc.tuple(cases, fc.nat(127), fc.boolean(), fc.boolean()).map(([
 });
 
 describe('among the members', () => {
-  it('a quorum is available exactly when it is among all nodes, and the faults that are named are allowed and take it away', () => {
-    fc.assert(
+  it('a quorum is available exactly when it is among all nodes, and the faults that are named are allowed and take it away', async () => {
+    await fc.assert(
       fc.property(subjects, ({ own, whole, quorums: [quorum] }) => {
         const found = availability(own, quorum as QuorumSystem, new Work());
         expect(found.verdict).toBe(availability(whole, quorum as QuorumSystem, new Work()).verdict);
@@ -46,8 +46,8 @@ describe('among the members', () => {
     );
   });
 
-  it('quorums meet exactly when they do among all nodes, and those that are named share only allowed liars', () => {
-    fc.assert(
+  it('quorums meet exactly when they do among all nodes, and those that are named share only allowed liars', async () => {
+    await fc.assert(
       fc.property(subjects, ({ own, whole, quorums }) => {
         const found = intersection(own, quorums, 1, new Work());
         expect(found.verdict).toBe(intersection(whole, quorums, 1, new Work()).verdict);
@@ -62,8 +62,8 @@ describe('among the members', () => {
     );
   });
 
-  it('the smallest blocking set is as small, and blocks', () => {
-    fc.assert(
+  it('the smallest blocking set is as small, and blocks', async () => {
+    await fc.assert(
       fc.property(subjects, ({ own, whole, quorums: [quorum] }) => {
         const { nodes, size } = blockingSet(own, quorum as QuorumSystem, new Work());
         const expected = blockingSet(whole, quorum as QuorumSystem, new Work());
@@ -74,8 +74,8 @@ describe('among the members', () => {
     );
   });
 
-  it('as many can fail as the largest allowed fault set takes', () => {
-    fc.assert(
+  it('as many can fail as the largest allowed fault set takes', async () => {
+    await fc.assert(
       fc.property(subjects, fc.constantFrom(unresponsive, ['crash'] as const, ['byzantine'] as const), ({ own }, kinds) => {
         const taken = (gone: number) => bits(gone & maskOf(own.members.nodes)).length;
         const allowed = admissible(own.system, own.model, kinds);

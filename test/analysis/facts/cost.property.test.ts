@@ -70,9 +70,9 @@ const protocol = fc
   );
 
 describe('bounds of flow', () => {
-  it('hold for the reference execution and in runs', () => {
+  it('hold for the reference execution and in runs', async () => {
     let told = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(protocol, fc.integer({ min: 2, max: 4 }), (code, nodes) => {
         const system = librarySystem(`${code}
           system S {

@@ -54,9 +54,9 @@ const { condition: conditions } = fc.letrec<{ condition: Condition }>((tie) => (
 }));
 
 describe('conditions that are decided by the values of state', () => {
-  it('come out so in every state', () => {
+  it('come out so in every state', async () => {
     let told = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(conditions, fc.constantFrom('forall', 'exists'), ({ text, holds }, quantifier) => {
         const [protocol] = checkText(`protocol P {
           enum Phase { A, B, C }

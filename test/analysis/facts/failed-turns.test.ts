@@ -27,8 +27,8 @@ const some = fc.subarray(all, { minLength: 1 });
 const crashes = fc.array(fc.record({ nodes: some, count: fc.integer({ min: 1, max: 4 }) }), { maxLength: 2 });
 const racks = fc.array(fc.subarray(all, { minLength: 1, maxLength: 3 }), { minLength: 2, maxLength: 4 });
 
-test('the pause of a fault model is that of its longest row, and no single failure gets less than its own', () => {
-  fc.assert(
+test('the pause of a fault model is that of its longest row, and no single failure gets less than its own', async () => {
+  await fc.assert(
     fc.property(crashes, racks, fc.integer({ min: 0, max: 2 }), (drawn, domains, outages) => {
       const budgets = drawn.map(({ nodes, count }) => ({ nodes, count: Math.min(count, nodes.length) }));
       const system = systemIn(`protocol P { pauses "turn" when any of members fails with (mean: 1s, p99: crashed * 1s, in_order: true) }

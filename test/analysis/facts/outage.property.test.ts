@@ -44,8 +44,8 @@ function busiest(system: System, group: string, down: readonly number[]): number
 }
 
 describe('the worst outages', () => {
-  it('leave each group of nodes with as much work as any other', () => {
-    fc.assert(
+  it('leave each group of nodes with as much work as any other', async () => {
+    await fc.assert(
       fc.property(shops, (text) => {
         const system = librarySystem(text);
         const found = worstOutages(system, system.faultModels[0] as FaultModel, 1);

@@ -35,8 +35,8 @@ const cache = (key: string, ttl: string, rate: number) =>
     }`);
 
 describe('the load behind round-robin balancers', () => {
-  it('is that of a run, before and after an outage', () => {
-    fc.assert(
+  it('is that of a run, before and after an outage', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 9 }), fc.integer({ min: 2, max: 12 }), fc.boolean(), (proxies, servers, fails) => {
         // Calls start after the health checks have noticed the outage. Earlier ones could begin a retry storm, which DS3604 reports.
         const options = `rate: ${8 * servers}/s, timeout: 500ms, retries: 12, start: 8s`;

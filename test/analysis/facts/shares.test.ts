@@ -82,9 +82,9 @@ const designs: Readonly<Record<string, (key: string, servers: number) => Design>
 };
 
 describe('utilization is that of a run', () => {
-  it.each(Object.entries(designs))('with %s', (_, design) => {
+  it.each(Object.entries(designs))('with %s', async (_, design) => {
     const size = fc.integer({ min: 1, max: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(keys, size, size, size, fc.constantFrom(2, 5), (key, a, b, c, cpu) =>
         compare(design(key, b + c), `node a[${a}]  node b[${b}] (cpu: 2ms)  node c[${c}] (cpu: ${cpu}ms)`),
       ),
@@ -92,10 +92,10 @@ describe('utilization is that of a run', () => {
     );
   });
 
-  it('behind a cache', () => {
+  it('behind a cache', async () => {
     const repeated = fc.constantFrom('zipf(2000, 0.8)', 'zipf(300, 1.2)', 'uniform_key(60)', 'random(10..200)');
     const ttls = fc.constantFrom('200ms', '2s', '1h');
-    fc.assert(
+    await fc.assert(
       fc.property(
         repeated,
         fc.constantFrom(5, 40),
@@ -136,8 +136,8 @@ describe('balancing by load', () => {
     }
   });
 
-  it('leaves the busiest server with the load of the worst set of servers', () => {
-    fc.assert(
+  it('leaves the busiest server with the load of the worst set of servers', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 50 }), { minLength: 1, maxLength: 7 }), fc.nat(3), (speeds, choices) => {
         const sets = Array.from({ length: 2 ** speeds.length - 1 }, (_, bits) => speeds.filter((_, i) => ((bits + 1) >> i) & 1));
         const loads = sets.map((set) => (set.length / speeds.length) ** (choices || 1e6) / set.reduce((sum, speed) => sum + speed));

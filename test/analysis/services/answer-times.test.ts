@@ -41,7 +41,7 @@ function jittered(count: number): number[] {
   return timesAfter(Array.from({ length: count }, () => interval + random.nextInt(interval / 10)));
 }
 
-test('the periods are those of the whole list', () => {
+test('the periods are those of the whole list', async () => {
   const gap = fc.oneof(
     fc.constantFrom(0, 0.5, 1, 2, 3, 6).map((share) => share * interval),
     fc.integer({ min: 0, max: 20 * interval }),
@@ -51,7 +51,7 @@ test('the periods are those of the whole list', () => {
     const end = (times.at(-1) ?? 0) + rest;
     expect(summaryOf(times).periods(interval, end)).toEqual(periodsOfList(times, end));
   });
-  fc.assert(property, { numRuns: tries(20_000, 500) });
+  await fc.assert(property, { numRuns: tries(20_000, 500) });
 });
 
 test('after many answers, an outage begins within 33 µs of the exact time', () => {

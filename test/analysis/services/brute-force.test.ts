@@ -32,7 +32,7 @@ function ungrouped(graph: ServiceGraph, { choices, isApart }: CutSetGroup): Fail
   return sets.filter(({ nodes: [node = -1], domains: [domain = -1] }) => !isApart || !graph.domains[domain]?.nodes.includes(node));
 }
 
-test('verdicts, cut sets, availability and restart cycles agree with brute force', () => {
+test('verdicts, cut sets, availability and restart cycles agree with brute force', async () => {
   const seen = new Set<string>();
   const agrees = fc.property(architectures, fc.nat(), (architecture, pick) => {
     const [code] = uncheckedSystems('generated.dsys', textOf(architecture));
@@ -82,6 +82,6 @@ test('verdicts, cut sets, availability and restart cycles agree with brute force
       for (const component of cycle) expect(graph.components[component]?.kind === 'group' || !after[component]?.comesBack).toBe(true);
     });
   });
-  fc.assert(agrees, casesOf(isSoak ? 2_000 : 400));
+  await fc.assert(agrees, casesOf(isSoak ? 2_000 : 400));
   expect(seen.size).toBeGreaterThan(2);
 });

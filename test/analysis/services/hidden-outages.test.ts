@@ -42,12 +42,12 @@ describe('what would count as up whatever fails', () => {
     expect(canRun).toBe(false);
   });
 
-  test('exactly the cycles through an alternative are rejected', () => {
+  test('exactly the cycles through an alternative are rejected', async () => {
     const agrees = fc.property(uncheckedArchitectures, (architecture) => {
       const [code] = uncheckedSystems('generated.dsys', textOf(architecture));
       expect(expand(code as SystemCode).system === null).toBe(selfSupport(architecture) !== undefined);
     });
-    fc.assert(agrees, casesOf(300));
+    await fc.assert(agrees, casesOf(300));
   });
 });
 
@@ -83,7 +83,7 @@ describe('waiting for a `starts_after` item', () => {
     ]);
   });
 
-  test('agrees with brute force on downtime goals', () => {
+  test('agrees with brute force on downtime goals', async () => {
     const verdicts: unknown[] = [];
     const agrees = fc.property(architectures, fc.subarray([...'xyzabc']), (architecture, slow) => {
       const text = textOf(architecture)
@@ -102,7 +102,7 @@ describe('waiting for a `starts_after` item', () => {
       });
       verdicts.push(...found);
     });
-    fc.assert(agrees, casesOf(300));
+    await fc.assert(agrees, casesOf(300));
     expect(verdicts.filter((verdict) => verdict === 'undecided').length).toBeLessThan(verdicts.length / 6);
   });
 });

@@ -13,7 +13,7 @@ const thresholds = fc.record({
   perfect: fc.subarray(nodes, { maxLength: 3 }),
 });
 
-test('while the critical nodes work, no allowed faults take more than the spare weight', () => {
+test('while the critical nodes work, no allowed faults take more than the spare weight', async () => {
   const law = fc.property(thresholds, ({ parts, spare, faults, perfect }) => {
     const critical = listCriticalNodes(parts, spare, { faults, canFail: (node) => !perfect.includes(node) });
     const others = nodes.filter((node) => !perfect.includes(node) && !critical.includes(node));
@@ -22,7 +22,7 @@ test('while the critical nodes work, no allowed faults take more than the spare 
     expect(Math.max(...subsets(others, faults).map(weighLoss))).toBeLessThanOrEqual(spare);
     expect(critical.filter((node) => perfect.includes(node))).toEqual([]);
   });
-  fc.assert(law, casesOf(3000));
+  await fc.assert(law, casesOf(3000));
 });
 
 test('of parts with nodes of their own, only a shared relay is critical', () => {

@@ -58,7 +58,7 @@ system S {
     expect(checked(shop(goal)).messages('DS2001').join()).toContain("so the goal can't be checked");
   });
 
-  test('it agrees with brute force', { timeout: 60_000 }, () => {
+  test('it agrees with brute force', { timeout: 60_000 }, async () => {
     const agrees = fc.property(architectures, fc.constantFrom('a', 'b', 'c'), (architecture, zone) => {
       const placed = architecture.placements.flat();
       fc.pre(placed.includes(zone) && placed.some((other) => other !== zone));
@@ -67,12 +67,12 @@ system S {
       const text = textOf(architecture).replace(/service \w \{/g, `$& requires serves nodes - ${zone} when cut off\n`);
       for (const { name, servesCutOff } of checked(text).services) expect(servesCutOff).toBe(up?.has(name));
     });
-    fc.assert(agrees, { numRuns: casesOf(100, 5).numRuns });
+    await fc.assert(agrees, { numRuns: casesOf(100, 5).numRuns });
   });
 });
 
 describe('`cut`', () => {
-  test('a deployment stops exactly if no majority stays connected, and is never said to survive', { timeout: 60_000 }, () => {
+  test('a deployment stops exactly if no majority stays connected, and is never said to survive', { timeout: 60_000 }, async () => {
     const size = fc.integer({ min: 2, max: 5 });
     const agrees = fc.property(size, fc.nat(1), fc.integer({ min: 1, max: 3 }), fc.boolean(), (n, crashes, cuts, isRing) => {
       const nodes = [...Array(n).keys()];
@@ -99,10 +99,10 @@ system S {
       expect(services[0]?.faultModels[0]?.survives).toBe(stops(sets) ? false : 'undecided');
       if (!stops([0])) expect(/(is|are) cut/.test(messages('DS3901').join())).toBe(stops(sets));
     });
-    fc.assert(agrees, casesOf(100, 10));
+    await fc.assert(agrees, casesOf(100, 10));
   });
 
-  test('a service that is said to survive stays up in a run under every cut, and one that stops fails its scenario', () => {
+  test('a service that is said to survive stays up in a run under every cut, and one that stops fails its scenario', async () => {
     const tier = fc.integer({ min: 1, max: 3 }).chain((size) => fc.tuple(fc.constant(size), fc.integer({ min: 1, max: size })));
     const agrees = fc.property(tier, tier, ([webs, web], [dbs, db]) => {
       const names = [...Array(webs + dbs).keys()].map((at) => (at < webs ? `web[${at}]` : `db[${at - webs}]`));
@@ -118,7 +118,7 @@ system S {
       expect(survives === true).toBe(downtimesOf(file(scenarios.join('\n'))).downtimes.every(([seconds]) => seconds === 0));
       if (survives === false) expect(replayOf(file(''), 'DS3901').outcome).toBe('harm');
     });
-    fc.assert(agrees, casesOf(60, 6));
+    await fc.assert(agrees, casesOf(60, 6));
   });
 
   const three = (lines: string) => `${log}\nsystem S { node x[3]  node web  faults F { cut 1 of x }  run Log on x\n${lines} }`;

@@ -131,7 +131,7 @@ const recoveringText = (architecture: Architecture, recovering: string[]) =>
     (line, kind) => `${line} with (recovers: ${recovering.includes(kind)})`,
   );
 
-test('stops, their shortest sequences, restart cycles and downtime goals agree with brute force', { timeout: 120_000 }, () => {
+test('stops, their shortest sequences, restart cycles and downtime goals agree with brute force', { timeout: 120_000 }, async () => {
   let inTurnOnly = 0;
   const agrees = fc.property(models, fc.subarray([...'xyzabc']), ([architecture, recovering], long) => {
     const text = recoveringText(architecture, recovering)
@@ -160,11 +160,11 @@ test('stops, their shortest sequences, restart cycles and downtime goals agree w
       expect([later.every((up) => up.has(name)), 'undecided'], text).toContain(checked.services[service]?.downtime?.holds);
     });
   });
-  fc.assert(agrees, casesOf(300));
+  await fc.assert(agrees, casesOf(300));
   if (isSoak) expect(inTurnOnly).toBeGreaterThan(10);
 });
 
-test('chaos never stops a service that holds', { timeout: 120_000 }, () => {
+test('chaos never stops a service that holds', { timeout: 120_000 }, async () => {
   const agrees = fc.property(models, ([architecture, recovering]) => {
     // Without a probe, the liveness requirement of `log` stands in for its answers.
     const text = recoveringText(architecture, recovering);
@@ -175,7 +175,7 @@ test('chaos never stops a service that holds', { timeout: 120_000 }, () => {
     );
     expect(new Set(downtimesOf(text.replace(/\}$/, `${scenarios.join('\n')}\n}`)).downtimes.flat()), text).toEqual(new Set([0]));
   });
-  fc.assert(agrees, casesOf(60, 6));
+  await fc.assert(agrees, casesOf(60, 6));
 });
 
 test('the witness includes the restart', () => {

@@ -21,7 +21,7 @@ const choice = (part: fc.Arbitrary<Condition>) =>
 const quorum = fc.constantFrom(...parts);
 const needLists = fc.array(fc.oneof(quorum, choice(choice(quorum)), choice(quorum)), { minLength: 1, maxLength: 4 });
 
-test('the availability of alternatives that share quorums agrees with brute force', () => {
+test('the availability of alternatives that share quorums agrees with brute force', async () => {
   const downs = [0.1, 0.2, 0.3, 0.15, 0.25, 0.05, 0.35, 0.12];
   const reliability = (at: number) => ({ chance: { down: downs[at] as number, up: 1 - (downs[at] as number) }, repair: null });
   const agrees = fc.property(needLists, fc.subarray([0, 1, 3, 5]), (needs, zone) => {
@@ -42,5 +42,5 @@ test('the availability of alternatives that share quorums agrees with brute forc
     expect(low).toBe(high);
     expect(high).toBeCloseTo(down, 12);
   });
-  fc.assert(agrees, casesOf(2_000));
+  await fc.assert(agrees, casesOf(2_000));
 });

@@ -152,7 +152,7 @@ system S { node x  run P on x  service Site { needs P }  scenario T (duration: 9
   });
 });
 
-test('a service stops, and stays down after the repair, in a run exactly if it does statically', { timeout: 120_000 }, () => {
+test('a service stops, and stays down after the repair, in a run exactly if it does statically', { timeout: 120_000 }, async () => {
   const agrees = fc.property(architectures, fc.array(fc.nat(), { maxLength: 3, minLength: 1 }), (architecture, picks) => {
     const names = architecture.placements.flatMap((placed, at) => placed.map((_, position) => `${'xyz'[at]}[${position}]`));
     const nodes = [...new Set(picks.map((pick) => pick % names.length))];
@@ -170,7 +170,7 @@ test('a service stops, and stays down after the repair, in a run exactly if it d
         expect(downtimes[service]?.[0]).toBeCloseTo(state !== 'down' ? 0 : comesBack ? 0.5 : 1.2, 1);
       });
   });
-  fc.assert(agrees, casesOf(80, 8));
+  await fc.assert(agrees, casesOf(80, 8));
 });
 
 const products = {
@@ -181,7 +181,7 @@ const products = {
   MongoDB: 'run MongoDB as P on p',
 };
 
-test('the simulated pause of products is within the static 99th percentile, and not far below it', { timeout: 120_000 }, () => {
+test('the simulated pause of products is within the static 99th percentile, and not far below it', { timeout: 120_000 }, async () => {
   const needs = fc.subarray(Object.keys(products) as (keyof typeof products)[], { minLength: 1, maxLength: 2 });
   const zones = fc.constantFrom('a, b, c', 'a, a, b', 'b, a, c');
   const agrees = fc.property(needs, zones, (needed, placed) => {
@@ -208,5 +208,5 @@ system S {
       expect(Math.max(...pauses.map(({ seconds }) => seconds))).toBeGreaterThan(Math.max(...pauses.map(({ limit }) => limit)) / 3);
     }
   });
-  fc.assert(agrees, { ...casesOf(10, 1), endOnFailure: true });
+  await fc.assert(agrees, { ...casesOf(10, 1), endOnFailure: true });
 });

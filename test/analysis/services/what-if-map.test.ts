@@ -67,8 +67,8 @@ function contradictions(system: System, map: WhatIfMap, selection: Selection): s
   });
 }
 
-test('on generated systems, the map has the states of the checks', () => {
-  fc.assert(
+test('on generated systems, the map has the states of the checks', async () => {
+  await fc.assert(
     fc.property(
       architectures,
       fc.array(fc.tuple(fc.subarray([0, 1, 2, 3, 4, 5, 6]), fc.subarray([0, 1, 2])), { minLength: 6 }),
@@ -90,10 +90,10 @@ test('on generated systems, the map has the states of the checks', () => {
 
 const examples = readdirSync(new URL('../../../examples', import.meta.url)).filter((name) => name.endsWith('.dsys'));
 
-test.each(isSoak ? examples : someOf(examples, 4).slice(0, 4))('no click in %s contradicts the checks', (name) => {
+test.each(isSoak ? examples : someOf(examples, 4).slice(0, 4))('no click in %s contradicts the checks', async (name) => {
   for (const { system, map } of mapsOf(`examples/${name}`).filter(({ system }) => system.deployments.length > 0)) {
     const all = [...system.nodes.keys()];
-    const sets = fc.sample(fc.subarray(all, { maxLength: Math.min(4, all.length) }), { numRuns: 10, seed: seedFrom(1) });
+    const sets = await fc.sample(fc.subarray(all, { maxLength: Math.min(4, all.length) }), { numRuns: 10, seed: seedFrom(1) });
     const selections = [{}, ...sets.map((nodes) => ({ nodes })), ...system.zones.slice(0, 4).map(({ index }) => ({ domains: [index] }))];
     const both = [...selections, ...(map.hasByzantine ? selections.map((selection) => ({ ...selection, isByzantine: true })) : [])];
     expect(both.flatMap((selection) => contradictions(system, map, selection))).toEqual([]);

@@ -10,7 +10,7 @@ import { folderWith, Package } from './dsys.ts';
 const shop = (size: number, more = '') => `system S { node n[${size}]  faults F { crash 1 of n }  service Shop { needs n }  ${more} }`;
 
 const generated = Object.fromEntries(
-  fc.sample(systems, { seed: seedFrom(1), numRuns: 3 }).map((design, at) => [`generated${at}.dsys`, textOf(design)]),
+  (await fc.sample(systems, { seed: seedFrom(1), numRuns: 3 })).map((design, at) => [`generated${at}.dsys`, textOf(design)]),
 );
 
 const dsys = new Package();

@@ -31,8 +31,7 @@ afterAll(async () => {
 const hasFewHarms = (errors: Finding[]) => errors.length > 0 && errors.length <= 4 && errors.every(({ explanation }) => explanation);
 
 const written = readdirSync(inputs).map((name) => [name, readFileSync(new URL(name, inputs), 'utf8')] as const);
-const generated = fc
-  .sample(drafts, casesOf(scaleToSample(200), 8))
+const generated = (await fc.sample(drafts, casesOf(scaleToSample(200), 8)))
   .map((design, at) => [`generated${at}.dsys`, textOf(design)] as const)
   .filter(([name, text]) => hasFewHarms(checkedFile(name, text).findings.filter(({ severity }) => severity === 'error')));
 

@@ -14,7 +14,7 @@ import { casesOf } from '../../support/tries.ts';
 import { folderWith } from '../cli/dsys.ts';
 import { hasBrowser, narrow, openPanel, type Panel, uri } from './browser-panel.ts';
 
-test('a green headline names only protocols that pass and survive, and that nothing unchecked could beat', () => {
+test('a green headline names only protocols that pass and survive, and that nothing unchecked could beat', async () => {
   const protocol = fc.record({
     result: fc.constantFrom('holds', 'breaks', 'not-checked'),
     status: fc.constantFrom(...cellStatuses),
@@ -41,7 +41,7 @@ test('a green headline names only protocols that pass and survive, and that noth
       if (tone === 'ok') expect(better).toEqual([]);
     }
   });
-  fc.assert(law, casesOf(5000));
+  await fc.assert(law, casesOf(5000));
 });
 
 describe.skipIf(!hasBrowser)('in the panel', () => {

@@ -37,9 +37,9 @@ describe('messages in view', () => {
     );
     expect(messagesIn(index, { fromMs: 0, toMs: 5 }, (row) => row !== 0)).toEqual([1]);
   });
-  test('the search finds what a look at every message finds', () => {
+  test('the search finds what a look at every message finds', async () => {
     const time = fc.integer({ min: 0, max: 50 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(time, time), { maxLength: 40 }), time, time, (pairs, a, b) => {
         const rows = pairs.map(([start, length]) => [0, start, start + length] as const);
         const view = { fromMs: Math.min(a, b), toMs: Math.max(a, b) };

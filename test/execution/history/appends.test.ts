@@ -59,9 +59,9 @@ describe('values that are appended to', () => {
     { minLength: 2, maxLength: 6 },
   );
 
-  it('are judged as by trying all orders', () => {
+  it('are judged as by trying all orders', async () => {
     const seen = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(small, (items) => {
         const free = [0, 1, 2];
         const operations = items.map(({ operation, value, result, client, length, answered }, id): HistoryOperation => {

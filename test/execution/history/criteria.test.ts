@@ -137,9 +137,9 @@ describe('against the definitions', () => {
     { name: 'a counter', kinds: ['Add', 'Get'], keys: ['x'], models: [store] },
     { name: 'swaps', kinds: ['Write', 'Read', 'Swap'], keys: ['x'], models: [store] },
   ];
-  it.each(cases)('agrees with brute force on $name', ({ kinds, keys, models }) => {
+  it.each(cases)('agrees with brute force on $name', async ({ kinds, keys, models }) => {
     const counts = new Map<string, number>();
-    fc.assert(
+    await fc.assert(
       fc.property(histories(kinds, keys, 5), (history) => {
         for (const criterion of [...all, 'convergent'] as const) {
           const expected = bruteForce(criterion, history, store);
@@ -164,8 +164,8 @@ describe('what implies what', () => {
     ['causal', 'monotonic_writes'],
     ['causal', 'writes_follow_reads'],
   ];
-  it('holds of histories of eight calls', () => {
-    fc.assert(
+  it('holds of histories of eight calls', async () => {
+    await fc.assert(
       fc.property(histories(['Write', 'Read', 'Read'], ['x', 'y'], 8), (history) => {
         const held = new Set(all.filter((criterion) => verdict(criterion, history, registers) === 'yes'));
         for (const [stronger, weaker] of implied)

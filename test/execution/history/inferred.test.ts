@@ -72,9 +72,9 @@ function isProof(history: readonly HistoryOperation[], placed: readonly { readon
 }
 
 describe('what calls can have done', () => {
-  it('decides most small histories of any type, as every permutation does', () => {
+  it('decides most small histories of any type, as every permutation does', async () => {
     const counts = { yes: 0, no: 0, open: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(small, (history) => {
         const found = judged(history);
         // An order that its replay contradicts leaves it open.

@@ -168,9 +168,9 @@ const smallHistory = fc
   );
 
 describe('against every permutation', () => {
-  it('agrees on histories of up to six calls, and its orders and witnesses are right', () => {
+  it('agrees on histories of up to six calls, and its orders and witnesses are right', async () => {
     const counts = { yes: 0, no: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(smallHistory, (history) => {
         const result = checkLinearizable(history, register);
         expect(result.verdict).toBe(bruteForce(history, register) ? 'yes' : 'no');

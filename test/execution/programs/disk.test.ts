@@ -16,9 +16,9 @@ const step = fc.oneof(
   fc.record({ kind: fc.constant('sync' as const) }),
 );
 
-test('after a power cut, a file has a state since its last sync, in which the next write may be torn at a sector', () => {
-  fc.assert(
-    fc.property(fc.array(step, { maxLength: 12 }), fc.infiniteStream(fc.nat()), (steps, draws) => {
+test('after a power cut, a file has a state since its last sync, in which the next write may be torn at a sector', async () => {
+  await fc.assert(
+    fc.property(fc.array(step, { maxLength: 12 }), fc.iterator(fc.nat(), { minLength: Infinity }), (steps, draws) => {
       const disk = new Disk();
       const files = new OpenFiles(disk);
       const file = files.open('data', { creates: true });
@@ -51,8 +51,8 @@ test('after a power cut, a file has a state since its last sync, in which the ne
 });
 
 /** All contents of a file that was replaced by a rename, after a power cut. */
-function afterReplacing({ syncsFile = false, syncsFolder = false }) {
-  const contents = fc.sample(fc.infiniteStream(fc.nat()), { seed: seedFrom(1), numRuns: 200 }).map((draws) => {
+async function afterReplacing({ syncsFile = false, syncsFolder = false }) {
+  const contents = (await fc.sample(fc.iterator(fc.nat(), { minLength: Infinity }), { seed: seedFrom(1), numRuns: 200 })).map((draws) => {
     const disk = new Disk();
     const files = new OpenFiles(disk);
     files.write(files.open('state', { creates: true, syncs: true }), Buffer.from('old'), null);
@@ -67,9 +67,9 @@ function afterReplacing({ syncsFile = false, syncsFolder = false }) {
   return [...new Set(contents)].sort();
 }
 
-test('a rename needs a sync of the file before it, and of the folder after it', () => {
-  expect(afterReplacing({})).toEqual(['', 'new', 'old']);
-  expect(afterReplacing({ syncsFile: true })).toEqual(['new', 'old']);
-  expect(afterReplacing({ syncsFolder: true })).toEqual(['', 'new']);
-  expect(afterReplacing({ syncsFile: true, syncsFolder: true })).toEqual(['new']);
+test('a rename needs a sync of the file before it, and of the folder after it', async () => {
+  expect(await afterReplacing({})).toEqual(['', 'new', 'old']);
+  expect(await afterReplacing({ syncsFile: true })).toEqual(['new', 'old']);
+  expect(await afterReplacing({ syncsFolder: true })).toEqual(['', 'new']);
+  expect(await afterReplacing({ syncsFile: true, syncsFolder: true })).toEqual(['new']);
 });

@@ -87,7 +87,7 @@ describe('calls', () => {
 });
 
 describe('services', () => {
-  const picks = fc.infiniteStream(fc.nat());
+  const picks = fc.iterator(fc.nat(), { minLength: Infinity });
   const serviceOf = (name: string, draws: Iterator<number>) => services.get(name)!((count) => draws.next().value % count);
 
   test('lin-kv has the replies and errors of the workload', () => {
@@ -106,12 +106,12 @@ describe('services', () => {
     expect(replies.map(({ code, value, type }) => code ?? value ?? type)).toEqual([20, 20, 'cas_ok', 22, 'cas_ok', 3, 20, 10]);
   });
 
-  test('a client of seq-kv sees its own writes, and never goes back', () => {
+  test('a client of seq-kv sees its own writes, and never goes back', async () => {
     const steps = fc.array(fc.tuple(fc.constantFrom('n0', 'n1', 'n2'), fc.boolean(), fc.constantFrom('a', 'b')), {
       maxLength: 150,
       size: 'max',
     });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, picks, (all, draws) => {
         const store = serviceOf('seq-kv', draws);
         const writes: string[] = [];
@@ -130,8 +130,8 @@ describe('services', () => {
     );
   });
 
-  test.each(['seq-kv', 'lww-kv'])('%s can be stale, and converges', (name) => {
-    const reads = fc.sample(picks, { seed: seedFrom(1), numRuns: 30 }).map((draws) => {
+  test.each(['seq-kv', 'lww-kv'])('%s can be stale, and converges', async (name) => {
+    const reads = (await fc.sample(picks, { seed: seedFrom(1), numRuns: 30 })).map((draws) => {
       const store = serviceOf(name, draws);
       for (const value of [1, 2, 3]) store('n0', { type: 'write', key: 'k', value });
       return Array.from({ length: 200 }, () => store('n1', { type: 'read', key: 'k' }).value);

@@ -63,7 +63,7 @@ describe('calls as JSON', () => {
       expect(verdictOf(read('a', 1), register)).toEqual(['holds']);
     });
 
-    it('judges as by trying all orders, or leaves it open', () => {
+    it('judges as by trying all orders, or leaves it open', async () => {
       const call = fc.record({
         op: fc.constantFrom('Read', 'Read', 'Write'),
         value: fc.constantFrom(null, 1, 2),
@@ -73,7 +73,7 @@ describe('calls as JSON', () => {
       const clients = fc.array(fc.array(call, { minLength: 1, maxLength: 3 }), { minLength: 1, maxLength: 3 });
       let open = 0;
       const cases = casesOf(1000, 10);
-      fc.assert(
+      await fc.assert(
         fc.property(clients, (of) => {
           const calls = of
             .flatMap((own, client) => {

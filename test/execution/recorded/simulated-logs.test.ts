@@ -101,12 +101,12 @@ function withGaps(lines: readonly LoggedLine[], hidden: number, draw: () => numb
 }
 
 describe('with `--hidden`, a log with gaps is never rejected, and its mutants never match', () => {
-  it.for(protocols)('%s', { timeout: 120_000 }, ([name, path]) => {
+  it.for(protocols)('%s', { timeout: 120_000 }, async ([name, path]) => {
     const small = runsOf(name, path).filter(({ deployment }) => deployment.members.length <= 6);
     for (const { system, deployment, scenario } of small.slice(0, 1)) {
       const nodes = new Map(system.nodes.map(({ name, index }) => [name, index]));
       for (const seed of seedsOf(2, 1)) {
-        const draws = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 200 });
+        const draws = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 200 });
         const draw = () => draws.pop() as number;
         const hidden = 1 + (draw() % 2);
         const lines = withGaps(simulatedLog(system, deployment, scenario, seed, 30), hidden, draw);

@@ -184,9 +184,9 @@ function peaks({ result, applied }: RunOutcome, budgets: readonly Budget[]): Rec
 }
 
 describe('chaos', () => {
-  it('keeps within the budgets at every moment, whatever the scenario does besides', () => {
+  it('keeps within the budgets at every moment, whatever the scenario does besides', async () => {
     let struck = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyBudgets, anySchedule, fc.integer({ min: 1, max: 1000 }), (budgets, schedule, seed) => {
         const { run } = makeRun(budgets);
         const written = peaks(run(schedule, seed), budgets);
@@ -300,9 +300,9 @@ describe('milder forms of what a budget admits', () => {
 });
 
 describe('the log of applied actions', () => {
-  it('in place of the scenario’s own gives the same run under the same seed', () => {
+  it('in place of the scenario’s own gives the same run under the same seed', async () => {
     let drawn = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyBudgets, anySchedule, fc.integer({ min: 1, max: 1000 }), (budgets, schedule, seed) => {
         const { run } = makeRun(budgets);
         const first = run(

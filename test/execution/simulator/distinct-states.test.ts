@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { fileWith, resultsOf } from '../../support/replays.ts';
 import { casesOf } from '../../support/tries.ts';
 
-test('an invariant over many members breaks when and where it would if all pairs were compared', () => {
+test('an invariant over many members breaks when and where it would if all pairs were compared', async () => {
   const agrees = (gap: number, fault: string): void => {
     // `Named` uses the nodes themselves, so its members aren't grouped.
     const { systems } = fileWith(`protocol Count {
@@ -30,10 +30,10 @@ test('an invariant over many members breaks when and where it would if all pairs
     'at 3s byzantine(p[0..50], silent, for: 4s)',
     'leave(p[3]) at 5s join(p[3])',
   );
-  fc.assert(fc.property(fc.nat(9), faults, agrees), casesOf(200));
+  await fc.assert(fc.property(fc.nat(9), faults, agrees), casesOf(200));
 });
 
-test('a `leads_to` over many members has the verdict that it would have if all pairs were scanned', () => {
+test('a `leads_to` over many members has the verdict that it would have if all pairs were scanned', async () => {
   const agrees = (guard: string, within: number, fault: string): void => {
     // The left side of `Scanned` begins with `b`, so no member is ruled out as `a`.
     const { systems } = fileWith(`protocol Count {
@@ -51,5 +51,5 @@ test('a `leads_to` over many members has the verdict that it would have if all p
   };
   const guards = fc.constantFrom('a.x == 0', 'a.x == 4', 'a.x > 1', 'a.x > 99', '[0, 1, 2][a.x] == 1');
   const faults = fc.constantFrom('', 'at 4s crash(p[7], for: 1s)', 'at 3s crash(p[0..9])', 'at 1s byzantine(p[0..9], silent, for: 3s)');
-  fc.assert(fc.property(guards, fc.integer({ min: 1, max: 8 }), faults, agrees), casesOf(200));
+  await fc.assert(fc.property(guards, fc.integer({ min: 1, max: 8 }), faults, agrees), casesOf(200));
 });

@@ -21,14 +21,14 @@ class Model {
 }
 
 describe('EventQueue', () => {
-  it('pops in order of time and insertion, whatever is pushed, popped and looked at', () => {
+  it('pops in order of time and insertion, whatever is pushed, popped and looked at', async () => {
     const delay = fc.oneof(fc.constant(0), fc.nat(10), fc.nat(1_000_000), fc.nat(2 ** 31), fc.constantFrom(1000, 1_000_000, 5e9, 1e15));
     const step = fc.oneof(
       { weight: 3, arbitrary: delay },
       { weight: 2, arbitrary: fc.constant('pop' as const) },
       { weight: 1, arbitrary: fc.constant('look' as const) },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 400 }), (steps) => {
         const queue = new EventQueue();
         const model = new Model();
@@ -96,8 +96,8 @@ describe('EventQueue', () => {
     expect(queue.size).toBe(30_000);
   });
 
-  it('keeps the order while its size and the delays change by turns', () => {
-    fc.assert(
+  it('keeps the order while its size and the delays change by turns', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.record({ size: fc.nat(3000), scale: fc.constantFrom(0, 1, 1e3, 1e6, 1e10), turns: fc.nat(1500) }), {
           minLength: 1,
@@ -144,12 +144,12 @@ describe('EventQueue', () => {
     );
   });
 
-  it.each([1, 2, 63, 240, 257, 4000])('keeps the order with %i queued, whatever the delays are drawn from', (size) => {
+  it.each([1, 2, 63, 240, 257, 4000])('keeps the order with %i queued, whatever the delays are drawn from', async (size) => {
     const kinds = fc.array(fc.record({ base: fc.constantFrom(0, 1, 1e3, 1e6, 1e9), spread: fc.constantFrom(1, 3, 1e3, 1e6, 1e9) }), {
       minLength: 1,
       maxLength: 4,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(kinds, fc.integer(), (mix, seed) => {
         const random = new Random(seed, 'mix');
         const queue = new EventQueue();

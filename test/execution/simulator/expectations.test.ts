@@ -188,7 +188,7 @@ describe('a condition behind `expect`', () => {
     expect([judgement.held, describeJudgement(judgement)]).toEqual([held, detail]);
   });
 
-  it('is answered as by a naive reading', () => {
+  it('is answered as by a naive reading', async () => {
     const answers = { true: 0, false: 0, null: 0 };
     const property = fc.property(conditions.condition, fc.array(runs, { minLength: 1, maxLength: 3 }), (text, all) => {
       const found = checked(text);
@@ -210,7 +210,7 @@ describe('a condition behind `expect`', () => {
       answers[String(expected) as keyof typeof answers]++;
       expect(held).toBe(expected === true);
     });
-    fc.assert(property, casesOf(600, 150));
+    await fc.assert(property, casesOf(600, 150));
     for (const count of Object.values(answers)) expect(count).toBeGreaterThan(tries(30, 5));
   });
 });

@@ -23,7 +23,7 @@ const trials = fc.record({
   ),
 });
 
-test('a run ends early only if the whole run misses its goal, and is otherwise the same', () => {
+test('a run ends early only if the whole run misses its goal, and is otherwise the same', async () => {
   const ended = new Set<string>();
   const law = fc.property(trials, fc.integer({ min: 1, max: 99 }), ({ rate, arrival, timeout, pause, from, goal }, seed) => {
     const system = systemOf('protocol Store { operation Put(body: String)  on op: Put { reply } }', {
@@ -42,6 +42,6 @@ test('a run ends early only if the whole run misses its goal, and is otherwise t
     ended.add(goal);
     expect([trial.expectations[0]!.held, whole.expectations[0]!.held, trial.end < whole.end]).toEqual([false, false, true]);
   });
-  fc.assert(law, casesOf(600));
+  await fc.assert(law, casesOf(600));
   expect(ended.size).toBeGreaterThan(1);
 });

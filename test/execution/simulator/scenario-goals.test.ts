@@ -107,10 +107,10 @@ test('a missed goal is explained by its own run', () => {
   expect(summary.explanation).toMatchObject({ subject: { name: 'db' }, outcome: { kind: 'down-for', limit: 1e9 } });
 });
 
-test('adding a goal changes no digest, and measures what the same `expect` line does', () => {
+test('adding a goal changes no digest, and measures what the same `expect` line does', async () => {
   let compared = 0;
   const designs = draftsWithout('products', 'traffic').filter(({ services, groups }) => services.length > 0 && groups.length > 0);
-  fc.assert(
+  await fc.assert(
     fc.property(designs, (drawn) => {
       const services = drawn.services.map((each) => ({ ...each, survives: [], availability: null, downtime: null, loadGoals: [] }));
       const design: Design = { ...drawn, services, accepts: [] };

@@ -119,8 +119,8 @@ describe('chaos', () => {
     return highest;
   }
 
-  it('stays within its budgets at every moment', () => {
-    fc.assert(
+  it('stays within its budgets at every moment', async () => {
+    await fc.assert(
       fc.property(
         fc.record({
           seed: fc.nat(1000),

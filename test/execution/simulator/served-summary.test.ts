@@ -77,7 +77,7 @@ function checkRow(row: ServedRow, own: ReturnType<typeof listCalls>, limit: numb
   expect(row.p99 ?? -1).toBeCloseTo(waits[Math.ceil((99 * waits.length) / 100) - 1] ?? -1, -1);
 }
 
-test('each call of the trace is in one step of one row, and the headline has their sums', () => {
+test('each call of the trace is in one step of one row, and the headline has their sums', async () => {
   const seen = new Set<string>();
   const law = fc.property(designs, (design) => {
     const { summary, shown } = run(write(design));
@@ -99,7 +99,7 @@ test('each call of the trace is in one step of one row, and the headline has the
     if (outcome.kind === 'calls-fail') expect([add(told, 2), add(told, 0, 1, 2)]).toEqual([outcome.count, outcome.total]);
     seen.add(outcome.kind);
   });
-  fc.assert(law, casesOf(160, 16));
+  await fc.assert(law, casesOf(160, 16));
   expect([...seen]).toEqual(expect.arrayContaining(['Ask late', 'Ask failed', 'Site good', 'Site failed', 'others', 'calls-fail']));
 });
 

@@ -63,10 +63,10 @@ describe('a failed call is infinitely late', () => {
     expect(figuresOf(shop('survives Db with (rto: 1min)'))[0]).toBeLessThan(0.5e9);
   });
 
-  test('and turning a late call into a failed one never lowers a percentile', () => {
+  test('and turning a late call into a failed one never lowers a percentile', async () => {
     const rows = fc.array(fc.tuple(fc.nat(1000), fc.nat(300), fc.constantFrom(...callOutcomes, 'good', 'good')), { minLength: 1 });
     const kernel = { system: { services: [], faultModels: [] }, scenario: { expectations: [], actions: [] } } as unknown as Kernel;
-    fc.assert(
+    await fc.assert(
       fc.property(rows, fc.nat(), fc.constantFrom('p50', 'p90', 'p99', 'max'), (drawn, at, statistic) => {
         const measure = (failing: number) => {
           const record = new CallRecord({ from: 0, to: 2000 }, 0);
@@ -151,9 +151,9 @@ test.each([
   expect(figuresOf(echo(call, `at 0s crash(${crashed})  expect success(Ask) >= 0%`))[0]).toBeCloseTo(share, 0.8);
 });
 
-test('the figures of an operation and of the report add up, whatever fails', () => {
+test('the figures of an operation and of the report add up, whatever fails', async () => {
   const faults = fc.constantFrom('crash(server[0])', 'crash(server, for: 3s)', 'isolate(user)', 'crash(user, for: 1s)', 'loss(30%)');
-  fc.assert(
+  await fc.assert(
     fc.property(faults, fc.integer({ min: 0, max: 19 }), (fault, time) => {
       const { expectations, metrics } = runToSave(
         echo(any, `at ${time}s ${fault}  expect success(Ask) >= 0%  expect throughput(Ask) >= 0/s  ${p99}`),

@@ -152,9 +152,9 @@ system One {
     expect(workspace.check(uri).findings.map(({ code }) => code)).toContain('DS1004');
   });
 
-  it('agrees with its definition on generated sequences', () => {
+  it('agrees with its definition on generated sequences', async () => {
     const step = fc.tuple(fc.integer({ min: 1, max: 120 }), fc.boolean(), fc.boolean());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 6 }), (gaps) => {
         let now = 0;
         const list = gaps.map(([gap, p, q]) => {

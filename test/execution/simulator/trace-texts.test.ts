@@ -35,8 +35,8 @@ const strings = fc.oneof(fc.string({ maxLength: 12 }), fc.string({ unit: 'binary
 const lists = fc.array(fc.oneof(numbers, strings, fc.constant(null)), { maxLength: 60 });
 
 describe('the texts of a trace', () => {
-  it('read as they were written, cut as a string is, and have one number where they are equal', () => {
-    fc.assert(
+  it('read as they were written, cut as a string is, and have one number where they are equal', async () => {
+    await fc.assert(
       fc.property(fc.array(lists, { maxLength: 20 }), (all) => {
         const texts = new TraceTexts();
         // Pieces belong to nobody: another trace numbers them otherwise.

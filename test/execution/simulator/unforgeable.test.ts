@@ -84,12 +84,12 @@ const attackers = fc.array(fc.tuple(fc.nat(60), fc.nat(2), fc.constantFrom(...be
   maxLength: 4,
 });
 
-it('nobody forges the signature of an honest node', () => {
+it('nobody forges the signature of an honest node', async () => {
   const property = fc.property(shapes, attackers, (names, chosen) => {
     const faults = chosen.map(([time, node, behavior]) => `at ${time}ms byzantine(r[${node}], ${behavior})`).join('  ');
     expect(broken(shapeOf(names), faults).filter((name) => name !== 'invariant Truthful')).toEqual([]);
   });
-  fc.assert(property, casesOf(300));
+  await fc.assert(property, casesOf(300));
 });
 
 it.each(['equivocate', 'corrupt', 'collude'])('a node signs lies with its own key: %s', (behavior) => {

@@ -39,9 +39,9 @@ describe('a flood', () => {
     expect(flood(8, 3, 0, 10_000).resultOf('leads_to Reached')).toBe('failed');
   });
 
-  it('holds in a short run only if it holds in a long one', () => {
+  it('holds in a short run only if it holds in a long one', async () => {
     const size = fc.integer({ min: 2, max: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(size, size, fc.nat(2000), fc.constantFrom(3, 5, 20, 300, 4000), (peers, ttl, at, left) => {
         const short = flood(peers, ttl, at, at + left).resultOf('leads_to Reached');
         const long = flood(peers, ttl, at, 60_000).resultOf('leads_to Reached');
@@ -87,8 +87,8 @@ const desks = fc.noShrink(fc.record({ delay: fc.constantFrom(0, 300, 2000, 9000)
 const resultsOf = (given: Desk) => ['leads_to Served', 'success', 'downtime'].map(desk(given).resultOf);
 
 describe('a steady workload without timeouts', () => {
-  it('passes however long its calls take', () => {
-    fc.assert(
+  it('passes however long its calls take', async () => {
+    await fc.assert(
       fc.property(desks, (given) => void expect(resultsOf(given)).toEqual(['held', 'held', 'held'])),
       casesOf(100, 10),
     );
@@ -99,9 +99,9 @@ describe('a steady workload without timeouts', () => {
     expect(resultsOf({ delay: 0, every: 200, serves: 'id mod 4 > 0 or due[id] + 8s <= now' })).toEqual(['held', 'held', 'held']);
   });
 
-  it('does not pass once its answers have stopped, whatever pause came before', () => {
+  it('does not pass once its answers have stopped, whatever pause came before', async () => {
     const pauses = fc.constantFrom('true', 'now > 12s', 'now < 10s or now > 25s');
-    fc.assert(
+    await fc.assert(
       fc.property(desks, pauses, fc.integer({ min: 0, max: 30 }), (given, pause, stop) => {
         const [served, success, downtime] = resultsOf({ ...given, serves: `now < ${stop}s and (${pause})` });
         expect(served).toBe('open');
@@ -111,8 +111,8 @@ describe('a steady workload without timeouts', () => {
     );
   });
 
-  it('fails if a fault stops it, even shortly before the end', () => {
-    fc.assert(
+  it('fails if a fault stops it, even shortly before the end', async () => {
+    await fc.assert(
       fc.property(desks, fc.integer({ min: 1, max: 58 }), (given, at) => {
         expect(desk({ ...given, action: `at ${at}s crash(clerk)` }).resultOf('success')).toBe('failed');
       }),

@@ -43,9 +43,9 @@ const shownValues = ['list', 'entries', 'entries.map(e => e.items)', 'numbers', 
 const shown = fc.constantFrom(...shownValues);
 const showLine = fc.tuple(shown, shown).map(([label, decided]) => `show label: ${label}, decided: ${decided}, leader: t in numbers`);
 
-test('the changes give the values that the rows of the trace have, at any time, and change no digest', () => {
+test('the changes give the values that the rows of the trace have, at any time, and change no digest', async () => {
   const step = fc.array(fc.constantFrom(...edits), { minLength: 1, maxLength: 4 }).map((some) => some.join('\n'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 4 }), showLine, (steps, show) => {
       const { trace, digest, save } = run(steps, 9, true, show);
       const file = save();

@@ -50,8 +50,8 @@ function said({ findings, imports, declarations, uses, hovers, protocols, advers
   return JSON.stringify([findings, imports, declarations, uses, hovers, protocols, adversaries, specifications, systems]);
 }
 
-it('says of an edited text what it says of a new one', () => {
-  fc.assert(
+it('says of an edited text what it says of a new one', async () => {
+  await fc.assert(
     fc.property(fc.array(edit, { minLength: 1, maxLength: 5 }), (edits) => {
       const workspace = new Workspace({ readText: () => undefined, library });
       workspace.setText(uri, text);

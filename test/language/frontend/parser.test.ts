@@ -110,10 +110,10 @@ describe('any text at all', () => {
       expect(message).not.toMatch(/undefined|\[object/);
     }
   };
-  it('is read without a crash', () => {
-    fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 400 }), soundly), casesOf(300));
+  it('is read without a crash', async () => {
+    await fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 400 }), soundly), casesOf(300));
   });
-  it('made of words of the language is read without a crash', () => {
+  it('made of words of the language is read without a crash', async () => {
     const words = [
       ...new Set(
         Object.values(samples)
@@ -121,7 +121,7 @@ describe('any text at all', () => {
           .split(/\s+|\b/),
       ),
     ].filter((word) => word !== '');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...words, '\n', '}', '{'), { maxLength: 200 }), (list) => soundly(list.join(' '))),
       {
         ...casesOf(300),
@@ -131,9 +131,9 @@ describe('any text at all', () => {
   it('cut anywhere is read without a crash', () => {
     for (const text of Object.values(samples)) for (let end = 0; end < text.length; end += 7) soundly(text.slice(0, end));
   });
-  it('with a stretch taken out has few mistakes', () => {
+  it('with a stretch taken out has few mistakes', async () => {
     const text = Object.values(samples).join('\n');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(text.length), fc.integer({ min: 1, max: 12 }), (start, length) => {
         const { findings } = parseText('file:///a.dsys', text.slice(0, start) + text.slice(start + length));
         expect(findings.length).toBeLessThan(6);

@@ -85,8 +85,8 @@ function written({ ast, findings, dropped }: ParsedFile): string {
   });
 }
 
-it('finds the tokens of an edited text that it finds in a new one', () => {
-  fc.assert(
+it('finds the tokens of an edited text that it finds in a new one', async () => {
+  await fc.assert(
     fc.property(versions, fc.constantFrom(1, 2, 100), (all, maxErrors) => {
       let tokens: Tokens | undefined;
       for (const version of all) {
@@ -98,8 +98,8 @@ it('finds the tokens of an edited text that it finds in a new one', () => {
   );
 });
 
-it('builds the tree of an edited text that it builds of a new one', () => {
-  fc.assert(
+it('builds the tree of an edited text that it builds of a new one', async () => {
+  await fc.assert(
     fc.property(versions, (all) => {
       let parsed: ParsedFile | undefined;
       for (const version of all) {

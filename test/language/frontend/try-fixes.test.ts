@@ -67,7 +67,7 @@ describe('an offered fix, with its successors, leaves no error in its text', () 
     () => '=',
   ];
 
-  test('in systems with one slip', () => {
+  test('in systems with one slip', async () => {
     let [offered, dropped] = [0, 0];
     const slip = fc.tuple(place, place, place);
     const property = fc.property(samples, fc.array(slip, { minLength: 5, maxLength: 5 }), (sample, choices) => {
@@ -81,8 +81,8 @@ describe('an offered fix, with its successors, leaves no error in its text', () 
         for (const { fixes = [], message } of findings) for (const fix of fixes) expect(findLeftover(text, fix, message)).toBeUndefined();
       }
     });
-    fc.assert(property, casesOf(150, 15));
-    if (offered <= 10 || dropped <= 2) fc.assert(property, moreCasesThan(casesOf(150, 15)));
+    await fc.assert(property, casesOf(150, 15));
+    if (offered <= 10 || dropped <= 2) await fc.assert(property, moreCasesThan(casesOf(150, 15)));
     expect(offered).toBeGreaterThan(10);
     expect(dropped).toBeGreaterThan(2);
   });

@@ -33,9 +33,9 @@ const { tree } = fc.letrec<{ tree: QuorumSystem }>((tie) => ({
   ),
 }));
 
-it('a quorum system as text means the same', () => {
+it('a quorum system as text means the same', async () => {
   const system = systemWith('a');
-  fc.assert(
+  await fc.assert(
     fc.property(tree, (quorum) => {
       const read = systemWith(quorumText(quorum, system)).quorums[0]?.system as QuorumSystem;
       for (const set of range(128)) expect(met(read, set)).toBe(met(quorum, set));

@@ -241,8 +241,8 @@ function meaning(of: Scenario): unknown {
 }
 
 describe('a printed scenario', () => {
-  test('is read as the same scenario', () => {
-    fc.assert(
+  test('is read as the same scenario', async () => {
+    await fc.assert(
       fc.property(scenario, (printed) => {
         const source = scenarioText(printed, system);
         const { system: again, errors } = read(source);

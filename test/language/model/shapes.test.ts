@@ -81,8 +81,8 @@ describe('regular shapes', () => {
     expect(mesh(5).length).toBe(10);
   });
 
-  it('are simple and connected at every size', () => {
-    fc.assert(
+  it('are simple and connected at every size', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 60 }), fc.integer({ min: 1, max: 7 }), (n, k) => {
         for (const edges of [mesh(n), line(n), ring(n), tree(n, k), grid(n, k)]) {
           expectSimple(n, edges);
@@ -98,8 +98,8 @@ describe('random shapes', () => {
   const sizes = fc.integer({ min: 3, max: 60 });
   const seeds = fc.integer({ min: 0, max: 2 ** 40 });
 
-  it('random: simple, of the given degree, connected from degree 2 on', () => {
-    fc.assert(
+  it('random: simple, of the given degree, connected from degree 2 on', async () => {
+    await fc.assert(
       fc.property(sizes, fc.nat(), seeds, (n, d, s) => {
         const degree = 1 + (d % (n - 1));
         const edges = randomRegular(n, degree, new Random(s, 'link 0'));
@@ -114,8 +114,8 @@ describe('random shapes', () => {
     );
   });
 
-  it('small_world: simple, n · neighbors / 2 edges, a plain ring lattice without rewiring', () => {
-    fc.assert(
+  it('small_world: simple, n · neighbors / 2 edges, a plain ring lattice without rewiring', async () => {
+    await fc.assert(
       fc.property(sizes, fc.nat(), fc.double({ min: 0, max: 1, noNaN: true }), seeds, (n, k, rewire, s) => {
         const neighbors = 2 + 2 * (k % Math.floor((n - 1) / 2));
         const edges = smallWorld(n, neighbors, rewire, new Random(s, 'link 0'));
@@ -128,8 +128,8 @@ describe('random shapes', () => {
     );
   });
 
-  it('scale_free: simple, connected, attach edges a node', () => {
-    fc.assert(
+  it('scale_free: simple, connected, attach edges a node', async () => {
+    await fc.assert(
       fc.property(sizes, fc.nat(), seeds, (n, m, s) => {
         const attach = 1 + (m % (n - 1));
         const edges = scaleFree(n, attach, new Random(s, 'link 0'));

@@ -35,8 +35,8 @@ describe('the static evaluator and the compiled code agree', () => {
     ['List<Int>', list],
     ['Set<Int>', set],
   ] as const) {
-    it(`on expressions of type ${type}`, () => {
-      fc.assert(
+    it(`on expressions of type ${type}`, async () => {
+      await fc.assert(
         fc.property(expressions, (text) => {
           // Of several errors in an expression, either may come first.
           const [statically, compiled] = twoValues(type, text).map((value) => value.replace(/^error: .*/, 'error'));

@@ -20,24 +20,24 @@ function listNeighbors(edges: EdgeList, length: number): Set<number>[] {
   return neighbors;
 }
 
-test('no node exceeds its degree, and those that lack links are linked already', () => {
+test('no node exceeds its degree, and those that lack links are linked already', async () => {
   const property = fc.property(counts, fc.nat(), (degrees, seed) => {
     const neighbors = listNeighbors(linkByDegree(degrees, new Random(seed, '')), degrees.length);
     expect(neighbors.every(({ size }, node) => size <= degrees[node]!)).toBe(true);
     const short = [...degrees.keys()].filter((node) => neighbors[node]!.size < degrees[node]!);
     expect(short.every((a) => short.every((b) => a === b || neighbors[a]!.has(b)))).toBe(true);
   });
-  fc.assert(property, casesOf(2000));
+  await fc.assert(property, casesOf(2000));
 });
 
-test('a node opens its links, unless it has one to everybody', () => {
+test('a node opens its links, unless it has one to everybody', async () => {
   const property = fc.property(counts, fc.nat(), (dials, seed) => {
     const edges = dial(dials, new Random(seed, ''));
     const callers = Array.from({ length: edges.length }, (_, at) => edges.from(at));
     for (const [node, { size }] of listNeighbors(edges, dials.length).entries())
       if (size < dials.length - 1) expect(callers.filter((caller) => caller === node)).toHaveLength(dials[node]!);
   });
-  fc.assert(property, casesOf(2000));
+  await fc.assert(property, casesOf(2000));
 });
 
 const degreesOf = (size: number, degrees: string) => {

@@ -61,8 +61,8 @@ test('a service that only lacks a need with a grace says so', () => {
   expect(textsOf('Y, grace(X, for: 20s)').join()).not.toContain('grace');
 });
 
-test('in generated systems, whatever is down has a cause that is down, at every moment', () => {
-  fc.assert(
+test('in generated systems, whatever is down has a cause that is down, at every moment', async () => {
+  await fc.assert(
     fc.property(systems, (design) => {
       const predicted = predict(textOf(design));
       fc.pre(predicted !== null);

@@ -59,8 +59,8 @@ test.each(readdirSync(new URL('../../../bench/systems', import.meta.url)))(
   },
 );
 
-test('so is each box of a generated system', () => {
-  fc.assert(
+test('so is each box of a generated system', async () => {
+  await fc.assert(
     fc.property(designs, (design) => expectTidy(textOf(design))),
     casesOf(200),
   );

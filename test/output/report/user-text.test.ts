@@ -69,7 +69,7 @@ describe('Markdown', () => {
     };
     // `printable` deliberately alters what a CI job would take for a command.
     const texts = userText.filter((text) => text.trim() !== '' && printable(text) === text);
-    await fc.assert(fc.asyncProperty(texts, displays), { numRuns: tries(2_000) });
+    await fc.assert(fc.property(texts, displays), { numRuns: tries(2_000) });
   });
 
   it('keeps names in backticks as code', async () => {

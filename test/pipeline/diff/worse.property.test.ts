@@ -60,9 +60,9 @@ function failures(text: string): Set<string> {
   return new Set([...(errors.length > 0 ? ['check', 'strict'] : []), ...(isIncomplete ? ['strict'] : [])]);
 }
 
-it('a change that newly fails a check, or shrinks what is survived, is worse', { timeout: 120_000 }, () => {
+it('a change that newly fails a check, or shrinks what is survived, is worse', { timeout: 120_000 }, async () => {
   const keys = fc.subarray(Object.keys(parts) as (keyof Design)[], { minLength: 1, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(design, design, keys, (old, other, changed) => {
       const now: Design = { ...old, ...Object.fromEntries(changed.map((key) => [key, other[key]])) };
       const [failed, kept] = [failures(textOf(old)), survived(now, old)];

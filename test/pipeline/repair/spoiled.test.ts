@@ -93,22 +93,23 @@ function expectMostRepaired(outcomes: readonly (string | null)[], least: number)
 }
 
 test.skipIf(isSample)('the realistic systems', async ({ annotate }) => {
-  const outcomes = realisticSystems(fileURLToPath(new URL('../../..', import.meta.url))).flatMap(({ text }, at) =>
-    fc.sample(picks, { numRuns: tries(20, 2), seed: generatorSeed + at }).map((chosen) => outcomeOf(text, chosen)),
+  const spoiling = realisticSystems(fileURLToPath(new URL('../../..', import.meta.url))).map(async ({ text }, at) =>
+    (await fc.sample(picks, { numRuns: tries(20, 2), seed: generatorSeed + at })).map((chosen) => outcomeOf(text, chosen)),
   );
+  const outcomes = (await Promise.all(spoiling)).flat();
   await annotate(expectMostRepaired(outcomes, 12));
 });
 
 test('generated systems', async ({ annotate }) => {
-  const spoil = (cases: { numRuns: number }) =>
-    fc.sample(fc.tuple(drafts, picks, picks, picks), cases).flatMap(([design, ...chosen]) => {
+  const spoil = async (cases: { numRuns: number }) =>
+    (await fc.sample(fc.tuple(drafts, picks, picks, picks), cases)).flatMap(([design, ...chosen]) => {
       // Many drawn groups are exactly full, but one that a repair enlarges must keep a tenth of its capacity spare.
       const groups = design.groups.map((group) => ({ ...group, capacity: Math.ceil(group.capacity / 0.9) }));
       const text = textOf({ ...design, groups });
       return isHealthy(text) ? chosen.map((each) => outcomeOf(text, each)) : [];
     });
-  const outcomes = spoil(casesOf(3000));
-  if (measureRepaired(outcomes) < 0.95) outcomes.push(...spoil(moreCasesThan(casesOf(3000))));
+  const outcomes = await spoil(casesOf(3000));
+  if (measureRepaired(outcomes) < 0.95) outcomes.push(...(await spoil(moreCasesThan(casesOf(3000)))));
   await annotate(expectMostRepaired(outcomes, 12));
 });
 
@@ -126,12 +127,12 @@ describe('systems with protocols', () => {
     expect([outcome, ...new Set(replays.map((each) => each.outcome))]).toEqual(['repaired', 'no-harm']);
   }
 
-  test('peers behind NAT get back their bootstrap nodes, with the links between them', () => {
+  test('peers behind NAT get back their bootstrap nodes, with the links between them', async () => {
     const swarm = (peers: number, crashes: number, hubs: number) => `import GossipSub from "dsys/broadcast/gossipsub"
       system S { node home[${peers}] (nat: true)  node hub[${hubs}] (forwards: true)
         link home -- hub with (latency: 30ms)  ${hubs > crashes ? 'link hub -- hub' : ''}
         faults F { crash ${crashes} of nodes }  requires stays_connected  run GossipSub on home + hub }`;
-    fc.assert(
+    await fc.assert(
       fc.property(between(3, 8), between(1, 2), (peers, crashes) => {
         const repair = repairSpoiled(swarm(peers, crashes, crashes + 1), swarm(peers, crashes, crashes));
         expectConfirmed(repair);
@@ -141,10 +142,10 @@ describe('systems with protocols', () => {
     );
   });
 
-  test('stake leaves a large validator, and no zone gains a third of it', () => {
+  test('stake leaves a large validator, and no zone gains a third of it', async () => {
     const chain = (stakes: number[]) => `import CometBFT from "dsys/products"
       system S { zone a, b, c, d  node v[5] in [a, b, c, d, b] (stake: [${stakes}])  faults F { crash 1 of v }  run CometBFT on v }`;
-    fc.assert(
+    await fc.assert(
       fc.property(between(14, 16), between(14, 16), between(35, 45), (one, other, large) => {
         const stakesWith = (first: number) => [first, one, 85 - first - one - other, 15, other];
         const repair = repairSpoiled(chain(stakesWith(28)), chain(stakesWith(large)));
@@ -157,11 +158,11 @@ describe('systems with protocols', () => {
     );
   });
 
-  test('replicas that each get every call are offered a larger capacity', () => {
+  test('replicas that each get every call are offered a larger capacity', async () => {
     const store = (size: number, rate: number, capacity: number) => `import Raft from "dsys/consensus/raft"
       system S { node store[${size}] (capacity: ${capacity}/s)  node app  timing partially_synchronous(delay: 20ms, gst: 0s)  run Raft on store
         workload writes on app { call Submit(command: unique) to any(store) with (rate: ${rate}/s, timeout: 1s) } }`;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(3, 5), between(1100, 3000), (size, rate) => {
         const spoiled = store(size, rate, 1000);
         const { outcome, changes, addedNodes } = repairSpoiled(store(size, rate, 2 * rate), spoiled);
@@ -173,10 +174,10 @@ describe('systems with protocols', () => {
     );
   });
 
-  test('a store gets back its copies, with the reads that they need', () => {
+  test('a store gets back its copies, with the reads that they need', async () => {
     const store = (size: number, settings: string) => `import LeaderlessStore from "dsys/replication/leaderless"
       system S { node disk[${size}]  faults F { crash 1 of disk }  run LeaderlessStore(${settings}, writes: 2) on disk }`;
-    fc.assert(
+    await fc.assert(
       fc.property(between(3, 4), between(1, 2), (size, reads) => {
         const healthy = store(size, 'copies: 3, reads: 2');
         const repair = repairSpoiled(healthy, store(size, `copies: 2, reads: ${reads}`));
@@ -198,7 +199,7 @@ describe('systems with protocols', () => {
   });
 });
 
-test('a small system gets as few nodes as brute force finds', () => {
+test('a small system gets as few nodes as brute force finds', async () => {
   const need = fc.constantFrom('atleast(1, G)', 'atleast(2, G)', 'majority(G)', 'serving(250/s, G)');
   const faults = fc.constantFrom('crash 1 of nodes', 'outage any zone', 'outage any zone  crash 1 of nodes');
   const textWith = (needs: string[], join: string, budget: string, groups: readonly (readonly string[])[]) => `system S {
@@ -207,7 +208,7 @@ test('a small system gets as few nodes as brute force finds', () => {
     service Web { needs ${needs.map((each, at) => each.replace('G', `g${at}`)).join(join)} } }`;
   const placementsOf = (size: number, zones = ['a', 'b', 'c']): string[][] =>
     size === 0 ? [[]] : zones.flatMap((zone, at) => placementsOf(size - 1, zones.slice(at)).map((rest) => [zone, ...rest]));
-  fc.assert(
+  await fc.assert(
     fc.property(need, need, fc.constantFrom(', ', ' or '), faults, (first, second, join, budget) => {
       const text = (...groups: string[][]) => textWith([first, second], join, budget, groups);
       const { outcome, addedNodes } = repaired(text(['a', 'a'], ['a', 'a']));

@@ -33,7 +33,7 @@ test.each(someOf(shipped, 1).slice(0, isSample ? 3 : undefined))(
   },
 );
 
-test('in generated systems, a faded value makes no difference between its ends either', { timeout: 900_000 }, () => {
+test('in generated systems, a faded value makes no difference between its ends either', { timeout: 900_000 }, async () => {
   let hints = 0;
   const law = fc.property(drafts, fc.integer({ min: 1, max: 9 }), (design, tenths) => {
     const code = uncheckedSystems('generated.dsys', textOf(design))[0]!;
@@ -46,7 +46,7 @@ test('in generated systems, a faded value makes no difference between its ends e
       hints++;
     }
   });
-  fc.assert(law, casesOf(isSample ? 12 : 400));
+  await fc.assert(law, casesOf(isSample ? 12 : 400));
   expect(hints).toBeGreaterThan(0);
 });
 

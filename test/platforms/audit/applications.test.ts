@@ -132,7 +132,7 @@ test.each(
   expect(points(list(web(), workload('db'), workload('cache')), graph)).toEqual(['db']);
 });
 
-test('the audit, a walk through the graph and a check of the imported file agree', () => {
+test('the audit, a walk through the graph and a check of the imported file agree', async () => {
   const names = ['web', 'service', 'needs', 'list', 'x-1', 'x1', 'int', 'all'];
   const parts = fc.array(
     fc.record({
@@ -143,7 +143,7 @@ test('the audit, a walk through the graph and a check of the imported file agree
     }),
     { minLength: 8, maxLength: 8 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(parts, (all) => {
       const text = list(
         ...all.map(({ replicas, calls, optional, isAccepted }, at) =>

@@ -154,9 +154,9 @@ describe('placement', () => {
     for (const finding of findingsIn(text)) expect(found(fixed(text, finding))).toEqual([]);
   });
 
-  it('promises only what holds wherever the scheduler may put the pods', () => {
+  it('promises only what holds wherever the scheduler may put the pods', async () => {
     const skews = fc.integer({ min: 1, max: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 6 }),
         fc.integer({ min: 1, max: 4 }),
@@ -465,10 +465,10 @@ describe('the file that `dsys import kubernetes` writes', () => {
     expect(text).toContain('node db[3] in [b, c, a]');
   });
 
-  it('says the same of drains', () => {
+  it('says the same of drains', async () => {
     const image = fc.constantFrom('etcd', 'zookeeper', 'cockroach', 'rabbitmq');
     const setting = fc.constantFrom('minAvailable', 'maxUnavailable');
-    fc.assert(
+    await fc.assert(
       fc.property(image, fc.integer({ min: 2, max: 7 }), setting, fc.integer({ min: 0, max: 7 }), (product, replicas, kind, value) => {
         const text = together(set({ image: product, replicas, spec: apart }), budget(`${kind}: ${value}`));
         const codes = findingsIn(text).map(({ code }) => code);
@@ -480,9 +480,9 @@ describe('the file that `dsys import kubernetes` writes', () => {
     );
   });
 
-  it('says the same of the places where pods run', () => {
+  it('says the same of the places where pods run', async () => {
     const places = fc.array(fc.constantFrom('m1/a', 'm2/a', 'm3/b', 'm4/b', 'm5/c', 'm6/d'), { minLength: 2, maxLength: 7 });
-    fc.assert(
+    await fc.assert(
       fc.property(places, (placed) => {
         const manifest = together(set({ replicas: placed.length, spec: apart }), budget('maxUnavailable: 1'));
         const isLost = findingsIn(manifest, cluster(placed)).some(({ code }) => code === 'DS6001');

@@ -77,9 +77,9 @@ function byDsys(folder: string) {
   }
 }
 
-test.runIf(isInstalled)('generated projects have the services, dependencies and variables that Compose gives them', () => {
+test.runIf(isInstalled)('generated projects have the services, dependencies and variables that Compose gives them', async () => {
   let valid = 0;
-  for (const { base, override, env } of fc.sample(projects, { seed: generatorSeed, numRuns: tries(400, 60) })) {
+  for (const { base, override, env } of await fc.sample(projects, { seed: generatorSeed, numRuns: tries(400, 60) })) {
     const files = { 'compose.yaml': fileOf(base, { image: 'own' }), 'compose.override.yaml': fileOf(override, {}), '.env': env.join('\n') };
     const folder = repository(files);
     const expected = byCompose(folder);

@@ -64,8 +64,8 @@ const { number, truth } = fc.letrec<{ number: string; truth: string }>((tie) => 
   };
 });
 
-test.skipIf(!hasTerraform)('generated operations are grouped as by Terraform', () => {
-  const all = fc.sample(fc.oneof(number, truth), { seed: generatorSeed, numRuns: tries(3000, 300) });
+test.skipIf(!hasTerraform)('generated operations are grouped as by Terraform', async () => {
+  const all = await fc.sample(fc.oneof(number, truth), { seed: generatorSeed, numRuns: tries(3000, 300) });
   const values = valuesOf(all);
   expect(all.map((each) => [each, evaluated(each)])).toEqual(all.map((each, at) => [each, values[at] === 0 ? 0 : values[at]]));
 });

@@ -36,10 +36,10 @@ test('a workload of no known product is not said to survive', () => {
   expect(answersTo(map, { nodes: [0] })[0]?.tone).not.toBe('ok');
 });
 
-test('on generated placements, a click is only green if the audit finds no harm, and only red if it does', () => {
+test('on generated placements, a click is only green if the audit finds no harm, and only red if it does', async () => {
   const places = fc.array(fc.constantFrom('m1/a', 'm2/a', 'm3/b', 'm4/b', 'm5/c'), { minLength: 1, maxLength: 7 });
   const sets = fc.array(fc.subarray([0, 1, 2, 3, 4, 5, 6]), { minLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(places, fc.constantFrom('etcd:3.5', 'zookeeper:3.9', 'mongo:7'), sets, (placed, image, clicks) => {
       const { map, clusters } = viewOf(set({ image, replicas: placed.length }), cluster(placed));
       for (const each of clusters) {

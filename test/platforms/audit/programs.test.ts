@@ -48,7 +48,7 @@ test.skipIf(lacks('helm'))('each values file is an environment, and Helm downloa
   expect(requests).toBe(0);
 });
 
-test.skipIf(lacks('docker-compose'))('variables, overrides, extends, include and profiles agree with `docker-compose config`', () => {
+test.skipIf(lacks('docker-compose'))('variables, overrides, extends, include and profiles agree with `docker-compose config`', async () => {
   const name = fc.constantFrom('A', 'EMPTY', 'UNSET', 'QUOTED', 'LITERAL');
   const simple = fc.oneof(
     fc.constantFrom('x', '$$A'),
@@ -77,9 +77,8 @@ test.skipIf(lacks('docker-compose'))('variables, overrides, extends, include and
     },
     { requiredKeys: [] },
   );
-  const services = (seed: number, more: string, tags: string[]) =>
-    fc
-      .sample(fields, { seed, numRuns: 150 })
+  const services = async (seed: number, more: string, tags: string[]) =>
+    (await fc.sample(fields, { seed, numRuns: 150 }))
       .map((each, at) => {
         const lines = Object.entries(each).map(
           ([key, item], index) => `\n    ${key}: ${key === 'scale' ? '' : tags[(at + index) % tags.length]} ${JSON.stringify(item)}`,
@@ -93,8 +92,8 @@ test.skipIf(lacks('docker-compose'))('variables, overrides, extends, include and
     'common.txt': 'x-a: &a { image: a }\nservices:\n  base: { <<: *a, environment: { L: base } }',
     'sub/.env': 'A=inner\nB=b',
     'sub/more.txt': 'services:\n  other: { image: a, environment: [X=$A$B] }',
-    'compose.yaml': `include: [sub/more.txt]\nservices:\n  db: { image: a }${services(1, 'extends: { file: common.txt, service: base }', [''])}`,
-    'compose.override.yaml': `services:${services(2, 'image: b', ['', '', '!override', '', '!reset'])}`,
+    'compose.yaml': `include: [sub/more.txt]\nservices:\n  db: { image: a }${await services(1, 'extends: { file: common.txt, service: base }', [''])}`,
+    'compose.override.yaml': `services:${await services(2, 'image: b', ['', '', '!override', '', '!reset'])}`,
   });
   const { stdout, stderr, status } = spawnSync('docker-compose', ['config', '--format', 'json'], {
     cwd: folder,

@@ -94,13 +94,13 @@ function claims({ group, kind, each, count, specs: [spec = ''] = [] }: (typeof s
   );
 }
 
-test('for every operator, a rule or budget with an unknown label or topology key gains nothing', () => {
+test('for every operator, a rule or budget with an unknown label or topology key gains nothing', async () => {
   const zone = 'topology.kubernetes.io/zone';
   expect(sets.filter((set) => claims(set, { topologyKey: zone, labelSelector: {} }).includes('zone')).length).toBeGreaterThan(15);
   const keys = fc.constantFrom('tier', 'zone', 'example.com/rack', 'topology.example.com/zone');
   for (const set of sets) {
     const plain = claims(set);
-    fc.assert(
+    await fc.assert(
       fc.property(keys, fc.constantFrom('In', 'NotIn', 'Exists', 'DoesNotExist'), fc.constantFrom('db', 'web'), (key, operator, value) => {
         const selector = { matchExpressions: [{ key, operator, ...(operator.endsWith('In') && { values: [value] }) }] };
         expect(plain).toEqual(expect.arrayContaining(claims(set, { topologyKey: zone, labelSelector: selector }, selector)));

@@ -46,7 +46,7 @@ const commands = [
   ['audit delivered --verbose', 'sets no replica count'],
 ] as const;
 
-const cases = fc.sample(repositories, { seed: generatorSeed, numRuns: tries(40, 4) });
+const cases = await fc.sample(repositories, { seed: generatorSeed, numRuns: tries(40, 4) });
 
 test.each(cases.map((files, at) => [at, files] as const))('no output has a secret of repository %i', async (_, files) => {
   const folder = repository(files);

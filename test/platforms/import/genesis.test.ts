@@ -137,8 +137,8 @@ test('no result or error has a key or an address, wherever it stands', () => {
   expect(samples.flatMap(listMutants).map(outputOf).join()).not.toContain('c0ffee');
 });
 
-test('a mutated genesis becomes a file that parses, or is refused', () => {
-  fuzz(mutatedFiles(samples), 2000, (text) => {
+test('a mutated genesis becomes a file that parses, or is refused', async () => {
+  await fuzz(mutatedFiles(samples), 2000, (text) => {
     const page = resultOrError(ImportError, () => resultOrError(TableError, () => readValidators(text)));
     const source = page && resultOrError(ImportError, () => writeValidators(wholeSet([page]), 'file', page.chain));
     if (source !== null) expectPlainSource(source);

@@ -282,7 +282,7 @@ describe('unique node lists', () => {
 });
 
 describe('whatever nodes and organisations are called', () => {
-  it('the file reads without an error', () => {
+  it('the file reads without an error', async () => {
     const text = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 30 }),
       fc.constantFrom('nodes', 'quorum', 'let', 'in', 'org_a', 'a', 'A', 'a*/b', '//', '\n', '1', ' '),
@@ -310,7 +310,7 @@ describe('whatever nodes and organisations are called', () => {
           }),
         ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(networks, text, (network, from) => {
         const written = writeNetwork(network, { from, kind: 'slices' });
         const { findings, systems } = check(written);

@@ -98,10 +98,10 @@ describe('a trace file', () => {
     expect(() => read(text)).toThrow(why);
   });
 
-  it('cut anywhere is an error or a beginning of the trace', () => {
+  it('cut anywhere is an error or a beginning of the trace', async () => {
     const text = written(long(4_100));
     const all = read(text).trace;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(text.length), (end) => {
         try {
           const { trace: kept } = read(text.slice(0, end));
@@ -115,10 +115,10 @@ describe('a trace file', () => {
     );
   });
 
-  it('with any byte changed is an error, or says the same, or ends before', () => {
+  it('with any byte changed is an error, or says the same, or ends before', async () => {
     const bytes = new TextEncoder().encode(written(trace));
     const all = read(written(trace)).trace;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(bytes.length - 1), fc.integer({ min: 1, max: 255 }), (at, flip) => {
         const changed = bytes.slice();
         changed[at] = (changed[at] as number) ^ flip;

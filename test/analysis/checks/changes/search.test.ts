@@ -52,7 +52,7 @@ function bruteForce(zones: string[], start: number, goal: number, fault: string,
     return up.length < needed ? 1000 : Number(up.length - worst < needed);
   };
   const costs = new Map([[`${start} -1`, 0]]);
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const [state, cost] of costs) {
       const [voters, learner] = state.split(' ').map(Number) as [number, number];
@@ -86,7 +86,7 @@ function bruteForce(zones: string[], start: number, goal: number, fault: string,
   return { best, costOf };
 }
 
-test('the search finds what brute force finds', () => {
+test('the search finds what brute force finds', async () => {
   const zone = fc.constantFrom('a', 'b', 'c', 'd');
   const cases = fc.record({
     old: fc.constantFrom(['a', 'b', 'c'], ['a', 'b', 'c', 'd'], ['a', 'a', 'b', 'b', 'c']),
@@ -95,7 +95,7 @@ test('the search finds what brute force finds', () => {
     fault: fc.constantFrom('crash', 'zone'),
     run: fc.constantFrom('Etcd', 'Etcd(max_learners: 0)', 'Consul'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ old, fresh, chosen, fault, run }) => {
       const names = [...old.map((_, at) => `s[${at}]`), ...fresh.map((_, at) => `t[${at}]`)];
       const [start, goal] = [(1 << old.length) - 1, (chosen | (1 << old.length) | 1) & ((1 << names.length) - 1)];

@@ -13,9 +13,9 @@ function everyone(system: System): Deployment {
   return { index: 0, called: 'P', protocol: 0, span: nowhere, nameSpan: nowhere, members, roles: [], arguments: [], uses: [], quorums: [] };
 }
 
-it('sets that may be gone and sets that may lie cover all members exactly when enumeration finds such sets', () => {
+it('sets that may be gone and sets that may lie cover all members exactly when enumeration finds such sets', async () => {
   const parts = fc.constantFrom({ gone: 2, lying: 0 }, { gone: 0, lying: 3 }, { gone: 2, lying: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(cases, parts, ({ system, model }, { gone, lying }) => {
       const deployment = everyone(system);
       const all = maskOf(deployment.members);

@@ -27,8 +27,8 @@ function quorumsOf(n: number): fc.Arbitrary<QuorumSystem> {
 describe('a quorum in one piece of the network', () => {
   const systems = randomFaults(7).chain((drawn) => fc.tuple(fc.constant(drawn), quorumsOf(drawn.random.n), fc.boolean()));
 
-  it('after every admissible fault set and cut: one way and two way links, nested outages, partitions that never heal', () => {
-    fc.assert(
+  it('after every admissible fault set and cut: one way and two way links, nested outages, partitions that never heal', async () => {
+    await fc.assert(
       fc.property(systems, ([drawn, quorum, cuts]) => {
         const { system, random } = drawn;
         const model = cuts ? { ...drawn.model, budgets: [...drawn.model.budgets, forever] } : drawn.model;

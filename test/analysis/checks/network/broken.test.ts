@@ -72,7 +72,7 @@ describe('networks in which something is wrong', () => {
     expect(structural('system S { node a[2]  link a[0] -> a[1]  run Curious(source: a[0]) on a }')).toEqual(['DS2102']);
   });
 
-  it('any network, with any faults, is answered: no question and no card fails', () => {
+  it('any network, with any faults, is answered: no question and no card fails', async () => {
     const size = fc.integer({ min: 1, max: 4 });
     const node = (n: number): fc.Arbitrary<string> => fc.integer({ min: 0, max: n - 1 }).map((i) => `peer[${i}]`);
     const texts = size.chain((n) =>
@@ -104,7 +104,7 @@ describe('networks in which something is wrong', () => {
           }`,
         ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const workspace = workspaceOf(text);
         for (const { message, why = '', help = '' } of checkFile(workspace, uri).findings) {

@@ -61,8 +61,8 @@ describe('named graphs', () => {
 });
 
 describe('edge connectivity', () => {
-  it('is the least number of links whose loss separates two members', () => {
-    fc.assert(
+  it('is the least number of links whose loss separates two members', async () => {
+    await fc.assert(
       fc.property(randomGraphs(6, 10), (random) => {
         const { n, links, directed, members } = random;
         const all = (1 << n) - 1;
@@ -106,8 +106,8 @@ describe('edge connectivity', () => {
 });
 
 describe('articulation points and bridges', () => {
-  it('are what separates members that reach each other, taken away alone', () => {
-    fc.assert(
+  it('are what separates members that reach each other, taken away alone', async () => {
+    await fc.assert(
       fc.property(randomGraphs(8), (random) => {
         const { n, links, directed, members } = random;
         const all = (1 << n) - 1;
@@ -150,8 +150,8 @@ describe('what stays as it is', () => {
     };
   };
 
-  it('κ ≤ λ ≤ δ (Whitney 1932)', () => {
-    fc.assert(
+  it('κ ≤ λ ≤ δ (Whitney 1932)', async () => {
+    await fc.assert(
       fc.property(spanning, (random) => {
         const { kappa, lambda, delta } = measure(random);
         expect(kappa).toBeLessThanOrEqual(lambda);
@@ -161,8 +161,8 @@ describe('what stays as it is', () => {
     );
   });
 
-  it('as many links as Harary says, or more', () => {
-    fc.assert(
+  it('as many links as Harary says, or more', async () => {
+    await fc.assert(
       fc.property(spanning, (random) => {
         if (random.directed) return;
         expect(random.links.length).toBeGreaterThanOrEqual(leastLinks(random.n, measure(random).kappa));
@@ -173,8 +173,8 @@ describe('what stays as it is', () => {
     }
   });
 
-  it('names of nodes do not matter', () => {
-    fc.assert(
+  it('names of nodes do not matter', async () => {
+    await fc.assert(
       fc.property(randomGraphs(8), fc.array(fc.nat(), { minLength: 8, maxLength: 8 }), (random, keys) => {
         const order = range(random.n).sort((a, b) => (keys[a] as number) - (keys[b] as number) || a - b);
         const to = (node: number): number => order[node] as number;
@@ -193,8 +193,8 @@ describe('what stays as it is', () => {
     );
   });
 
-  it('a link more never lowers κ or λ', () => {
-    fc.assert(
+  it('a link more never lowers κ or λ', async () => {
+    await fc.assert(
       fc.property(spanning, fc.nat(), fc.nat(), (random, a, b) => {
         const link = [a % random.n, b % random.n] as const;
         const before = measure(random);
@@ -206,8 +206,8 @@ describe('what stays as it is', () => {
     );
   });
 
-  it('a member without a link makes them 0', () => {
-    fc.assert(
+  it('a member without a link makes them 0', async () => {
+    await fc.assert(
       fc.property(spanning, (random) => {
         expect(measure({ ...random, n: random.n + 1, members: range(random.n + 1) })).toEqual({ kappa: 0, lambda: 0, delta: 0 });
       }),

@@ -39,8 +39,8 @@ const graphFor = ({ system, random }: RandomFaults) => graphOf(system.network, r
 const struckMask = (separation: Separation, system: RandomFaults['system']): number => maskOf(goneNodes(system, faultsOf(separation)));
 
 describe('against every admissible fault set', () => {
-  it('separations are found exactly when there are any', () => {
-    fc.assert(
+  it('separations are found exactly when there are any', async () => {
+    await fc.assert(
       fc.property(randomFaults(7), (drawn) => {
         const { system, model, random } = drawn;
         const sets = admissible(system, model, unresponsive);
@@ -60,8 +60,8 @@ describe('against every admissible fault set', () => {
     );
   });
 
-  it('two sets of liars at once, with what else fails', () => {
-    fc.assert(
+  it('two sets of liars at once, with what else fails', async () => {
+    await fc.assert(
       fc.property(randomFaults(6), (drawn) => {
         const { system, model, random } = drawn;
         const quiet = { ...model, budgets: model.budgets.filter((budget) => budget.kind !== 'byzantine') };
@@ -78,8 +78,8 @@ describe('against every admissible fault set', () => {
     );
   });
 
-  it('the worst diameter', () => {
-    fc.assert(
+  it('the worst diameter', async () => {
+    await fc.assert(
       fc.property(randomFaults(7), (drawn) => {
         const { system, model, random } = drawn;
         const { n, links, directed, members } = random;

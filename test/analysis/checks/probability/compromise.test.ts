@@ -83,8 +83,8 @@ const near = (value: Chance, expected: number): void => {
 const byClass = (condition: HonestCondition): HonestCondition => ({ ...condition, formula: null });
 
 describe('any two quorums share an honest member, against every set of Byzantine nodes', () => {
-  it('of one system', () => {
-    fc.assert(
+  it('of one system', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 6 }).chain((n) => fc.tuple(quorums(n), fc.array(share, { minLength: n, maxLength: n }))),
         ([quorum, shares]) => {
@@ -98,8 +98,8 @@ describe('any two quorums share an honest member, against every set of Byzantine
     );
   });
 
-  it('of two and of three systems', () => {
-    fc.assert(
+  it('of two and of three systems', async () => {
+    await fc.assert(
       fc.property(
         fc
           .integer({ min: 1, max: 5 })

@@ -107,8 +107,8 @@ function quorums(nodes: number): fc.Arbitrary<QuorumSystem> {
 const instance = fc.integer({ min: 1, max: 7 }).chain((n) => fc.tuple(quorums(n), places(n)));
 
 describe('the probability of a quorum, against every combination of nodes and zones', () => {
-  it('whatever the method', () => {
-    fc.assert(
+  it('whatever the method', async () => {
+    await fc.assert(
       fc.property(instance, ([quorum, times]) => {
         const expected = enumerated(quorum, times);
         const formula: Formula = compile(quorum);
@@ -125,8 +125,8 @@ describe('the probability of a quorum, against every combination of nodes and zo
     );
   });
 
-  it('quorums that cross zones: the node diagram under each combination of zones', () => {
-    fc.assert(
+  it('quorums that cross zones: the node diagram under each combination of zones', async () => {
+    await fc.assert(
       fc.property(instance, ([quorum, times]) => {
         fc.pre(causesOf(times, leaves(compile(quorum))).zones.length > 0);
         // Too little work for the first two methods.
@@ -140,8 +140,8 @@ describe('the probability of a quorum, against every combination of nodes and zo
 });
 
 describe('what must be true of any availability', () => {
-  it('a node in no quorum changes nothing, and one that is more available never makes it less', () => {
-    fc.assert(
+  it('a node in no quorum changes nothing, and one that is more available never makes it less', async () => {
+    await fc.assert(
       fc.property(instance, fc.nat(6), ([quorum, times], at) => {
         const before = availability(quorum, times).up;
         const grown: Uptimes = { ...times, nodes: [...times.nodes, chance(0.3)], zoneOf: [...times.zoneOf, times.zones.length - 1] };
@@ -153,7 +153,7 @@ describe('what must be true of any availability', () => {
     );
   });
 
-  it('renaming nodes changes nothing', () => {
+  it('renaming nodes changes nothing', async () => {
     const renamed = (quorum: QuorumSystem, to: readonly number[]): QuorumSystem => {
       switch (quorum.kind) {
         case 'node':
@@ -166,7 +166,7 @@ describe('what must be true of any availability', () => {
           return quorum;
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(instance, fc.integer(), ([quorum, times], seed) => {
         const n = times.nodes.length;
         const to = range(n).sort((a, b) => ((a * 7919 + seed) % 101) - ((b * 7919 + seed) % 101) || a - b);
@@ -182,8 +182,8 @@ describe('what must be true of any availability', () => {
     );
   });
 
-  it('the dual at p is available exactly when the system at 1 - p is not', () => {
-    fc.assert(
+  it('the dual at p is available exactly when the system at 1 - p is not', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 7 }).chain((n) => fc.tuple(quorums(n), fc.array(share, { minLength: n, maxLength: n }))),
         ([quorum, own]) => {

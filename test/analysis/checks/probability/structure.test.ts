@@ -67,8 +67,8 @@ function slices(n: number): fc.Arbitrary<QuorumSystem> {
 }
 
 describe('against every combination of nodes and zones', () => {
-  it('quorums in networks that are not complete', () => {
-    fc.assert(
+  it('quorums in networks that are not complete', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 5 }).chain((n) => fc.tuple(placed(n, true), threshold(n))),
         ([plan, quorum]) => {
@@ -80,8 +80,8 @@ describe('against every combination of nodes and zones', () => {
     );
   });
 
-  it('federated slices', () => {
-    fc.assert(
+  it('federated slices', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 5 }).chain((n) => fc.tuple(placed(n, false), slices(n))),
         ([plan, quorum]) => {
@@ -93,8 +93,8 @@ describe('against every combination of nodes and zones', () => {
     );
   });
 
-  it('importance is the derivative, and the potential what a cause that never fails brings', () => {
-    fc.assert(
+  it('importance is the derivative, and the potential what a cause that never fails brings', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 5 }).chain((n) => fc.tuple(placed(n, false), threshold(n))),
         ([plan, quorum]) => {
@@ -120,8 +120,8 @@ describe('against every combination of nodes and zones', () => {
 });
 
 describe('federated slices by which all need the same', () => {
-  it('are a formula, whoever else is named', () => {
-    fc.assert(
+  it('are a formula, whoever else is named', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 5 }).chain((n) => fc.tuple(placed(n, false), threshold(n), fc.subarray(range(n), { minLength: 1 }))),
         ([plan, needs, having]) => {

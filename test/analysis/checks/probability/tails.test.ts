@@ -109,8 +109,8 @@ function logFactorial(n: number): number {
 }
 
 describe('against exact rationals', () => {
-  it('hypergeometric tails, whatever their size', () => {
-    fc.assert(
+  it('hypergeometric tails, whatever their size', async () => {
+    await fc.assert(
       fc.property(fc.nat(400), fc.nat(400), fc.nat(400), fc.nat(401), (population, a, b, least) => {
         const marked = Math.min(a, population);
         const draws = Math.min(b, population);
@@ -120,8 +120,8 @@ describe('against exact rationals', () => {
     );
   });
 
-  it('binomial tails', () => {
-    fc.assert(
+  it('binomial tails', async () => {
+    await fc.assert(
       fc.property(fc.nat(300), fc.integer({ min: 1, max: 1023 }), fc.nat(301), (draws, a, least) => {
         near(binomialTail(draws, a / 1024, least), exactBinomial(draws, a, 1024, least), 1e-11);
       }),
@@ -158,8 +158,8 @@ function bruteCommittees(pool: number, faulty: number, size: number, most: numbe
 }
 
 describe('committees', () => {
-  it('disjoint ones exactly, never above the union bound, never below independent ones', () => {
-    fc.assert(
+  it('disjoint ones exactly, never above the union bound, never below independent ones', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 6 }),
         fc.integer({ min: 1, max: 4 }),

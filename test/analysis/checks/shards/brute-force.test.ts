@@ -146,8 +146,8 @@ function upTest(facts: Facts) {
 }
 
 describe('sharded deployments', () => {
-  it.each([false, true])('have the verdicts, replica sets and availability that brute force finds (per site: %s)', (isPerSite) => {
-    fc.assert(
+  it.each([false, true])('have the verdicts, replica sets and availability that brute force finds (per site: %s)', async (isPerSite) => {
+    await fc.assert(
       fc.property(cases, (given) => {
         if (isPerSite) fc.pre(!given.assignment && new Set(given.zones.map(([outer]) => outer)).size > 1);
         const sets = isPerSite ? perSiteSets(given) : replicaSets(given);

@@ -114,11 +114,11 @@ describe('against draws of the simulator', () => {
     { minLength: 1, maxLength: 4 },
   );
 
-  it('quantiles and tails lie within the bounds of chance', () => {
+  it('quantiles and tails lie within the bounds of chance', async () => {
     const draws = 20_000;
     // Dvoretzky, Kiefer & Wolfowitz 1956, Massart 1990: P(sup |F_n - F| > e) <= 2 exp(-2 n e²); here 4e-8.
     const slack = Math.sqrt(Math.log(2 / 4e-8) / (2 * draws));
-    fc.assert(
+    await fc.assert(
       fc.property(parts, fc.integer({ min: 1, max: 1e6 }), (list, seed) => {
         const random = new Random(seed, 'delays');
         const samplers = list.map(({ distribution, count, most }) => ({ sampler: new Sampler(distribution), count, most }));

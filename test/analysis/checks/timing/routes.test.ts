@@ -52,8 +52,8 @@ function wayInRun(system: System, from: number, to: number): number[] | null {
 }
 
 describe('routes', () => {
-  it('are those of a run, and delays are what they add up to', () => {
-    fc.assert(
+  it('are those of a run, and delays are what they add up to', async () => {
+    await fc.assert(
       fc.property(networks, (system) => {
         const all = system.nodes.map(({ index }) => index);
         const links = new Links(system);

@@ -30,11 +30,11 @@ const mixedStops = [
   [mixed, 2, 1, false, ['rpc[1]']],
 ];
 
-test('a bridge is unsafe exactly if Byzantine nodes and the guardians that they deceive have enough keys', () => {
+test('a bridge is unsafe exactly if Byzantine nodes and the guardians that they deceive have enough keys', async () => {
   const guardian = fc
     .record({ rpc: fc.subarray(range(5), { minLength: 1 }), count: int(1, 3), verifies: fc.boolean() })
     .filter(({ rpc, count }) => count <= rpc.length);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(guardian, { minLength: 3, maxLength: 3 }),
       int(1, 3),
@@ -88,8 +88,8 @@ test('a bridge is unsafe exactly if Byzantine nodes and the guardians that they 
   );
 });
 
-test('a rollup stops exactly if a sequencer outlives its builders', () => {
-  fc.assert(
+test('a rollup stops exactly if a sequencer outlives its builders', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.subarray(range(3), { minLength: 1 }), { minLength: 3, maxLength: 3 }), int(0, 1), (builders, crashes) => {
       const text = `import Etcd from "dsys/products"
         system S {
@@ -125,8 +125,8 @@ const chain = (all: readonly number[], domains: readonly number[][], faults: str
     faults F { ${faults} of [${domains.map((_, at) => `o${at}`)}] }
   }`;
 
-test('the fewest operators that halt or fork a chain, and its longest pause', () => {
-  fc.assert(
+test('the fewest operators that halt or fork a chain, and its longest pause', async () => {
+  await fc.assert(
     fc.property(stakes, operators, int(1, 2), fc.boolean(), (all, domains, count, lie) => {
       const isQuorum = (nodes: number[]) => 3 * nodes.reduce((sum, at) => sum + (all[at] ?? 0), 0) > 2 * all.reduce((a, b) => a + b);
       const without = (nodes: number[]) => range(8).filter((at) => !nodes.includes(at));
@@ -153,8 +153,8 @@ test('the fewest operators that halt or fork a chain, and its longest pause', ()
   );
 });
 
-test('a fix keeps the total stake, and moves only what operators have too much', () => {
-  fc.assert(
+test('a fix keeps the total stake, and moves only what operators have too much', async () => {
+  await fc.assert(
     fc.property(stakes, disjoint, (all, domains) => {
       const total = all.reduce((a, b) => a + b);
       const limit = Math.ceil(total / 3) - 1;
@@ -170,7 +170,7 @@ test('a fix keeps the total stake, and moves only what operators have too much',
   );
 });
 
-test('a suggested size is the smallest that passes', () => {
+test('a suggested size is the smallest that passes', async () => {
   const protocols = [
     'CometBFT from "dsys/products"',
     'Qbft from "dsys/consensus/qbft"',
@@ -178,7 +178,7 @@ test('a suggested size is the smallest that passes', () => {
     'Ethereum from "dsys/products"',
     'Etcd from "dsys/products"',
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...protocols),
       int(3, 9),

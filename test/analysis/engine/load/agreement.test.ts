@@ -57,8 +57,10 @@ function expectAgreement(all: readonly Tier[]): void {
   expect(Math.abs(ranP99! / p99! - 1)).toBeLessThan(0.1);
 }
 
-test('below 80%, check and run agree: utilization within 2 points, the mean within 5%, and p99 within 10%', { timeout: 3_600_000 }, () => {
-  fc.assert(fc.property(fc.array(tiers, { minLength: 1, maxLength: 4 }), expectAgreement), {
+test('below 80%, check and run agree: utilization within 2 points, the mean within 5%, and p99 within 10%', {
+  timeout: 3_600_000,
+}, async () => {
+  await fc.assert(fc.property(fc.array(tiers, { minLength: 1, maxLength: 4 }), expectAgreement), {
     ...casesOf(scaleToSample(100), scaleToSample(10)),
     endOnFailure: true,
   });

@@ -11,9 +11,9 @@ const writeOutage = (capacity: number, utilization: number, calls: number, optio
     service Shop { needs serving(db, calls: ${calls})  survives F with (rto: ${rto}) }
     workload w { call Shop with (rate: ${Math.round((utilization * capacity) / calls)}/s${options}) }`);
 
-test('the worst of several runs stays in the predicted range, and uses a good part of it', () => {
+test('the worst of several runs stays in the predicted range, and uses a good part of it', async () => {
   const draws = [fc.integer({ min: 50, max: 200 }), fc.constantFrom(0.7, 0.8, 0.9), fc.constantFrom(1, 2)] as const;
-  fc.assert(
+  await fc.assert(
     fc.property(...draws, fc.constantFrom('', ', timeout: 1s'), (capacity, utilization, calls, options) => {
       const { findings, runFirst } = replaysOf(writeOutage(capacity, utilization, calls, options, '1s'));
       const { replay } = findings.find(({ code }) => code === 'DS3906')!;

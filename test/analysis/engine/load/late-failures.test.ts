@@ -19,7 +19,7 @@ const isMet = (text: string) => {
   return !findings.some(({ code }) => code === 'DS3090' || code === 'DS3907') && check(text).checked.services[0]!.holds === true;
 };
 
-test('a goal for latency that `check` calls met passes in a run, whatever fails requests', () => {
+test('a goal for latency that `check` calls met passes in a run, whatever fails requests', async () => {
   const limits = fc.record({
     need: fc.constantFrom('', ', concurrency: 2', ', concurrency: 6', ', timeout: 50ms'),
     node: fc.constantFrom('', ', queue: 20ms', ', queue: 1s'),
@@ -28,7 +28,7 @@ test('a goal for latency that `check` calls met passes in a run, whatever fails 
     goals: fc.constantFrom('mean', 'p50', 'p99').map((statistic) => `requires ${statistic}(latency) <= 4s`),
   });
   const verdicts = new Set<boolean>();
-  fc.assert(
+  await fc.assert(
     fc.property(limits.map(shop), (text) => {
       verdicts.add(isMet(text));
       if (!isMet(text)) return;

@@ -22,13 +22,16 @@ test('without a goal, timeouts after a crash are a warning, and then a stop', ()
   expect(loadOf(writeShop(98)).replays()).toEqual([['DS3909', 'harm']]);
 });
 
-test('a storm after a failover is an error only if it lasts in a run, and never a pass', () => {
+test('a storm after a failover is an error only if it lasts in a run, and never a pass', async () => {
   const designs = fc.record({
     load: fc.constantFrom(0.92, 1, 1.08, 1.15, 1.4),
     retries: fc.integer({ min: 1, max: 3 }),
     goal: fc.boolean(),
   });
-  for (const { load, retries, goal } of [{ load: 1, retries: 1, goal: false }, ...fc.sample(designs, { numRuns: 12, seed: seedFrom(1) })]) {
+  for (const { load, retries, goal } of [
+    { load: 1, retries: 1, goal: false },
+    ...(await fc.sample(designs, { numRuns: 12, seed: seedFrom(1) })),
+  ]) {
     const text = systemOf(`node lb[2]  node app[3] (capacity: 100/s, cpu: 10ms)  faults One { crash 1 of lb  crash 1 of app }
       service Web { needs failover(lb, after: 3s), serving(app)  ${goal ? 'survives One with (rto: 1min)' : ''} }
       workload users { call Web with (rate: ${(200 * load) / (retries + 1)}/s, timeout: 500ms, retries: ${retries}) }`);

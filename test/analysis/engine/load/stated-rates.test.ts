@@ -50,9 +50,9 @@ test('the calls of operations exceed the rate that a dependency states', () => {
   expect(front(300)).not.toEqual([]);
 });
 
-test('a raised rate is the larger one after each set of failures, and never less', () => {
+test('a raised rate is the larger one after each set of failures, and never less', async () => {
   const amount = fc.integer({ min: 0, max: 50 });
-  fc.assert(
+  await fc.assert(
     fc.property(amount, amount, fc.array(fc.tuple(amount, fc.boolean()), { maxLength: 8 }), (floor, least, extras) => {
       const rate = sumOf([constantRate(least), ...extras.map(([extra], at) => variableRate(at, extra))]);
       const raised = substituted(raisedTo(floor, rate), (at) => (extras[at]![1] ? 1 : 0)).get('') ?? 0;

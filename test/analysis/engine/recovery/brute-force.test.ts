@@ -7,8 +7,8 @@ import { prepared } from '../../services/runs.ts';
 import { analyze, check } from '../commands.ts';
 import { bruteForce, designs, failureSets, horizon, textOf } from './generated.ts';
 
-test('the worst downtime and loss are those of a brute force', () => {
-  fc.assert(
+test('the worst downtime and loss are those of a brute force', async () => {
+  await fc.assert(
     fc.property(designs, (design) => {
       const all = failureSets(design).map((failed) => bruteForce(design, failed));
       const { system, errors } = check(textOf(design));
@@ -28,8 +28,8 @@ test('the worst downtime and loss are those of a brute force', () => {
   );
 });
 
-test('a run is down for as long as the brute force says', () => {
-  fc.assert(
+test('a run is down for as long as the brute force says', async () => {
+  await fc.assert(
     fc.property(designs, fc.nat(), (design, pick) => {
       const sets = failureSets(design).slice(1);
       const failed = sets[pick % sets.length]!;

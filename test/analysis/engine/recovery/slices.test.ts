@@ -136,9 +136,9 @@ describe('a timeline on a slice', () => {
     expect(counter.misses).toBe(0);
   });
 
-  test('is that of the whole graph in generated systems', () => {
+  test('is that of the whole graph in generated systems', async () => {
     const query = cacheBySlice(describeTimeline);
-    fc.assert(
+    await fc.assert(
       fc.property(drafts, (design) => {
         const { askAll } = prepare(textOf(design));
         expect(askAll(query)).toEqual(askAll(describeTimeline));
@@ -149,8 +149,8 @@ describe('a timeline on a slice', () => {
   });
 });
 
-test('the shortcuts for the crash of one node change no answer', () => {
-  fc.assert(
+test('the shortcuts for the crash of one node change no answer', async () => {
+  await fc.assert(
     fc.property(drafts, (design) => {
       const { system, graph, planner, clusters, singles } = prepare(textOf(design));
       const components = [...graph.components.keys()];

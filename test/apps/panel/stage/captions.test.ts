@@ -11,7 +11,7 @@ const request = fc.record({
   sizes: fc.array(fc.record({ width: between(10, 120), height: between(16, 48) }), { minLength: 1, maxLength: 3 }),
 });
 
-test('captions stay in the picture, and cover no node and no other caption', () => {
+test('captions stay in the picture, and cover no node and no other caption', async () => {
   const property = fc.property(fc.array(request, { maxLength: 12 }), (requests) => {
     const discs = requests.map(({ beside }) => beside);
     const boxes = placeCaptions(requests, discs, room).flatMap((caption) => caption ?? []);
@@ -28,7 +28,7 @@ test('captions stay in the picture, and cover no node and no other caption', () 
     });
     expect(problems).toEqual([]);
   });
-  fc.assert(property, casesOf(1000));
+  await fc.assert(property, casesOf(1000));
 });
 
 test('a caption takes its preferred side, and is shortened before it is left out', () => {

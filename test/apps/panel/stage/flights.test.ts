@@ -6,7 +6,7 @@ import { casesOf } from '../../../support/tries.ts';
 
 const rows = fc.array(fc.record({ start: fc.nat(100), length: fc.nat(40) }), { maxLength: 30 });
 
-test('the messages on their way at any time are those that a scan of all finds', () => {
+test('the messages on their way at any time are those that a scan of all finds', async () => {
   const property = fc.property(rows, fc.nat(150), (unsorted, time) => {
     const sorted = unsorted.toSorted((a, b) => a.start - b.start);
     const flights = {
@@ -24,5 +24,5 @@ test('the messages on their way at any time are those that a scan of all finds',
     expect(found.at(time)).toMatchObject(expected);
     expect(found.endOfLull(time)).toBe(expected.length > 0 ? null : (sorted.find(({ start }) => start > time)?.start ?? 200));
   });
-  fc.assert(property, casesOf(2000));
+  await fc.assert(property, casesOf(2000));
 });

@@ -12,21 +12,23 @@ import { drawCalls, drawGossip, drawValidators, type Sized } from './sized-syste
 
 const sizes = isSample ? [1, 4, 13, 300, 10_000] : [1, 2, 3, 4, 7, 13, 40, 100, 300, 2_000, 10_000];
 
-const sized = [drawValidators, drawGossip, drawCalls].flatMap((draw) =>
-  sizes.map((size) => {
+const drawing = [drawValidators, drawGossip, drawCalls].flatMap((draw) =>
+  sizes.map(async (size) => {
     // Checking so many stakes takes half a minute.
     const count = isSample && draw === drawValidators ? Math.min(size, 1_500) : size;
-    const [drawn] = fc.sample(
+    const [drawn] = await fc.sample(
       drawnBy((dice) => draw(dice, count)),
       { numRuns: 1, seed: generatorSeed + count },
     );
     return { name: `${draw.name} with ${count} nodes`, ...drawn! };
   }),
 );
+const sized = await Promise.all(drawing);
 
-const shared = fc
-  .sample(systems, { numRuns: tries(60, 10), seed: generatorSeed })
-  .map((design, at) => ({ name: `system ${at}`, text: textOf(design) }));
+const shared = (await fc.sample(systems, { numRuns: tries(60, 10), seed: generatorSeed })).map((design, at) => ({
+  name: `system ${at}`,
+  text: textOf(design),
+}));
 
 describe.runIf(hasBrowser)('draws what the data says:', { timeout: 180_000 }, () => {
   let panel: Panel;

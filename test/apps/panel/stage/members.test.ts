@@ -14,8 +14,8 @@ const crowds = fc.record({
   width: fc.constantFrom(400, 628, 900),
 });
 
-test('each member has one tile, whose area is its share of its column', () => {
-  fc.assert(
+test('each member has one tile, whose area is its share of its column', async () => {
+  await fc.assert(
     fc.property(crowds, ({ count, skew, groups, sides, width }) => {
       const members = Array.from({ length: count }, (_, node) => ({
         node,

@@ -108,7 +108,7 @@ describe.runIf(hasBrowser)('in the panel', () => {
   test('generated summaries are tidy, alone and compared, and their names stay text', async () => {
     const run = await showRun(slow);
     const cases = fc.tuple(summaries, fc.integer({ min: 1, max: 3 }), fc.array(fc.tuple(fc.nat(9), names), { maxLength: 5 }));
-    for (const [served, count, starts] of fc.sample(cases, { seed: generatorSeed, numRuns: tries(120, 12) })) {
+    for (const [served, count, starts] of await fc.sample(cases, { seed: generatorSeed, numRuns: tries(120, 12) })) {
       const faults = starts.map(([at, name]) => ({
         from: (at * served.duration) / 10,
         to: ((at + 2) * served.duration) / 10,

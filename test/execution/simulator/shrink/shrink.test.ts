@@ -396,8 +396,8 @@ describe('the budget', () => {
 });
 
 describe('ddmin', () => {
-  test('finds exactly the items that are needed together', () => {
-    fc.assert(
+  test('finds exactly the items that are needed together', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 60 }), fc.array(fc.nat(59), { maxLength: 6 }), (count, wanted) => {
         const items = Array.from({ length: count }, (_, index) => index);
         const needed = [...new Set(wanted.filter((item) => item < count))].sort((a, b) => a - b);
@@ -406,8 +406,8 @@ describe('ddmin', () => {
     );
   });
 
-  test('leaves nothing that could be taken away alone, whatever fails', () => {
-    fc.assert(
+  test('leaves nothing that could be taken away alone, whatever fails', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(20), { minLength: 1, maxLength: 20 }), fc.integer({ min: 1, max: 60 }), (items, least) => {
         const fails = (kept: readonly number[]): boolean => kept.reduce((sum, item) => sum + item, 0) >= least;
         fc.pre(fails(items));

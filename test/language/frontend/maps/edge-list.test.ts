@@ -126,9 +126,9 @@ const networks = fc
     return { names, links: [...ring, ...chords.filter((node) => node < size - 1).map((node): Link => [names[0]!, names[node]!])] };
   });
 
-test.each(Object.entries({ ...lists, ...otherForms }))('written as `%s`, a network is never read as another', (form, write) => {
+test.each(Object.entries({ ...lists, ...otherForms }))('written as `%s`, a network is never read as another', async (form, write) => {
   const sorted = (links: readonly Link[]): string[] => links.map((link) => link.toSorted().join(' & ')).sort();
-  fc.assert(
+  await fc.assert(
     fc.property(networks, ({ names, links }) => {
       const map = readMap('edges', write(links, names).join('\n'));
       const mayBeRefused = form in otherForms || (names[0]!.includes(' ') && form !== 'tabs' && form !== 'quotes');

@@ -74,7 +74,7 @@ test('the formatter spaces a map like any group', () => {
   });
 });
 
-test('an exported system reads back the same, and its names are source text', () => {
+test('an exported system reads back the same, and its names are source text', async () => {
   const text = fc.oneof(
     fc.constantFrom(...awkwardTexts, '::error::', '##[x]', '<b>&amp;', '\\N', '`', '\\"'),
     fc.string({ unit: 'binary' }),
@@ -100,5 +100,5 @@ test('an exported system reads back the same, and its names are source text', ()
       expect(copy.system().zones.flatMap((zone) => zone.nodes)).toEqual([0, 1, 2, 3, 4, 5]);
     }
   });
-  fc.assert(property, casesOf(400));
+  await fc.assert(property, casesOf(400));
 });
