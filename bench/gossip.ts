@@ -50,7 +50,7 @@ function byHand(): number {
   let messages = 0;
   for (let rumour = 0; rumour < rumours; rumour += 1) {
     learn(0, [rumour]);
-    for (let pending = true; pending; ) {
+    for (let pending = true; pending;) {
       pending = false;
       const slot = heap.pop();
       const { to, rumours: told } = events[slot] as (typeof events)[number];

@@ -49,7 +49,7 @@ function check(operations: readonly HistoryOperation[], model: SequentialModel, 
   const stack: { entry: Entry; state: unknown }[] = [];
   let state = model.initial();
   let steps = 0;
-  for (let entry = head.next; head.next !== null; ) {
+  for (let entry = head.next; head.next !== null;) {
     if (++steps % 1024 === 0 && performance.now() > end) return 'unknown';
     if (entry?.answer) {
       const operation = operations[entry.of] as HistoryOperation;

@@ -23,7 +23,7 @@ export function checksumOf(...parts: readonly (Uint8Array | string)[]): Buffer {
 /** Returns fewer bytes than `length` if the file ends first. */
 export function readAt(fd: number, from: number, length: number): Buffer {
   const bytes = Buffer.alloc(Math.max(0, Math.min(length, fstatSync(fd).size - from)));
-  for (let done = 0; done < bytes.length; ) {
+  for (let done = 0; done < bytes.length;) {
     const count = readSync(fd, bytes, done, Math.min(bytes.length - done, 2 ** 30), from + done);
     if (count === 0) return bytes.subarray(0, done);
     done += count;

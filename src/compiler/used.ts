@@ -35,7 +35,7 @@ export function usedProtocol(system: System, name: string): ProtocolCode {
 /** All other protocols that are connected to this one by `uses`, in either direction, and can therefore exchange values with it. */
 export function connectedProtocols(system: System, protocol: ProtocolCode): readonly ProtocolCode[] {
   const connected = new Set([protocol.name]);
-  for (let before = 0; before < connected.size; ) {
+  for (let before = 0; before < connected.size;) {
     before = connected.size;
     for (const { name, uses } of system.protocols) {
       for (const use of uses) {

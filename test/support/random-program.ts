@@ -11,16 +11,7 @@ export class Draws {
 }
 
 type Kind =
-  | 'Int'
-  | 'List<Int>'
-  | 'Set<Int>'
-  | 'Set<Node>'
-  | 'Leaf'
-  | 'Tree'
-  | 'List<Leaf>'
-  | 'Map<Int, Leaf>'
-  | 'List<Tree>'
-  | 'Map<Int, Tree>';
+  'Int' | 'List<Int>' | 'Set<Int>' | 'Set<Node>' | 'Leaf' | 'Tree' | 'List<Leaf>' | 'Map<Int, Leaf>' | 'List<Tree>' | 'Map<Int, Tree>';
 
 const fields: Readonly<Record<string, readonly (readonly [string, Kind])[]>> = {
   Leaf: [

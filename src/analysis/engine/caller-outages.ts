@@ -52,7 +52,7 @@ export class CallerOutages {
     if (narrowed === null) return null;
     const model = replacesMachines ? narrowed : getOrInsert(this.timed, narrowed, () => withoutReplacements(narrowed));
     let longest: CallerOutage | null = null;
-    for (let least = beyond; least < Infinity; ) {
+    for (let least = beyond; least < Infinity;) {
       const found = this.findLonger(caller, model, least);
       if (found === null) break;
       least = Math.min(found.time, ...faultLengths(system, model, found.faults));

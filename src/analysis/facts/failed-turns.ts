@@ -29,7 +29,7 @@ export function findLongestRow(system: System, model: FaultModel | null, order: 
   const first = failAmong(order.slice(0, most));
   if (first.length === most) return first;
   let longest = failAmong([]);
-  for (let start = 0; start < order.length && longest.length < most; ) {
+  for (let start = 0; start < order.length && longest.length < most;) {
     const row = failAmong(twice.slice(start, start + longest.length + 1));
     if (row.length > longest.length) longest = row;
     else start += 1;

@@ -31,9 +31,7 @@ export interface QuorumContext {
 
 /** Whether quorums always intersect in a node that is not Byzantine, under every admissible fault set. */
 export type Intersection =
-  | { readonly verdict: 'holds' }
-  | { readonly verdict: 'no-quorum' }
-  | { readonly verdict: 'fails'; readonly split: Split };
+  { readonly verdict: 'holds' } | { readonly verdict: 'no-quorum' } | { readonly verdict: 'fails'; readonly split: Split };
 
 /** A quantity of the fault model, with a fault set that attains it. */
 export interface Quantity {

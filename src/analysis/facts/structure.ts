@@ -146,7 +146,7 @@ function relays(graph: Graph, nodes: readonly number[]): number[] {
   if (graph.nodeCount > maxPrunedNodes) return Array.from({ length: graph.nodeCount }, (_, node) => node);
   const kept = new Uint8Array(graph.nodeCount).fill(1);
   const wanted = new Set(nodes);
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (let node = 0; node < graph.nodeCount; node++) {
       if (!kept[node] || wanted.has(node)) continue;

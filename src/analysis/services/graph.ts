@@ -13,9 +13,7 @@ import type { Chance } from '../../theory/probability/uptimes.ts';
 
 /** A monotone condition on the nodes and components that are up. */
 export type Condition =
-  | { readonly kind: 'node'; readonly node: number }
-  | { readonly kind: 'component'; readonly component: number }
-  | Threshold;
+  { readonly kind: 'node'; readonly node: number } | { readonly kind: 'component'; readonly component: number } | Threshold;
 
 /** The parts that hold weigh at least `count` together. Without `weights`, each weighs 1. */
 export interface Threshold {

@@ -42,7 +42,7 @@ export function spreadLies(
     const weight = need.of.reduce((sum, part, at) => (isWrong(part) ? sum + (need.weights?.[at] ?? 1) : sum), 0);
     return weight > 0 && weight >= need.count;
   };
-  for (let before = -1; before < misled.size; ) {
+  for (let before = -1; before < misled.size;) {
     before = misled.size;
     for (const [at, { believes }] of graph.components.entries()) if (believes?.some(isWrong)) misled.add(at);
   }

@@ -41,7 +41,7 @@ export class RestartRules {
     const stopped = before.slice();
     const holds = this.holdsIn(stopped);
     for (const node of failed) stopped[node] = 1;
-    for (let hasChanged = true; hasChanged; ) {
+    for (let hasChanged = true; hasChanged;) {
       hasChanged = false;
       for (const component of this.components) {
         if (!this.isUp(stopped, component) || componentAt(graph, component).needs.every(holds)) continue;
@@ -57,7 +57,7 @@ export class RestartRules {
     const { graph } = this;
     const stopped = before.slice();
     const holds = this.holdsIn(stopped);
-    for (let hasChanged = true; hasChanged; ) {
+    for (let hasChanged = true; hasChanged;) {
       hasChanged = false;
       for (const node of this.nodes) {
         if (stopped[node] === 0 || failed.has(node) || !this.startsOf(node).every(holds)) continue;

@@ -62,7 +62,7 @@ export function sampledRule({ scope, domains, classes = [], holds, matters }: Sa
 }
 
 function toleranceOf(total: number, tolerates: (count: number) => boolean): number {
-  for (let known = 0; known < total; ) {
+  for (let known = 0; known < total;) {
     const next = Math.min(total, known < maxScanned ? known + 1 : 2 * known);
     if (!tolerates(next)) return lastWhere(known, next, tolerates);
     known = next;

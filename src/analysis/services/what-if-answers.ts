@@ -237,7 +237,7 @@ class Evaluation {
 
   /** Adds the components that `stops` picks to the failures, until it picks no more. */
   private withStopped(first: Required<Failures>, stops: (row: MapRow, outage: Outage) => boolean): { failures: Failures; outage: Outage } {
-    for (let failures = first; ; ) {
+    for (let failures = first; ;) {
       const outage = new Outage(this.map.graph, failures);
       const more = this.map.rows.filter((row) => outage.isUp(row.component) && stops(row, outage)).map(({ component }) => component);
       if (more.length === 0) return { failures, outage };

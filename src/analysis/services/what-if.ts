@@ -150,7 +150,7 @@ export function startOrder({ components, nodes }: ServiceGraph): number[][] {
       (node) => started.has(nodes[node]?.component ?? -1),
       (component) => started.has(component),
     );
-  for (const stages: number[][] = []; ; ) {
+  for (const stages: number[][] = []; ;) {
     const stage = components.flatMap(({ needs, startsAfter }, index) =>
       !started.has(index) && needs.every(isReady) && startsAfter.every(isReady) ? index : [],
     );
@@ -238,7 +238,7 @@ export class Outage {
     this.links = new Array(graph.components.length);
     this.downAt = graph.components.map((_, index) => (this.failed.has(index) ? 0 : Number.POSITIVE_INFINITY));
     const order = neededFirst(graph);
-    for (let step = 1, before = 0; step !== before; ) {
+    for (let step = 1, before = 0; step !== before;) {
       before = step;
       for (const index of order) {
         if (this.isUp(index) && !componentAt(graph, index).needs.every(this.holds)) this.downAt[index] = step++;
@@ -259,7 +259,7 @@ export class Outage {
   /** From a component that is down to the root cause. */
   chainOf(first: number): Link[] {
     const chain: Link[] = [];
-    for (let component = first; component >= 0; ) {
+    for (let component = first; component >= 0;) {
       const link = this.links[component] ?? this.explain(component);
       chain.push(link);
       component = link.reason.kind === 'needs' ? link.reason.component : -1;
@@ -340,7 +340,7 @@ export class Outage {
     if (this.graph.components.every(({ prefers }) => prefers.length === 0)) return chains;
     const holdsFully = (condition: Condition): boolean =>
       isMet(condition, this.isNodeUp, (other) => this.isUp(other) && !chains.has(other));
-    for (let before = -1; before !== chains.size; ) {
+    for (let before = -1; before !== chains.size;) {
       before = chains.size;
       for (const component of neededFirst(this.graph)) {
         if (!this.isUp(component) || chains.has(component)) continue;
@@ -435,7 +435,7 @@ export class Outage {
       return [condition.kind === 'node' ? this.groupOf(condition.node) : condition.component];
     };
     const path: number[] = [];
-    for (let at: number | undefined = first; at !== undefined; ) {
+    for (let at: number | undefined = first; at !== undefined;) {
       if (path.includes(at)) return [...path, at];
       path.push(at);
       const { needs, startsAfter } = componentAt(this.graph, at);

@@ -20,7 +20,7 @@ export class OutFile {
   write(text: string): void {
     this.guarded(() => {
       const bytes = Buffer.from(text, 'utf8');
-      for (let at = 0; at < bytes.length; ) at += writeSync(this.file, bytes, at);
+      for (let at = 0; at < bytes.length;) at += writeSync(this.file, bytes, at);
     });
   }
 

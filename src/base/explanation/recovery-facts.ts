@@ -2,16 +2,7 @@
 import type { Fault } from './trigger.ts';
 
 export type StepKind =
-  | 'failover'
-  | 'restart'
-  | 'switch'
-  | 'backlog'
-  | 'repair'
-  | 'reconnect'
-  | 'reroute'
-  | 'standby'
-  | 'backup'
-  | 'rebuild';
+  'failover' | 'restart' | 'switch' | 'backlog' | 'repair' | 'reconnect' | 'reroute' | 'standby' | 'backup' | 'rebuild';
 
 export type CopyObstacle = 'corrupted' | 'down' | 'late' | 'unused' | 'no-capacity' | 'lost' | 'unreachable' | 'no-zone';
 

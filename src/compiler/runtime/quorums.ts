@@ -106,7 +106,7 @@ export function blockedBy(system: QuorumSystem, nodes: { has(node: number): bool
 function largestQuorum(slices: readonly Slices[], nodes: { has(node: number): boolean }): ReadonlyMap<number, QuorumSystem> {
   const needs = new Map<number, QuorumSystem>();
   for (const entry of slices) if (nodes.has(entry.node) && !needs.has(entry.node)) needs.set(entry.node, entry.needs);
-  for (let before = -1; before !== needs.size; ) {
+  for (let before = -1; before !== needs.size;) {
     before = needs.size;
     // Many nodes have the same slices, so each distinct system is tested only once per round.
     const content = new Map<QuorumSystem, boolean>();

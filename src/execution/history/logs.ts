@@ -24,14 +24,7 @@ export type LogStep = {
 type Step<Kind extends LogStep['kind']> = LogStep & { readonly kind: Kind };
 
 export type LogAnomalyType =
-  | 'unsent'
-  | 'shared-offset'
-  | 'duplicate'
-  | 'nonmonotonic-send'
-  | 'nonmonotonic-poll'
-  | 'skip'
-  | 'lost'
-  | 'uncommitted';
+  'unsent' | 'shared-offset' | 'duplicate' | 'nonmonotonic-send' | 'nonmonotonic-poll' | 'skip' | 'lost' | 'uncommitted';
 
 export interface LogAnomaly {
   readonly type: LogAnomalyType;

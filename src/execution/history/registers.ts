@@ -53,7 +53,7 @@ export function saturate(
     if (writer >= 0) order.add(read, writer);
     known.push({ read, writer, others: (writesTo.get(access.key) ?? []).filter((other) => other !== writer) });
   }
-  for (let changed = true; changed && budget.left > least; ) {
+  for (let changed = true; changed && budget.left > least;) {
     changed = false;
     for (const { read, writer, others } of known) {
       for (const other of others) {

@@ -209,7 +209,7 @@ export function largestQuorum(slices: readonly Slices[], present: (node: number)
   const needs = new Map<number, QuorumSystem>();
   for (const entry of slices) if (present(entry.node) && !needs.has(entry.node)) needs.set(entry.node, entry.needs);
   const inside = new Set(needs.keys());
-  for (let before = -1; before !== inside.size; ) {
+  for (let before = -1; before !== inside.size;) {
     before = inside.size;
     for (const node of inside) if (!isMet(needs.get(node) as QuorumSystem, (other) => inside.has(other))) inside.delete(node);
   }

@@ -12,7 +12,7 @@ export function functionsWithEffects(functions: readonly FunctionCode[]): Readon
 /** The functions that contain such a statement, directly or through their callees. */
 export function functionsWith(functions: readonly FunctionCode[], isSuch: (statement: Statement) => boolean): ReadonlySet<string> {
   const found = new Set<string>();
-  for (let known = -1; known < found.size; ) {
+  for (let known = -1; known < found.size;) {
     known = found.size;
     for (const { name, body } of functions) {
       if (found.has(name)) continue;

@@ -28,7 +28,7 @@ export function findDegraded(graph: ServiceGraph, { frame, isDown }: Failed): Ma
   const isNodeUp = (node: number): boolean => frame.nodes.get(node) !== 'down';
   const degraded = new Map<number, string>();
   const isUnmet = (need: Condition): boolean => !isMet(need, isNodeUp, (other) => !isDown(other) && !degraded.has(other));
-  for (let known = -1; known < degraded.size; ) {
+  for (let known = -1; known < degraded.size;) {
     known = degraded.size;
     for (const [component, { needs, prefers }] of graph.components.entries()) {
       const passedOn = degraded.size > 0 ? needs.filter((need) => componentsIn(graph, [need]).some((other) => degraded.has(other))) : [];

@@ -249,7 +249,7 @@ export class Search {
   /** Takes back every change that isn't needed, and moves the others as near to the written value as they can be. */
   private *trim(repair: Trial): Steps<Trial> {
     let best = repair;
-    for (let before: Trial | null = null; before !== best; ) {
+    for (let before: Trial | null = null; before !== best;) {
       before = best;
       for (const decision of before.choice.keys()) best = yield* this.trimmed(best, decision);
     }

@@ -115,7 +115,7 @@ function listBftValidators(digits: string): readonly string[] | null {
 function splitRlp(digits: string): string[] | null {
   const numberAt = (at: number, bytes: number): number => Number.parseInt(digits.slice(at, at + 2 * bytes), 16);
   const items: string[] = [];
-  for (let at = 0; at < digits.length; ) {
+  for (let at = 0; at < digits.length;) {
     const prefix = numberAt(at, 1);
     // A small byte stands for itself. Otherwise, the low six bits are a length up to 55, or 55 plus the length of the length.
     const size = prefix < 0x80 ? 1 : prefix & 0x3f;

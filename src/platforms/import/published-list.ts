@@ -37,7 +37,7 @@ function fromBase64(json: Json): Uint8Array {
 const Field = { sequence: 0x24, version: 0x10, masterSignature: 0x70, domain: 0x77 } as const;
 
 function domainOf(manifest: Uint8Array): string | null {
-  for (let at = 0; at < manifest.length; ) {
+  for (let at = 0; at < manifest.length;) {
     const field = manifest[at];
     if (field === Field.sequence) at += 1 + 4;
     else if (field === Field.version) at += 2 + 2;

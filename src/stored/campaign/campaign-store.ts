@@ -225,7 +225,7 @@ export class CampaignWriter {
     const bytes = Buffer.concat(parts);
     const isFile = fstatSync(this.fd).isFile();
     try {
-      for (let done = 0; done < bytes.length; ) {
+      for (let done = 0; done < bytes.length;) {
         done += writeSync(this.fd, bytes, done, bytes.length - done, isFile ? this.end + done : null);
       }
     } catch (error) {

@@ -100,7 +100,7 @@ export function closure(federation: Federation, present: Uint8Array, work: Work,
   for (const node of federation.nodes) if (present[node] && !lying?.[node]) inside[node] = 1;
   heard.set(inside);
   if (lying) for (let node = 0; node < heard.length; node++) if (lying[node]) heard[node] = 1;
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const kind of federation.kinds) {
       if (!kind.nodes.some((node) => inside[node])) continue;

@@ -79,7 +79,7 @@ function strictKinds(table: IntersectionTable, most: number): Uint8Array {
 
 function supportedKinds({ kinds, nodeCount }: Federation, allowed: Uint8Array, units: FailureUnits, most: number, work: Work): Uint8Array {
   const left = Uint8Array.from(allowed);
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     const inside = mark(
       kinds.flatMap(({ nodes }, kind) => (left[kind] ? nodes : [])),

@@ -22,7 +22,7 @@ export function relevant(federation: Federation, units: FailureUnits, most: numb
     const own = [...new Set(component.map((node) => federation.kindOf[node] as number))].map(
       (kind) => kinds[kind] as (typeof kinds)[number],
     );
-    for (let changed = true; changed; ) {
+    for (let changed = true; changed;) {
       changed = false;
       for (const { formula, nodes, cost } of own) {
         if (!nodes.some((node) => inside[node])) continue;

@@ -67,7 +67,7 @@ export class LowPoints {
     if (visited[root] || down[root]) return;
     const { starts, ends } = pack(this.graph.out);
     this.enter(root, root);
-    for (let node = root; node >= 0; ) {
+    for (let node = root; node >= 0;) {
       if (nextArc[node] === starts[node + 1]) {
         node = this.leave(node);
         continue;

@@ -60,7 +60,7 @@ export class Arcs {
   find(from: number, to: number): number {
     const end = this.starts[from + 1]!;
     let low = this.starts[from]!;
-    for (let high = end; low < high; ) {
+    for (let high = end; low < high;) {
       const middle = (low + high) >> 1;
       if (this.to[middle]! < to) low = middle + 1;
       else high = middle;

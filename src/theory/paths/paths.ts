@@ -84,7 +84,7 @@ export class Paths {
     const { arcs } = this;
     if (this.network.complete && from !== to) return [{ from, to, linkClass: arcs.classOf(from, to), arc: -1 }];
     const hops: Hop[] = [];
-    for (let at = from; at !== to; ) {
+    for (let at = from; at !== to;) {
       const equal = choose && this.hasEqualRoutes ? this.listNextArcs(at, to) : [];
       const arc = choose && equal.length > 1 ? choose(equal) : this.findNextArc(at, from, to);
       if (arc < 0) return null;
@@ -101,7 +101,7 @@ export class Paths {
   foldRoutes<Value>(from: number, to: number, atTarget: Value, combine: (next: readonly (readonly [Hop, Value])[]) => Value): Value | null {
     const { arcs } = this;
     const values = new Map([[to, atTarget]]);
-    for (const open = [from]; open.length > 0; ) {
+    for (const open = [from]; open.length > 0;) {
       const at = open.pop()!;
       if (values.has(at)) continue;
       const next = this.listNextArcs(at, to).map((arc): Hop => ({ from: at, to: arcs.to[arc]!, linkClass: arcs.linkClass[arc]!, arc }));

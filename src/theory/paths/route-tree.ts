@@ -95,7 +95,7 @@ export class RouteTree {
     this.latencies ??= new Float64Array(this.distance.length).fill(Number.NaN);
     const { latencies } = this;
     const { to, latency } = this.state.arcs;
-    for (const open = [source]; open.length > 0; ) {
+    for (const open = [source]; open.length > 0;) {
       const node = open.pop()!;
       if (latencies[node]! >= 0) continue;
       const next = this.listNextArcs(node);

@@ -11,7 +11,7 @@ export function balancedShares(speeds: readonly number[], choices: number): numb
   const slowestFirst = speeds.map((speed, server) => ({ speed, server })).sort((a, b) => a.speed - b.speed);
   const forced = (k: number): number => (choices === 0 ? Number(k === n) : pow(k / n, choices));
   const shares = speeds.map(() => 0);
-  for (let from = 0; from < n; ) {
+  for (let from = 0; from < n;) {
     let busiest = { to: n, load: -1 };
     let speed = 0;
     for (let to = from + 1; to <= n; to++) {

@@ -46,7 +46,7 @@ export function bestTree(choice: TreeSearchSpace, price: FormulaCost, work: Work
     const first = groupingsOf(choice).flatMap((groups) => [...thresholdsOf(groups)].flatMap((formula) => attempt(formula) ?? []));
     const starts = first.filter(({ price }) => Number.isFinite(price)).sort((a, b) => a.price - b.price);
     for (const start of starts.slice(0, maxStarts)) {
-      for (let at: Tried | null = start; at !== null && at.price > 0; ) {
+      for (let at: Tried | null = start; at !== null && at.price > 0;) {
         const before: Tried = at;
         at = null;
         for (const changed of changes(before.formula, kindOf)) {

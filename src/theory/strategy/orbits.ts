@@ -160,7 +160,7 @@ class TreeOrbits {
     const wanted = Math.max(0, formula.count);
     // `reached[k]` holds the orbits that use exactly k of the subformulas so far.
     let reached: Orbit[][] = Array.from({ length: wanted + 1 }, (_, k) => (k === 0 ? [none] : []));
-    for (let at = 0; at < part.parts.length; ) {
+    for (let at = 0; at < part.parts.length;) {
       const shape = part.parts[at]?.shape;
       const alike = part.parts.slice(at).filter((other) => other.shape === shape);
       at += alike.length;

@@ -133,7 +133,7 @@ export function bruteForce(of: Architecture) {
     // `x runs` stands for the needs of group x being met.
     const up = new Set([...units, ...nodes.map(({ name }) => name), ...groups.map((group) => `${group} runs`)]);
     for (const name of failed) up.delete(name);
-    for (let before = -1; before !== up.size; ) {
+    for (let before = -1; before !== up.size;) {
       before = up.size;
       for (const unit of units) if (!met(needsOf(unit), up)) up.delete(unit);
       for (const group of groups) if (!met(needsOf(group), up)) up.delete(`${group} runs`);
@@ -141,7 +141,7 @@ export function bruteForce(of: Architecture) {
     }
     const back = new Set(up);
     const canStart = (name: string) => met(of.lines[name]?.starts ?? [], back);
-    for (let before = -1; before !== back.size; ) {
+    for (let before = -1; before !== back.size;) {
       before = back.size;
       for (const unit of units) if (met(needsOf(unit), back) && canStart(unit)) back.add(unit);
       for (const group of groups) if (met(needsOf(group), back)) back.add(`${group} runs`);

@@ -52,7 +52,7 @@ async function listStops(code: string): Promise<number[]> {
   const line = text.split('\n').findIndex((each) => each.includes(code));
   expect(replay.setBreakpoints(uri, [{ uri, line, condition: '' }])).not.toContain(undefined);
   const stops: number[] = [];
-  for (replay.at = -1; await replay.toBreakpoint(1, async () => null); ) stops.push(replay.at);
+  for (replay.at = -1; await replay.toBreakpoint(1, async () => null);) stops.push(replay.at);
   return stops;
 }
 

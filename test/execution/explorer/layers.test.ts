@@ -28,7 +28,7 @@ test('each part imports only the parts above it in the README', () => {
 
 test('no imports form a cycle', () => {
   const left = new Map(imports);
-  for (let size = -1; size !== left.size; ) {
+  for (let size = -1; size !== left.size;) {
     size = left.size;
     for (const [file, targets] of left) if (!targets.some((target) => left.has(target))) left.delete(file);
   }

@@ -93,7 +93,7 @@ test('a column of ascending numbers gives each of them, in any order', () => {
   const below = numbersBelow('ascending');
   const column = new AscendingColumn();
   const numbers: number[] = [];
-  for (let last = 0; numbers.length < 20_000; ) {
+  for (let last = 0; numbers.length < 20_000;) {
     last += below(3) === 0 ? below(2 ** below(12)) : 0;
     numbers.push(last);
     column.push(last);

@@ -132,7 +132,7 @@ function someSeen(readers: readonly Op[], updates: readonly Op[], holds: (seen: 
 /** For each operation all before it; null where one is before itself. */
 function closure(history: readonly Op[], before: Before): ReadonlyMap<Op, ReadonlySet<Op>> | null {
   const past = new Map(history.map((op) => [op, new Set(history.filter((other) => other !== op && before(other, op)))]));
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const set of past.values()) {
       for (const op of [...set]) {

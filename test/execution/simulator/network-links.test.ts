@@ -98,7 +98,7 @@ describe('reordering', () => {
   it('lets a message arrive right behind the next one that is not struck', () => {
     const values = received({ reorder: 0.5 }, 1000);
     // Whoever was passed over waits in a row, and then all of them come in the order in which they were sent.
-    for (let index = 0; index + 1 < values.length; ) {
+    for (let index = 0; index + 1 < values.length;) {
       let end = index + 1;
       while (end < values.length && (values[end] as number) < (values[index] as number)) end += 1;
       const run = values.slice(index + 1, end);

@@ -59,7 +59,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])('the slowest value and the way to its last n
   const { last } = findFact(explanation.facts, 'last-reached')!;
   expect(last).toMatchObject({ name: names[wave.at(-1)!.node], time: wave.at(-1)!.time - wave[0]!.time });
   const hops = [];
-  for (let to = wave.at(-1)!; to !== wave[0]; ) {
+  for (let to = wave.at(-1)!; to !== wave[0];) {
     const first = rows.find(
       ({ kind, name, node, time }) => kind === EventKind.deliver && name === 'Message' && node === to.node && time >= wave[0]!.time,
     )!;

@@ -24,7 +24,7 @@ function encodeValue(value: string | boolean | number | object): [number, Buffer
 
 export function decode(bytes: Buffer): Record<string, unknown> {
   const document: Record<string, unknown> = {};
-  for (let at = 4; bytes[at]; ) {
+  for (let at = 4; bytes[at];) {
     const keyEnd = bytes.indexOf(0, at + 1);
     const [value, size] = decodeValue(bytes[at] as number, bytes.subarray(keyEnd + 1));
     document[bytes.toString('utf8', at + 1, keyEnd)] = value;

@@ -28,7 +28,7 @@ function packet(type: string, body: string): Buffer {
 /** The only column of all rows, up to "ready for query", or the first error. */
 const parseRows: Parser<string[] | Error> = (bytes) => {
   const rows: string[] = [];
-  for (let at = 0; at + 5 <= bytes.length; ) {
+  for (let at = 0; at + 5 <= bytes.length;) {
     const [type, end] = [bytes.toString('latin1', at, at + 1), at + 1 + bytes.readInt32BE(at + 1)];
     if (end > bytes.length) return null;
     if (type === 'E') return [new Error(bytes.toString('utf8', at + 5, end).replaceAll('\0', ' ')), end];

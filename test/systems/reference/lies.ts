@@ -30,7 +30,7 @@ export function listMisled(design: Design, liars: readonly string[]): string[] {
     if (!('of' in need)) return isWrongLeaf(need);
     return need.of.filter(isWrong).length >= (need.kind === 'some' && need.count < need.of.length ? need.count : 1);
   };
-  for (let before = -1; before < misled.size; ) {
+  for (let before = -1; before < misled.size;) {
     before = misled.size;
     for (const { name } of [...design.services, ...design.groups]) if (needsOf(design, name, ['needs']).some(isWrong)) misled.add(name);
   }

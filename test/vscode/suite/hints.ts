@@ -10,7 +10,7 @@ async function hintsOf(document: vscode.TextDocument): Promise<string[]> {
 }
 
 async function hintsWhen(document: vscode.TextDocument, wanted: (labels: readonly string[]) => boolean): Promise<string[]> {
-  for (const end = Date.now() + waitMs; ; ) {
+  for (const end = Date.now() + waitMs; ;) {
     const labels = await hintsOf(document);
     if (wanted(labels)) return labels;
     assert.ok(Date.now() < end, `the hints stayed: ${labels.join('; ') || 'none'}`);
@@ -42,7 +42,7 @@ test('the hover over the protocol of a run says what it needs, and links to the 
   const [, query = ''] = /\(command:dsys\.showDetails\?(.*?)\)/.exec(text) ?? [];
   await vscode.commands.executeCommand('dsys.showDetails', ...JSON.parse(decodeURIComponent(query)));
   const details = () => vscode.workspace.textDocuments.find(({ uri }) => uri.scheme === 'dsys-details');
-  for (const end = Date.now() + waitMs; !details() && Date.now() < end; ) await new Promise((resolve) => setTimeout(resolve, 200));
+  for (const end = Date.now() + waitMs; !details() && Date.now() < end;) await new Promise((resolve) => setTimeout(resolve, 200));
   assert.match(details()?.getText() ?? '', /What it survives/);
   await vscode.commands.executeCommand('workbench.action.closeAllEditors');
 });

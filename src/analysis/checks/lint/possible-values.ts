@@ -52,7 +52,7 @@ function reachable(protocol: ProtocolCode): Map<string, PossibleValues> {
   const values = new Map(protocol.state.filter(({ name }) => !open.has(name)).map(({ name }) => [name, initial(name, null)]));
   const of: StateValues = (name) => values.get(name) ?? null;
   const others = assignments.filter(({ place }) => !open.has(place.root.name));
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const { place, value } of others) {
       const { root } = place;

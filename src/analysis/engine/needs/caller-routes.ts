@@ -10,9 +10,7 @@ import { type Damage, listEntering } from '../situations/failures.ts';
 
 /** What the routes to one target and back do at some moment. */
 type Contact =
-  | { readonly kind: 'none' }
-  | { readonly kind: 'lost'; readonly route: DeadRoute }
-  | { readonly kind: 'works'; arcs: number[] };
+  { readonly kind: 'none' } | { readonly kind: 'lost'; readonly route: DeadRoute } | { readonly kind: 'works'; arcs: number[] };
 
 /** The nodes that are enough for the callee to serve at a target. */
 type FindNeeds = (target: number) => Enough;

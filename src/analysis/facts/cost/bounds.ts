@@ -244,7 +244,7 @@ class Bounds {
 
   private findSelfSent(): ReadonlySet<string> {
     const found = new Set<string>();
-    for (let size = -1; size !== found.size; ) {
+    for (let size = -1; size !== found.size;) {
       size = found.size;
       for (const handler of this.protocol.handlers) {
         const { trigger } = handler;

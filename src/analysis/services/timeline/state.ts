@@ -126,7 +126,7 @@ export class View {
     this.countsPauses = level === 'serving' || level === 'flowing';
     const lacking = new Set(state.stopped);
     this.lacking = lacking;
-    for (let before = -1; before < lacking.size; ) {
+    for (let before = -1; before < lacking.size;) {
       before = lacking.size;
       for (const component of state.scope.components) {
         if (lacking.has(component) || this.hasNeeds(component)) continue;

@@ -31,14 +31,7 @@ export interface Dependency {
 
 /** Anomalies that show without a search for cycles. They have Elle's names where it has one. */
 export type ReadAnomalyType =
-  | 'garbage-read'
-  | 'duplicate-elements'
-  | 'G1a'
-  | 'G1b'
-  | 'future-read'
-  | 'incompatible-order'
-  | 'internal'
-  | 'lost-update';
+  'garbage-read' | 'duplicate-elements' | 'G1a' | 'G1b' | 'future-read' | 'incompatible-order' | 'internal' | 'lost-update';
 
 export interface ReadAnomaly {
   readonly type: ReadAnomalyType;

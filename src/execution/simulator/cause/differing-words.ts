@@ -19,7 +19,7 @@ export function differingWords(a: string, b: string): readonly [readonly DiffSeg
   const common = commonLengths(left, right);
   const [sameLeft, sameRight] = [left.map(() => false), right.map(() => false)];
   const width = right.length + 1;
-  for (let i = 0, j = 0; i < left.length && j < right.length; ) {
+  for (let i = 0, j = 0; i < left.length && j < right.length;) {
     if (left[i] === right[j]) {
       sameLeft[i] = true;
       sameRight[j] = true;

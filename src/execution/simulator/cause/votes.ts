@@ -28,7 +28,7 @@ const maxHops = 4;
 export function votesFor(history: CausalHistory, decision: number): Votes {
   const { trace, causeOf, stepOf } = history;
   const passedOn: number[] = [];
-  for (let step = decision; ; ) {
+  for (let step = decision; ;) {
     const node = trace.node[step] as number;
     const cause = trace.kind[step] === EventKind.deliver ? (causeOf[step] as number) : -1;
     if (cause < 0) return { node, message: null, sent: [], passedOn: step === decision ? lately(history, step) : passedOn };

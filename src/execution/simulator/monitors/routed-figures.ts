@@ -88,7 +88,7 @@ function findLargeSide(apart: Apart): readonly number[] {
 function growSide(apart: Apart): number[] {
   const conflicts = apart.map((row) => row.reduce((sum, each) => sum + each, 0));
   const side: number[] = [];
-  for (let open = [...apart.keys()]; open.length > 0; ) {
+  for (let open = [...apart.keys()]; open.length > 0;) {
     const added = open.reduce((best, node) => (conflicts[node]! < conflicts[best]! ? node : best));
     const excluded = open.filter((node) => apart[added]![node] === 1);
     side.push(added);

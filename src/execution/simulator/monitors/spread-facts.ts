@@ -71,7 +71,7 @@ function explainUplinks(
 function traceWay({ system }: Kernel, { nodes, times, causes }: Reach, last: number): Hop[] {
   const places = new Map(nodes.map((node, place) => [node, place]));
   const hops: Hop[] = [];
-  for (let place = last; place > 0; ) {
+  for (let place = last; place > 0;) {
     const cause = causes[place];
     const before = places.get(cause?.sender ?? -1) ?? place;
     if (!cause || before >= place || cause.sentAt < times[before]!) return [];

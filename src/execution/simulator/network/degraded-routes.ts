@@ -157,7 +157,7 @@ export class DegradedRoutes {
     const isOpen = (node: number): boolean => Number.isNaN(values[node]);
     values[target] = 0;
     return (from) => {
-      for (const open = [from]; open.length > 0; ) {
+      for (const open = [from]; open.length > 0;) {
         const node = open.pop()!;
         if (!isOpen(node)) continue;
         const next = this.listNextArcs(node, target);

@@ -54,7 +54,7 @@ export class ProbeAnswers implements Evidence {
   findChange(time: number): number {
     const { changes } = this;
     let low = 0;
-    for (let high = changes.length; low < high; ) {
+    for (let high = changes.length; low < high;) {
       const middle = (low + high) >> 1;
       if (changes[middle]! <= time) low = middle + 1;
       else high = middle;

@@ -78,7 +78,7 @@ export class StateRecorder implements StateObserver {
 
   private recordAll(node: number, instance: Instance, dirty: number): void {
     const { variables } = this;
-    for (let rest = dirty; rest !== 0; ) {
+    for (let rest = dirty; rest !== 0;) {
       const variable = 31 - Math.clz32(rest & -rest);
       if (variable >= variables) return;
       this.record(node, variable, instance.read(variable));

@@ -13,15 +13,7 @@ import type { Declaration, Elaboration } from './context.ts';
  * metrics.
  */
 export type Setting =
-  | 'handler'
-  | 'function'
-  | 'initial'
-  | 'constant'
-  | 'property'
-  | 'requirement'
-  | 'specification'
-  | 'system'
-  | 'expectation';
+  'handler' | 'function' | 'initial' | 'constant' | 'property' | 'requirement' | 'specification' | 'system' | 'expectation';
 
 /** A use of a name in an expression, with its arguments if it has any. */
 export interface UseSite {

@@ -58,7 +58,7 @@ function parse(text: string): XmlElement {
 /** The parser recurses, and the depth at which it would fail depends on the machine. */
 function limitNesting(text: string): void {
   const mark = /<[^!?]|\/>/g;
-  for (let depth = 0; mark.test(text); ) {
+  for (let depth = 0; mark.test(text);) {
     const last = text[mark.lastIndex - 1];
     depth += last === '/' || last === '>' ? -1 : 1;
     if (depth > 5 * maxNesting) failAtLine(lineAt(text, mark.lastIndex), 'is nested too deeply');

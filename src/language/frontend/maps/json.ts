@@ -112,7 +112,7 @@ export const scanJson = (text: string): Scanner =>
 /** Where an item of one of the root's lists begins, which `JSON.parse` doesn't tell. */
 function offsetOf(text: string, { key }: List, index: number): number {
   const scanner = scanJson(text);
-  for (let depth = 0, member = '', items = 0; scanner.token !== ''; ) {
+  for (let depth = 0, member = '', items = 0; scanner.token !== '';) {
     const token = scanner.next();
     if (token === '[' || token === '{') depth++;
     if (token === ']' || token === '}') depth--;

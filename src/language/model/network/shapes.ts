@@ -125,7 +125,7 @@ export function erdosRenyi(n: number, probability: number, stream: Random): Edge
   if (probability >= 1) return mesh(n);
   const edges = new EdgeList();
   const logOfMiss = ln(1 - probability);
-  for (let a = -1, b = 1; b < n && logOfMiss < 0; ) {
+  for (let a = -1, b = 1; b < n && logOfMiss < 0;) {
     a += 1 + Math.floor(ln(1 - stream.nextFloat()) / logOfMiss);
     while (a >= b && b < n) a -= b++;
     if (b < n) edges.push(a, b);

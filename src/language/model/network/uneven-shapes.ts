@@ -46,7 +46,7 @@ export function linkByDegree(degrees: readonly number[], random: Random): EdgeLi
 
 function drawPartners(wanted: number, ends: number[], free: readonly number[], random: Random): Set<number> {
   const partners = new Set<number>();
-  for (let misses = 0; partners.size < wanted && ends.length > 0 && misses < maxMisses; ) {
+  for (let misses = 0; partners.size < wanted && ends.length > 0 && misses < maxMisses;) {
     const at = random.nextInt(ends.length);
     const other = ends[at]!;
     misses = partners.has(other) ? misses + 1 : 0;

@@ -180,7 +180,7 @@ export class CheckpointFile implements CheckpointStore {
     const { folder, search, start, bytes, salt } = this.saved;
     const file = openSync(pathOf(folder, search), 'r');
     try {
-      for (let at = start; at < bytes; ) {
+      for (let at = start; at < bytes;) {
         const read = readCheckpoint(file, at, bytes, salt);
         if (typeof read === 'string') throw corrupt(search, at);
         yield read.checkpoint;
@@ -197,5 +197,5 @@ const pathOf = (folder: string, search: number): string => join(folder, nameOf(s
 const saltOf = (header: string): string => checksumOf(header).toString('hex');
 
 function writeAll(file: number, content: Buffer): void {
-  for (let at = 0; at < content.length; ) at += writeSync(file, content, at);
+  for (let at = 0; at < content.length;) at += writeSync(file, content, at);
 }

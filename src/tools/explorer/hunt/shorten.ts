@@ -28,7 +28,7 @@ export function shortened(runs: Runs, found: Run, key: number | string): Run {
     return null;
   };
   let best = found;
-  for (let before: Run | null = null; best !== before; ) {
+  for (let before: Run | null = null; best !== before;) {
     before = best;
     for (let at = labelsOf(best).length - 1; at >= 0 && left > 0; at--) {
       const labels = labelsOf(best);

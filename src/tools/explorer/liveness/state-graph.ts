@@ -116,7 +116,7 @@ export class StateGraph implements SuccessorSink {
     };
     for (const state of states) marks[state] = -1;
     for (const start of states) {
-      for (follow(start); work.size > 0; ) {
+      for (follow(start); work.size > 0;) {
         const next = work.pop();
         if (next < 0) {
           if (roots.top !== marks[~next]) continue;

@@ -199,7 +199,7 @@ export class StepCache {
     const { choices, effects } = this.runner;
     const found: number[] = [];
     this.midStepCrashes.set(key, found);
-    for (let isCut = true; isCut; ) {
+    for (let isCut = true; isCut;) {
       effects.crashPoint = effects.crashPoint === Number.POSITIVE_INFINITY ? 1 : effects.crashPoint + 1;
       isCut = false;
       choices.reset();

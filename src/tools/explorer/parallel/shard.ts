@@ -166,7 +166,7 @@ export class Shard {
   /** The local id of the first state whose global id is at least `state`. */
   private ownFrom(state: number): number {
     let low = 0;
-    for (let high = this.visited.count; low < high; ) {
+    for (let high = this.visited.count; low < high;) {
       const middle = (low + high) >>> 1;
       if (this.globalIds.get(middle) < state) low = middle + 1;
       else high = middle;
@@ -215,7 +215,7 @@ export class Shard {
   /** All workers replay all deferred states in order, and then each worker expands the ones that it deferred. */
   private expandDeferred(): void {
     const { interner, search, deferred } = this;
-    for (let at = 0, isMore = true; isMore; ) {
+    for (let at = 0, isMore = true; isMore;) {
       const some = deferred.slice(at, at + maxDeferredPerRound);
       const gathered = this.allGather(
         Int32Array.from([

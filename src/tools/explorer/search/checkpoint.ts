@@ -109,7 +109,7 @@ export function isCheckpointDue({ minStates }: CheckpointStore, saved: number, s
 
 /** Decodes an intern log. */
 export function* batchesIn(internLog: Int32Array): Generator<readonly Int32Array[]> {
-  for (let at = 0; at < internLog.length; ) {
+  for (let at = 0; at < internLog.length;) {
     const batch: Int32Array[] = [];
     for (let left = internLog[at++] as number; left > 0; left--) {
       const end = at + 1 + (internLog[at] as number);

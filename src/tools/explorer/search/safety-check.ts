@@ -92,7 +92,7 @@ export class SafetyCheck implements NewStateListener {
   mergePending(encoded: readonly Int32Array[]): void {
     this.pending = [];
     for (const words of encoded) {
-      for (let at = 0; at < words.length; ) {
+      for (let at = 0; at < words.length;) {
         const [parent = 0, order = 0, outcome = 0, length = 0] = words.subarray(at, at + 4);
         this.pending.push({ parent, order, outcome, vector: words.slice(at + 4, at + 4 + length) });
         at += 4 + length;

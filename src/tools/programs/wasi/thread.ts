@@ -28,4 +28,4 @@ function run(seed: number): Order {
   }
 }
 
-for (let order = channel.receive(); order.kind === 'start'; ) order = run(order.seed);
+for (let order = channel.receive(); order.kind === 'start';) order = run(order.seed);

@@ -60,7 +60,7 @@ class WasiGuest implements Guest {
 
   /** Serves the thread's requests until it waits, and returns its deadline. */
   private run(first: Order): number {
-    for (let order = first; ; ) {
+    for (let order = first; ;) {
       this.state = 'running';
       const { output, request } = this.thread.channel.exchange(order);
       this.state = request.kind === 'ended' ? 'ended' : 'waiting';

@@ -74,7 +74,7 @@ export class Interleavings {
 
   /** A cut has a position in the changes of each node. The search continues only from cuts that satisfy the invariant. */
   private searchGroup(group: readonly number[]): Violation | undefined {
-    for (let cuts = [group.map(() => 0)]; ; ) {
+    for (let cuts = [group.map(() => 0)]; ;) {
       const next = new Map<string, number[]>();
       let violation: Violation | undefined;
       for (const cut of cuts) {

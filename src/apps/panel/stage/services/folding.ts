@@ -27,7 +27,7 @@ export function foldDiagram({ diagram, subject }: Playback, cause: Cause | undef
 function findPath({ arrows }: Diagram, { box, victims }: Cause, start: string): string[] {
   const nearestFirst = [box.id, ...victims];
   const path: string[] = [];
-  for (let at = nearestFirst.indexOf(start); at > 0; ) {
+  for (let at = nearestFirst.indexOf(start); at > 0;) {
     const own = nearestFirst[at] as string;
     const targets = new Set(arrows.filter(({ from }) => from === own).map(({ to }) => to));
     path.push(own);
