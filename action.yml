@@ -45,6 +45,19 @@ outputs:
 runs:
   using: composite
   steps:
+    - name: Look for Node 26
+      id: node
+      shell: bash
+      run: |
+        node -e 'if (parseInt(process.versions.node) < 26) process.exit(1)' || echo missing=true >> "$GITHUB_OUTPUT"
+
+    - name: Install Node 26
+      if: steps.node.outputs.missing == 'true'
+      uses: actions/setup-node@v7
+      with:
+        node-version: 26
+        package-manager-cache: false
+
     # A second use in one job finds the build of the first.
     - name: Identify the build
       id: build
