@@ -21,6 +21,11 @@ export const upgradeSteps: readonly UpgradeStep[] = [
     items: ['JSON of campaign file, first line > .correctedCalls', 'JSON of campaign file, first line > .correctedRuns'],
     phrase: 'Its header has no `corrected…` flags',
   },
+  {
+    items: ['from', 'limit', 'to'].map((key) => `JSON of run > .findings[].facts[].${key}`),
+    fact: 'type',
+    phrase: 'whose facts can give a key another type',
+  },
   { items: ['finding DS2125'], phrase: 'DS2125 is gone' },
   { items: ['command dsys fmt > alias format'], phrase: 'write `dsys fmt`' },
   {

@@ -55,7 +55,7 @@ describe('a deployment is proved for every size', () => {
       JSON.stringify(checkFile(workspaceOf(vote(links, faults)), uri).systems[0]?.caveats);
     expect(caveats(clique, cut)).toContain('alters the unsigned messages that it relays');
     expect(caveats(clique)).not.toContain('relays');
-    expect(caveats(ring)).toContain('alters the unsigned messages that it relays');
+    expect(checkFile(workspaceOf(vote(ring, 'byzantine 1 of r')), uri).findings.map(({ code }) => code)).toContain('DS3304');
     expect(caveats('')).not.toContain('relays');
   });
 

@@ -73,7 +73,7 @@ describe('it changes the cause', () => {
   test('shards are spread before they get more copies', () => {
     const repair = repaired(`import Elasticsearch from "dsys/products"
       system S { zone a, b, c  node es[6] in [a, b, c]  faults Z { outage any zone }
-        run Elasticsearch as index on es  service Search { needs index } }`);
+        run Elasticsearch as index on es  service Search { needs index  requires downtime <= 2min } }`);
     expect(titlesOf(repair)).toEqual([expect.stringContaining('`awareness` to true')]);
   });
 

@@ -27,7 +27,7 @@ import { downtimeFinding, endsByFailover, externalFinding } from './findings.ts'
 import { describeDowntimeGap } from './gaps.ts';
 import { outageReplay } from './replay.ts';
 import { type ExternalOutage, UncountedOutages } from './uncounted-outages.ts';
-import { type DowntimeGap, DowntimeGoals, type DowntimeVerdict } from './verdict.ts';
+import { type DowntimeGap, DowntimeGoals, type DowntimeVerdict, type RiskScore } from './verdict.ts';
 
 interface OutageScore extends Score {
   readonly part: 'outages';
@@ -52,7 +52,7 @@ interface ExternalScore extends Score {
   readonly verdict: Verdict<ExternalOutage, never>;
 }
 
-type DowntimeScore = OutageScore | CallsScore | ExternalScore | TotalScore;
+type DowntimeScore = OutageScore | CallsScore | ExternalScore | RiskScore | TotalScore;
 
 interface DowntimeLimit extends Figure, Pick<GoalLimit, 'isInherited'> {
   readonly calls: string;
@@ -73,6 +73,7 @@ export const downtimeGoal: GoalKind<GoalOwner, DowntimeScore> = {
   explain(sheet, service, scores) {
     const { card, remarks } = sheet;
     for (const score of scores) {
+      if (score.part === 'risks') continue;
       if (score.part === 'callers') {
         explainCalls(sheet, score);
         continue;
@@ -145,8 +146,8 @@ function scoreGoal(card: Scorecard, service: GoalOwner, goal: Goal): DowntimeSco
   const misses = goals.listExternalMisses(service.index, goal, card.acceptances);
   const ofExternals: ExternalScore[] =
     misses.length > 0 ? [{ faults: null, part: 'externals', goal, verdict: verdictOn(goal, misses, []) }] : [];
-  const own = [...outages, ...ofCalls, ...ofExternals];
-  const inModels = combineScores([...card.get(restartGoal, service).filter(isCovered), ...recoveries, ...own, ...ofRisks]);
+  const own = [...outages, ...ofCalls, ...ofExternals, ...ofRisks];
+  const inModels = combineScores([...card.get(restartGoal, service).filter(isCovered), ...recoveries, ...own]);
   if (inModels === null) return [];
   const beyond = goals.beyond(service.index, goal, cases, inModels, card.acceptances);
   const isNearlyMet = inModels.kind === 'holds' && beyond.every(({ kind }) => kind === 'risks' || kind === 'zones');

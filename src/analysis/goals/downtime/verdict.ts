@@ -9,6 +9,10 @@ import { componentOf } from '../../needs/service-graph.ts';
 import type { Score } from '../../scorecard/scorecard.ts';
 import { type ExternalOutage, nameDeployments, UncountedOutages } from './uncounted-outages.ts';
 
+export interface RiskScore extends Score {
+  readonly part: 'risks';
+}
+
 /** It would meet any downtime goal, because nothing says how long a switch among these alternatives takes. */
 export interface InstantSwitch {
   readonly kind: 'instant-switch';
@@ -47,7 +51,7 @@ export class DowntimeGoals {
   }
 
   /** For each fault model, whether a risked stop that outlasts the goal takes the service with it. DS3014 reports those. */
-  scoreRisks(service: number, goal: Goal, assessments: readonly Assessment[], acceptances: readonly Acceptance[]): Score[] {
+  scoreRisks(service: number, goal: Goal, assessments: readonly Assessment[], acceptances: readonly Acceptance[]): RiskScore[] {
     const { system, outageOf } = this.engine;
     return this.listRisked(service, goal, assessments, acceptances)
       .filter(({ facts }) => !outageOf({ components: [componentOf(system, facts.deployment)] }).isUp(service))
