@@ -87,18 +87,18 @@ function promiseOf(subject: string, { measure }: Goal): Promised {
   return measure === 'availability' || measure === 'downtime' ? { subject, kind: measure } : { subject, kind: 'load', detail: measure };
 }
 
-/** The stop of a failover is a pause, and DS3014 reports one that is too long. */
+/** The stop of a failover is a pause, and DS3014 reports one that is too long, unless the file accepts it. */
 function listRisked(system: System, code: SystemCode): Limitation[] {
   const engine = Engine.of(system);
-  const risks = risksOf(system).filter(({ isFailover }) => !isFailover);
-  return risks.flatMap(({ deployment, outcomes }) =>
+  return risksOf(system).flatMap(({ deployment, outcomes, isFailover }) =>
     system.faultModels.flatMap((model) => {
       const triggered = engine.rulesOf(deployment, model).risks.flatMap((harm) => harm.outcomes);
       const subject = deployment.called;
       return outcomes
         .filter((outcome) => triggered.includes(outcome))
-        .map((outcome): Limitation => {
+        .flatMap((outcome): Limitation | [] => {
           const isAccepted = acceptanceOf(code.acceptances, subject, [outcome], [model.name]).isAccepted;
+          if (isFailover && !isAccepted) return [];
           const mark = isAccepted || isExcused(system, subject, [outcome], model.name) ? 'withdrawn' : 'at-risk';
           return { subject, kind: kindOfOutcome(outcome), mark, faultModel: model.name, isUnscored: true };
         });
