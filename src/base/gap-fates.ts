@@ -57,6 +57,7 @@ const checkFates: Readonly<Record<CheckGapName, Fate>> = {
   'other-draws': 'line',
   'silenced-clients': 'hint',
   'endless-wait': 'runs',
+  'unread-path': 'runs',
   'service-stop': 'limit',
   'service-restart': 'limit',
   'service-sequence': 'limit',

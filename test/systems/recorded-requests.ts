@@ -9,7 +9,7 @@ import { planOf, setUp } from '../../src/pipeline/plan.ts';
 import { PreparedSystems } from '../../src/pipeline/prepared-system.ts';
 
 /** Runs the first seed of each scenario once, with a trace that has its requests and this many rows. */
-export function runRecorded(code: SystemCode, traceEvents = 0) {
+export function runRecorded(code: SystemCode, traceEvents = 0, handlerSteps = defaultLimits.handlerSteps) {
   const request = {
     code,
     scenarios: [],
@@ -17,7 +17,7 @@ export function runRecorded(code: SystemCode, traceEvents = 0) {
     runs: null,
     trace: false,
     constants: {},
-    limits: { ...defaultLimits, traceEvents },
+    limits: { ...defaultLimits, traceEvents, handlerSteps },
   };
   const prepared = new PreparedSystems().of(0, request, {});
   return planOf(request, prepared).parts.map((part) => {

@@ -7,6 +7,7 @@ import { check } from '../analysis/engine/commands.ts';
 import { judge } from '../support/promises.ts';
 import { fileWith } from '../support/replays.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
+import { ordinarySystems, writeOrdinary } from './ordinary.ts';
 import { textOf } from './print.ts';
 import { runnableTextOf } from './runnable.ts';
 import { systems, wholeDesigns } from './systems.ts';
@@ -40,4 +41,16 @@ test('no run of `test` contradicts a ✓ of `check`, and a ✗ of `check` stays'
   });
   await fc.assert(law, casesOf(scaleToSample(1500)));
   expect(agreed).toBeGreaterThan(0);
+});
+
+test('a ✓ of `test` is a ✓ of `check`, unless its budget has run out, and a scenario removes no ✗', async () => {
+  const scenario = 'scenario Calm under Some (duration: 5s, seeds: 1) { expect success(users) >= 0% }';
+  const law = fc.asyncProperty(ordinarySystems, async (system) => {
+    const tested = await judge(system.text, 'test');
+    if (tested.mark === 'breaks') expect((await judge(writeOrdinary(system, [scenario]), 'test')).mark).toBe('breaks');
+    if (tested.mark !== 'holds') return;
+    const { errors, open } = await judge(system.text);
+    expect([...errors, ...open.filter(({ obstacle }) => obstacle !== 'budget')]).toEqual([]);
+  });
+  await fc.assert(law, casesOf(scaleToSample(500), 12));
 });

@@ -14,6 +14,8 @@ export interface StatedSizes {
   readonly largest: number;
   /** Whether there are several, which can add up in one message. */
   readonly areMixed: boolean;
+  /** Whether only the calls of scenarios have one. */
+  readonly areOfScenarios: boolean;
 }
 
 const known = new WeakMemo<System, readonly StatedSizes[]>();
@@ -46,15 +48,17 @@ function findSizes(system: System, deployment: Deployment): StatedSizes {
   const protocol = system.protocols[deployment.protocol] as ProtocolCode;
   const written = listWrittenSizes(protocol);
   const fixed = written.flatMap((size) => fixedSize(system, deployment, size));
-  const calls = [...system.workloads, ...system.scenarios].flatMap((each) =>
-    each.calls.map((call) => (call.deployment === deployment.index ? payloadBytesOf(call) : 0)),
+  const [ofWorkloads = [], ofScenarios = []] = [system.workloads, system.scenarios].map((owners) =>
+    owners.flatMap(({ calls }) => calls.map((call) => (call.deployment === deployment.index ? payloadBytesOf(call) : 0))),
   );
   // A size that depends on a message is taken to come from the protocol's Size parameters, if it has any.
   const varies = fixed.length < written.length;
   const given = deployment.arguments.filter(({ name }) => varies && listSizeParameters(protocol).some((each) => each.name === name));
-  const sizes = [...new Set([...fixed, ...given.map(({ value }) => value as number)]), ...calls].filter((size) => size > 0);
+  const own = [...new Set([...fixed, ...given.map(({ value }) => value as number)]), ...ofWorkloads].filter((size) => size > 0);
+  const sizes = [...own, ...ofScenarios.filter((size) => size > 0)];
+  const areOfScenarios = own.length === 0 && sizes.length > 0;
   const largest = sizes.reduce((most, size) => Math.max(most, size), 0);
-  return { largest, areMixed: sizes.length > 1, isStated: largest > 0 || (varies && given.length === 0) };
+  return { largest, areMixed: sizes.length > 1, areOfScenarios, isStated: largest > 0 || (varies && given.length === 0) };
 }
 
 function fixedSize(system: System, deployment: Deployment, size: Expression): number[] {

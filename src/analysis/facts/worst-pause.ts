@@ -53,6 +53,12 @@ function ownPauseBound(system: System, deployment: Deployment): number {
   return pausesOf(system, deployment).pauses.reduce((sum, pause) => sum + longest(pause), 0);
 }
 
+/** The longest pause that a single failed member causes, after that of each deployment that it uses. */
+export function boundSingleFailover(system: System, deployment: Deployment): number {
+  const listLengths = (each: Deployment): number[] => pausesOf(system, each).pauses.map((pause) => pauseLength(pause, 'silent', 1).p99);
+  return withUsedDeployments(system, [deployment]).reduce((sum, each) => sum + Math.max(0, ...listLengths(each)), 0);
+}
+
 /** No protocol states how long it takes to elect its first leaders, so its longest failover stands in. Background pauses alone are none. */
 export function boundElection(system: System, deployment: Deployment): number {
   const failsOver = pausesOf(system, deployment).pauses.some(({ isBackground }) => !isBackground);

@@ -27,5 +27,5 @@ export function canRunsDecideLoad(gap: LoadGap): boolean {
 }
 
 export function canRunsDecideOutage(doubt: OutageDoubt): boolean {
-  return 'gap' in doubt ? canRunsDecide(doubt.gap) : doubt.kind === 'slow-reroute';
+  return 'gap' in doubt ? canRunsDecide(doubt.gap) : doubt.kind === 'slow-reroute' || doubt.kind === 'slow-recovery';
 }

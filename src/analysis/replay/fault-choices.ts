@@ -127,13 +127,13 @@ export class FaultChoices {
     );
   }
 
-  /** It cuts off one node of each class, and a minority of each deployment. The callers stay with the rest. */
+  /** It cuts off one node of each class, and up to half of each deployment. The callers stay with the rest. */
   private ofPartition({ for: lasts, delays }: Extract<Budget, { readonly kind: 'partition' }>): Choice[] {
     const { system } = this;
     const servers = [...system.nodes.keys()].filter((node) => !this.clients.has(node));
-    const minorities = listRunning(system).map(({ members }) => members.slice(0, Math.ceil(members.length / 2) - 1));
+    const halves = listRunning(system).map(({ members }) => members.slice(0, Math.floor(members.length / 2)));
     const singles = listClasses(system, this.parts, servers).map((own) => own.slice(0, 1));
-    const sides = uniqueBy([...minorities, ...singles], String).filter(({ length }) => length > 0 && length < system.nodes.length);
+    const sides = uniqueBy([...halves, ...singles], String).filter(({ length }) => length > 0 && length < system.nodes.length);
     return sides.map((side) => () => {
       const own = nodeNames(system, side);
       if (!delays || lasts === null) return [{ kind: 'partition', sides: [own], at: 0, lasts }];

@@ -57,7 +57,9 @@ export class WitnessFaults {
   of({ faults, sides = [], cut = [], how = 'partition' }: SearchedWitness, repairs: Repairs, attack: Attack): ReplayFault[] {
     const { system, model } = this;
     const zones = faults.outages.map((zone) => this.outage(zone, repairs));
-    const crashes = faults.crashed.map((node) => this.silenced(node, 'crash') ?? this.crash(node, repairs));
+    const crashes = faults.crashed.map(
+      (node, at) => this.silenced(node, 'crash', faults.crashed.slice(0, at)) ?? this.crash(node, repairs),
+    );
     const omissions = faults.omitting.map((node) => this.omission(node, repairs));
     const attacks = faults.byzantine.map((node) =>
       this.onNode(node, { kind: 'byzantine', attack }, repairs === 'soon' ? this.brief : null),
@@ -135,9 +137,12 @@ export class WitnessFaults {
       : (this.silenced(node, 'omission') ?? this.onNode(node, { kind: 'omission' }, null));
   }
 
-  /** Searches let a crash or an omission stand for a freeze. Null if the fault model allows the fault itself. */
-  private silenced(node: number, kind: 'crash' | 'omission'): ReplayFault | null {
-    const isFrozen = this.budgetsOn(node, kind).length === 0 && this.pauseOf(node) > 0;
+  /** Searches let a crash or an omission stand for a freeze. Null if the fault model allows the fault itself, besides the `earlier` ones. */
+  private silenced(node: number, kind: 'crash' | 'omission', earlier: readonly number[] = []): ReplayFault | null {
+    if (this.pauseOf(node) === 0) return null;
+    const budgets = this.budgetsOn(node, kind);
+    const spent = earlier.filter((other) => this.budgetsOn(other, kind).some((each) => budgets.includes(each))).length;
+    const isFrozen = spent >= budgets.reduce((sum, { count }) => sum + count, 0);
     return isFrozen ? this.onNode(node, { kind: 'pause' }, this.pauseOf(node)) : null;
   }
 

@@ -127,6 +127,7 @@ class TestComparison {
       deployments: undefined,
       takeovers: undefined,
       warm_up: undefined,
+      probe_interval: undefined,
       measure_from: undefined,
       ...old,
     }).flatMap(([name, before]: [string, unknown]) => {

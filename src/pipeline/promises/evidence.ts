@@ -9,9 +9,9 @@ import type { Expectation } from '../../language/model/scenario.ts';
 import { listOwnServices } from '../../language/model/service.ts';
 import type { Deployment } from '../../language/model/system.ts';
 import { type Case, isAccepted, isExpected } from '../scenario-goals.ts';
-import { seedsPerRun } from './plan.ts';
+import { judgedIn, seedsPerRun } from './plan.ts';
 import { countSeeds, type Played } from './play.ts';
-import { listTimedUsers } from './served-lines.ts';
+import { listCalls, listTimedUsers, longestOutage, owesService, type ServedLine } from './served-lines.ts';
 import { findLine, isWithdrawn } from './witnesses.ts';
 
 /** These items ask about safety too, which a few runs can't confirm against an attacker. */
@@ -29,7 +29,10 @@ export class Evidence {
     private readonly played: readonly Played[],
     private readonly planned: number,
   ) {
-    for (const each of played) for (const { verdicts } of each.results) this.record(each, verdicts);
+    for (const each of played) {
+      for (const { verdicts } of each.results) this.recordLines(each, verdicts);
+      if (judgedIn[each.run.kind].properties) this.recordProperties(each);
+    }
   }
 
   /** Null if the runs close the gap. */
@@ -46,22 +49,31 @@ export class Evidence {
     return played.length > 0 && played.every(({ results }) => results.every(({ verdicts }) => verdicts.some(isIdle))) ? 'idle' : null;
   }
 
-  private record({ run }: Played, verdicts: readonly Verdict[]): void {
-    const { system } = this.judged;
-    const isMet = (verdict: Verdict | undefined): boolean => verdict?.passed === true && verdict.notChecked === undefined;
+  private recordLines({ run }: Played, verdicts: readonly Verdict[]): void {
+    const isBrief = verdicts.some((verdict) => endsInBriefOutage(verdict, findLine(run, verdict)));
+    const isExcused = (verdict: Verdict | undefined, line: ServedLine | undefined): boolean =>
+      verdict?.measured?.[0]?.unit === 'duration' ? endsInBriefOutage(verdict, line) : isBrief && endsInOutage(verdict);
     for (const expectation of run.expanded.expectations) {
       const line = findLine(run, expectation);
-      if (!line && run.kind !== 'calls') continue;
-      const keys = line ? [`${line.callee} downtime`] : this.listGoalKeys(expectation);
+      if (!line && !judgedIn[run.kind].goals) continue;
+      const keys = line ? [`${line.callee} downtime`, `${line.subject.name} served`] : this.listGoalKeys(expectation);
       const verdict = verdicts.find(({ kind, text }) => kind === 'expectation' && text === expectation.text);
-      for (const key of keys) (isMet(verdict) ? this.shown : this.undecided).add(key);
+      for (const key of keys) (isMet(verdict) || isExcused(verdict, line) ? this.shown : this.undecided).add(key);
     }
-    // One run that puts a property to the test is enough, since not every fault triggers it.
-    for (const verdict of run.kind === 'probes' ? [] : verdicts.filter(isMet)) {
-      const called = system.deployments[verdict.deployment ?? -1]?.called;
-      this.shown.add(`${called} ${verdict.property}`);
-      if (verdict.kind !== 'invariant' && verdict.property) this.shown.add(`${called} progress`);
+  }
+
+  /** One run that puts a property to the test is enough, since not every fault triggers it. But none may keep it waiting in all seeds. */
+  private recordProperties({ results }: Played): void {
+    const nameOf = ({ deployment = -1 }: Verdict): string | undefined => this.judged.system.deployments[deployment]?.called;
+    const keyOf = (verdict: Verdict): string => `${nameOf(verdict)} ${verdict.property}`;
+    const verdicts = results.flatMap((result) => result.verdicts).filter(({ property }) => property !== undefined);
+    const met = verdicts.filter(isMet);
+    for (const verdict of met) {
+      this.shown.add(keyOf(verdict));
+      if (verdict.kind !== 'invariant') this.shown.add(`${nameOf(verdict)} progress`);
     }
+    const waiting = verdicts.filter((verdict) => isOpen(verdict) && !verdict.isUntriggered).map(keyOf);
+    for (const key of waiting) if (!met.some((verdict) => keyOf(verdict) === key)) this.undecided.add(key);
   }
 
   private listGoalKeys({ text, isCalculated, expect }: Expectation): string[] {
@@ -77,12 +89,15 @@ export class Evidence {
   private listKeys({ name, subjects }: GapId): string[] {
     const { system } = this.judged;
     if (name === 'measured-goal') return [...subjects];
+    const calling = name === 'unread-path' ? listCalls(this.judged).filter(({ workload }) => workload === subjects[0]) : [];
+    if (calling.length > 0)
+      return calling.flatMap(({ component, workload }) => (owesService(this.judged, component, workload) ? `${workload} served` : []));
     if (name === 'endless-wait' && isAccepted(this.judged, 'stops', subjects)) return [];
     const calls = name === 'endless-wait' ? system.workloads.flatMap((each) => (subjects.includes(each.name) ? each.calls : [])) : [];
     const deployments = system.deployments.filter(
       ({ called, index }) => subjects.includes(called) || calls.some(({ deployment }) => deployment === index),
     );
-    const isOfAll = name === 'omitting-relays' && deployments.length === 0;
+    const isOfAll = name === 'service-fault' || (name === 'omitting-relays' && deployments.length === 0);
     const services = listOwnServices(system).filter((each) => isOfAll || subjects.includes(each.name));
     if (name === 'load-goal') return services.map((service) => `${service.name} ${subjects.at(-1)}`);
     if (name === 'untested-properties') return deployments.flatMap((each) => this.listPropertyKeys(each));
@@ -120,4 +135,18 @@ export class Evidence {
     const own = this.listPropertyKeys(deployment);
     return own.length > 0 ? own : [users.map(({ called }) => `${called} progress`).find((key) => this.shown.has(key)) ?? gap];
   }
+}
+
+function isMet(verdict: Verdict | undefined): boolean {
+  return verdict?.passed === true && verdict.notChecked === undefined;
+}
+
+function endsInOutage(verdict: Verdict | undefined): boolean {
+  return verdict?.passed === true && verdict.endsInOutage === true;
+}
+
+/** A run lasts a quarter longer than the limit. So an outage that is this short at its end began after the time that the faults may take. */
+function endsInBriefOutage(verdict: Verdict | undefined, line: ServedLine | undefined): boolean {
+  const length = line?.limit && endsInOutage(verdict) ? verdict?.measured?.[0]?.value : null;
+  return typeof length === 'number' && length <= longestOutage / 4;
 }

@@ -25,7 +25,7 @@ interface RunBudgets {
 
 /** A million events take about a second. */
 function createBudgets(command: 'check' | 'test'): RunBudgets {
-  return command === 'check' ? { open: { events: 5e6 }, decided: { events: 0 } } : { open: { events: 20e6 }, decided: { events: 1.5e6 } };
+  return command === 'check' ? { open: { events: 5e6 }, decided: { events: 0 } } : { open: { events: 10e6 }, decided: { events: 1.5e6 } };
 }
 
 export interface RunOptions extends Pick<SystemSource, 'constants' | 'fileAs'> {

@@ -1,7 +1,7 @@
 /* The scenarios that dsys writes to judge the promises of a system. The engine chooses their faults, and the file their limits. */
 
 import { Engine } from '../../analysis/engine/index.ts';
-import { pauseBound } from '../../analysis/facts/worst-pause.ts';
+import { boundSingleFailover, pauseBound } from '../../analysis/facts/worst-pause.ts';
 import { findDemand } from '../../analysis/goals/staying-up/cases.ts';
 import { worstCasesOf } from '../../analysis/goals/worst-cases.ts';
 import { listOwners } from '../../analysis/needs/goal-owners.ts';
@@ -12,13 +12,15 @@ import type { ReplayFault } from '../../base/replay.ts';
 import { durationLiteral } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
+import { listLoadGoals } from '../../language/model/service-goal.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { thorough } from '../api.ts';
 import { limitToAlternative } from '../replay/choose-scenario.ts';
+import { faultText } from '../replay/fault-text.ts';
 import { linesOf, type WrittenScenario, wordsOf } from '../replay/scenario-text.ts';
 import type { Case } from '../scenario-goals.ts';
-import { findPatience, listCallerLines, listProbeLines, longestOutage, type ServedLine } from './served-lines.ts';
+import { canProbe, findPatience, hasProbedCalls, listCallerLines, listProbeLines, longestOutage, type ServedLine } from './served-lines.ts';
 
 const second = 1e9;
 
@@ -26,6 +28,8 @@ export const seedsPerRun: number = 5;
 
 /** A goal that allows a longer outage isn't waited for. */
 const longestWindow = 600 * second;
+
+const probesPerLimit = 60;
 
 export interface GeneratedRun {
   /** Null without faults. */
@@ -36,21 +40,28 @@ export interface GeneratedRun {
   readonly start: number;
   readonly duration: number;
   readonly lines: readonly ServedLine[];
-  /** Probes change a run, so only its lines count. Faults from the start and `chaos` only test properties. */
-  readonly kind: 'calls' | 'probes' | 'properties';
+  readonly kind: keyof typeof judgedIn;
 }
+
+/** What counts in each kind of run besides its lines. Probes change a run, and faults from the start leave no time to measure. */
+export const judgedIn = {
+  calls: { goals: true, properties: true },
+  'probed-calls': { goals: true, properties: false },
+  probes: { goals: false, properties: false },
+  properties: { goals: false, properties: true },
+} as const;
 
 type Unnamed = Omit<GeneratedRun, 'model' | 'scenario'> & { readonly actions?: readonly string[] };
 
 /** The name depends only on the file, so that `dsys run` finds the same scenario. */
 export function planRuns(code: SystemCode, system: System, model: FaultModel | null): GeneratedRun[] {
   const planner = new RunPlanner({ code, system, model: model ?? undefined });
-  const all = uniqueBy(planner.list(), (run) => JSON.stringify(run));
+  const all = uniqueBy(planner.list(), (run) => JSON.stringify({ ...run, faults: run.faults.map((each) => [each.at, faultText(each)]) }));
   return all.map(({ actions = [], ...run }, at) => {
     const name = `${model ? wordsOf(model.name) : 'Calm'}Run${at + 1}`;
     const isMeasured =
       run.start > 0 && run.kind !== 'properties' && system.workloads.every(({ calls }) => calls.every(({ limit }) => limit === null));
-    const options = isMeasured ? [`measure_from: ${durationLiteral(run.start)}`] : [];
+    const options = [...(isMeasured ? [`measure_from: ${durationLiteral(run.start)}`] : []), ...planner.listProbeOptions(run)];
     const expectations = run.lines.map(({ text }) => text);
     const lines = linesOf({ ...run, name, under: model?.name ?? null, seeds: seedsPerRun, options, actions, expectations });
     return { ...run, model, scenario: limitToAlternative({ name, lines }, code) };
@@ -68,7 +79,9 @@ class RunPlanner {
     const running = listRunning(system);
     const starts = [...system.workloads.flatMap(({ calls }) => calls), ...(system.traffic ?? [])].map(({ start }) => start);
     const warmUp = (system.protocols.some(({ product }) => product) ? 30 : 5) * second;
-    this.start = warmUp + Math.max(0, ...starts);
+    // The first election is no outage that the faults have caused.
+    const election = Math.min(longestWindow, Math.max(0, ...running.map((deployment) => boundSingleFailover(system, deployment))));
+    this.start = Math.max(warmUp, Math.ceil(election / second) * second) + Math.max(0, ...starts);
     // A long failover must not look as if most calls failed.
     const isSlow = running.some((deployment) => pauseBound(system, deployment) > longestOutage / 2);
     const limits = [
@@ -91,12 +104,31 @@ class RunPlanner {
     return [...all.flatMap((faults) => this.withFaults(faults)), ...(this.hasOwnProperties ? this.forProperties(chosen) : [])];
   }
 
+  /** Probes at the usual rate would be most of the load, and most of the cost. Only goals for calls and data need their precision. */
+  listProbeOptions({ kind }: Unnamed): string[] {
+    const { system, model } = this.judged;
+    const owners = listOwners(system);
+    const isPrecise =
+      this.judged.code.measuredGoals !== undefined || owners.some((each) => each.survives || listLoadGoals(each).length > 0);
+    const limits = owners.flatMap(({ index }) => findDemand(system, index, model?.name).limit ?? []);
+    const hasProbes = listRunning(system).length > 0 && (!judgedIn[kind].properties || limits.length > 0);
+    const interval = Math.min(longestOutage, ...limits) / probesPerLimit;
+    return hasProbes && !isPrecise && interval > second / 10 ? [`probe_interval: ${durationLiteral(Math.round(interval))}`] : [];
+  }
+
   private withFaults(faults: readonly ReplayFault[]): Unnamed[] {
     const { judged, start } = this;
     const { code, system } = judged;
     const timed = { faults, start, duration: start + this.lengthOf(faults) };
     const callers = listCallerLines(judged, faults, timed.duration - start);
     const probes = listProbeLines(judged);
+    if (callers.length > 0 && hasProbedCalls(judged)) {
+      const needsProperties = this.hasOwnProperties || !listRunning(system).every((each) => canProbe(system, each));
+      return [
+        { ...timed, lines: [...callers, ...probes], kind: 'probed-calls' },
+        ...(needsProperties ? [{ ...timed, lines: [], kind: 'properties' } as const] : []),
+      ];
+    }
     const hasGoals = code.measuredGoals !== undefined || listOwners(system).some(({ goals, survives }) => goals.length > 0 || survives);
     // Without calls or probes, only the properties of a protocol show whether it works.
     const needsPlainRun =

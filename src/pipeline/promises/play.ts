@@ -1,10 +1,11 @@
 /* Plays generated runs within a budget of events, which is the same on every machine. */
 
+import { listOwnProperties } from '../../analysis/rules/gaps/own-properties.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import type { Scenario } from '../../language/model/scenario.ts';
 import type { System } from '../../language/model/system.ts';
 import { defaultLimits, type RunReport, type RunRequest } from '../api.ts';
-import { type GeneratedRun, seedsPerRun } from './plan.ts';
+import { type GeneratedRun, judgedIn, seedsPerRun } from './plan.ts';
 
 export type Play = (request: RunRequest) => Promise<RunReport>;
 
@@ -18,12 +19,17 @@ export interface Played {
   readonly results: ScenarioResult[];
 }
 
-/** So many steps of handlers and invariants take as long as one event. A request to a service takes as long as this many events. */
+/** So many steps of handlers, or of invariants, take as long as one event. A request to a service takes as long as this many events. */
 const stepsPerEvent = 20;
+const invariantStepsPerEvent = 50;
 const eventsPerRequest = 4;
 
+/** These runs are longer than most scenarios, so a view change has more to go through. The budget bounds them anyway. */
+const handlerStepsFactor = 10;
+
 function limitTo(events: number): RunRequest['limits'] {
-  return { ...defaultLimits, events: Math.floor(events), runSteps: Math.floor(events * stepsPerEvent) };
+  const handlerSteps = handlerStepsFactor * defaultLimits.handlerSteps;
+  return { ...defaultLimits, handlerSteps, events: Math.floor(events), runSteps: Math.floor(events * stepsPerEvent) };
 }
 
 export function countSeeds({ results }: Played): number {
@@ -45,40 +51,47 @@ export class RunPlayer {
     for (const played of [...all, ...all]) {
       const [first] = played.results;
       const seeds = first ? seedsPerRun - 1 : 1;
-      const least = first ? seeds * this.costOf(played.run, first) : this.costOfRequests(played.run);
+      const skipsProperties = first !== undefined && this.maySkipProperties(played.run, first);
+      const least = first ? seeds * this.costOf(played.run, first, skipsProperties) : this.costOfRequests(played.run);
       if (budget.events <= least || this.isCancelled) continue;
       const limits = limitTo(budget.events / seeds);
-      const result = await this.playSeeds(played.run, { seed: first ? 2 : 1, runs: seeds, limits });
+      const result = await this.playSeeds(played.run, { seed: first ? 2 : 1, runs: seeds, limits, skipsProperties });
+      // One run that reaches a limit of its own must leave the rest of the budget to the others.
       budget.events -= result ? seeds * this.costOf(played.run, result) : budget.events;
-      if (result) played.results.push(result);
+      if (result?.stopped === 'no') played.results.push(result);
       if (isHarmful(played)) break;
     }
     return all;
   }
 
-  /** Null if it didn't finish. */
   async playSeeds(
     { scenario, kind }: GeneratedRun,
-    asked: Pick<RunRequest, 'seed' | 'runs' | 'limits' | 'summary'>,
+    asked: Pick<RunRequest, 'seed' | 'runs' | 'limits' | 'summary' | 'skipsProperties'>,
   ): Promise<ScenarioResult | null> {
     const { results, stopped } = await this.play({
       ...this.common,
       ...asked,
       scenarios: [scenario.name],
       trace: false,
-      skipsProperties: kind === 'probes',
+      skipsProperties: asked.skipsProperties || !judgedIn[kind].properties,
     });
     this.isCancelled ||= stopped === 'cancelled';
-    return stopped === 'no' ? (results[0] ?? null) : null;
+    return results[0] ?? null;
+  }
+
+  /** The library's invariants have been tested. Where they are most of the cost of a run with lines, they get only its first seed. */
+  private maySkipProperties(run: Playable, first: ScenarioResult): boolean {
+    const { system } = this;
+    if (run.lines.length === 0 || system.deployments.some((each) => listOwnProperties(system, each).length > 0)) return false;
+    return this.costOf(run, first) > 2 * this.costOf(run, first, true);
   }
 
   /** Of one seed. Goals about services take a second run. */
-  private costOf(run: Playable, { shown }: ScenarioResult): number {
+  private costOf(run: Playable, { shown }: ScenarioResult, skipsProperties = false): number {
+    const { steps = 0, handlerSteps = 0, invariantSteps = 0 } = shown ?? {};
     const repeats = run.expanded.expectations.some(({ isCalculated }) => isCalculated) ? 2 : 1;
-    return (
-      repeats * ((shown?.steps ?? 0) + ((shown?.handlerSteps ?? 0) + (shown?.invariantSteps ?? 0)) / stepsPerEvent) +
-      this.costOfRequests(run)
-    );
+    const ofInvariants = skipsProperties ? 0 : invariantSteps / invariantStepsPerEvent;
+    return repeats * (steps + handlerSteps / stepsPerEvent + ofInvariants) + this.costOfRequests(run);
   }
 
   private costOfRequests({ duration }: GeneratedRun): number {

@@ -4,6 +4,7 @@ import { findDemand } from '../../analysis/goals/staying-up/cases.ts';
 import { ownerAt } from '../../analysis/needs/goal-owners.ts';
 import { isExcused } from '../../analysis/needs/judged-by-goals.ts';
 import { componentOf, serviceGraphOf } from '../../analysis/needs/service-graph.ts';
+import { hasStatedOutages } from '../../analysis/needs/stated-outages.ts';
 import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
 import { reliedOnBy } from '../../analysis/services/stores.ts';
 import { uniqueBy } from '../../base/group-by.ts';
@@ -16,7 +17,7 @@ import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import { listOwnServices, type Service } from '../../language/model/service.ts';
 import { covers, listGoals } from '../../language/model/service-goal.ts';
-import type { Deployment } from '../../language/model/system.ts';
+import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { writeSubject } from '../replay/scenario-text.ts';
 import { type Case, isAccepted, isExpected } from '../scenario-goals.ts';
@@ -35,7 +36,7 @@ export interface ServedLine {
 }
 
 /** The calls of one `call` line. */
-interface Calls {
+export interface Calls {
   readonly workload: string;
   readonly called: string;
   readonly component: number;
@@ -58,7 +59,7 @@ export function findPatience(timeout: number | null): number {
   return Math.max(longestOutage, timeout ?? 0);
 }
 
-function listCalls({ system }: Case): Calls[] {
+export function listCalls({ system }: Case): Calls[] {
   const ofOperations = system.workloads.flatMap(({ name, clients, calls }) =>
     calls.map(
       ({ operation, deployment, targets, retries, rate, timeout, limit }): Calls => ({
@@ -93,7 +94,7 @@ function listCalls({ system }: Case): Calls[] {
 }
 
 /** The goal takes the place of the minute, and `survives` lines or an `accept` withdraw the promise. */
-function owesService(judged: Case, component: number, ...others: readonly string[]): boolean {
+export function owesService(judged: Case, component: number, ...others: readonly string[]): boolean {
   const { system, model } = judged;
   const { isExempt } = findDemand(system, component, model?.name);
   const isLeftToGoals = component >= system.services.length && isExcused(system, ownerAt(system, component).name, ['stops'], model?.name);
@@ -108,6 +109,21 @@ function owesService(judged: Case, component: number, ...others: readonly string
 function findLimit({ system, model }: Case, component: number): number | null {
   const { limit, stated } = findDemand(system, component, model?.name);
   return limit ?? (stated && Infinity);
+}
+
+/**
+ * A run measures the goal of the callee at its own nodes, so callers need a line besides. It leaves them some time to notice the end of an
+ * outage. Null under a `survives` line, whose standby may have other callers.
+ */
+function findLongestWait({ system, model }: Case, { component, patience }: Calls): number | null {
+  const { limit, stated } = findDemand(system, component, model?.name);
+  return stated ? null : Math.max(patience, Math.ceil((1.1 * (limit ?? 0)) / 1e9) * 1e9);
+}
+
+/** An outage of over a minute can take most calls of a run. */
+function owesMostAnswers(judged: Case, calls: Calls, faults: readonly ReplayFault[]): boolean {
+  const limit = faults.length > 0 ? findLimit(judged, calls.component) : null;
+  return (limit ?? calls.patience) <= longestOutage && !hasSuccessGoal(judged, calls) && !isExpected(judged, 'load');
 }
 
 function hasSuccessGoal({ code, system, model }: Case, { component, called }: Calls): boolean {
@@ -127,7 +143,7 @@ export function listCallerLines(judged: Case, faults: readonly ReplayFault[], wi
   const unknown = [...hit].filter((name) => !system.nodes.some((node) => node.name === name)).length;
   const listSpared = (nodes: readonly number[]): string[] => nodeNames(system, nodes).filter((name) => !hit.has(name));
   const lines = all.flatMap((calls): ServedLine[] => {
-    const { workload, called, component, clients, targets, retries, rate, isEndless, patience } = calls;
+    const { workload, called, component, clients, targets, retries, rate, isEndless } = calls;
     const callers = listSpared(clients);
     const mayBeHit = unknown > 0 && clients.some((client) => targets.includes(client));
     // Once the calls are over, those that went to a failed node would look like an outage.
@@ -136,14 +152,13 @@ export function listCallerLines(judged: Case, faults: readonly ReplayFault[], wi
     const name = all.some((other) => other.workload === workload && other.called !== called) ? `${workload}.${called}` : workload;
     const on = callers.length < clients.length ? ` on ${setText(callers)}` : '';
     const about = { subject: { kind: 'caller', name: workload } as const, callee: isEndless ? ownerAt(system, component).name : null };
-    const limit = findLimit(judged, component);
     const dead = targets.length > 0 ? Math.min(1, (targets.length - listSpared(targets).length + unknown) / targets.length) : 0;
     const reached = 1 - dead ** (retries + 1);
     const isCounted = isEndless && reached * rate * (callers.length || 1) * window >= leastCalls * 1e9;
-    const judgesSuccess =
-      isCounted && (limit ?? patience) <= longestOutage && !hasSuccessGoal(judged, calls) && !isExpected(judged, 'load');
+    const judgesSuccess = isCounted && owesMostAnswers(judged, calls, faults);
+    const wait = findLongestWait(judged, calls);
     return [
-      ...(limit === null ? [{ ...about, limit: patience, text: `downtime(${name}) <= ${durationLiteral(patience)}${on}` } as const] : []),
+      ...(wait === null ? [] : [{ ...about, limit: wait, text: `downtime(${name}) <= ${durationLiteral(wait)}${on}` } as const]),
       ...(judgesSuccess ? [{ ...about, limit: null, text: `success(${name}) >= ${Math.floor(50 * reached)}%${on}` } as const] : []),
     ];
   });
@@ -159,13 +174,26 @@ export function listTimedUsers(judged: Case, deployment: Deployment): Service[] 
   return graph ? timed.filter(({ index }) => reliedOnBy(graph, [index]).has(componentOf(system, deployment))) : [];
 }
 
+/** Whether a run needs probes to tell which requests to a service are answered. */
+export function hasProbedCalls(judged: Case): boolean {
+  const { system } = judged;
+  const called = listCalls(judged).flatMap(({ component }) => (component < system.services.length ? component : []));
+  const graph = called.length === 0 ? null : ifDecided(() => serviceGraphOf(system));
+  const needed = graph ? reliedOnBy(graph, called) : new Set();
+  return listRunning(system).some((each) => needed.has(componentOf(system, each)) && canProbe(system, each));
+}
+
+export function canProbe(system: System, deployment: Deployment): boolean {
+  return typeof probePlan(system, deployment) !== 'string';
+}
+
 /** For the services and deployments that no workload keeps calling. A run measures them with probes. */
 export function listProbeLines(judged: Case): ServedLine[] {
-  const { system } = judged;
+  const { system, model } = judged;
   const called = new Set(listCalls(judged).flatMap(({ component, isEndless }) => (isEndless ? component : [])));
   const used = new Set(system.deployments.flatMap(({ uses }) => uses.flatMap(({ bound }) => [...bound])));
   const isProbed = (each: Deployment): boolean =>
-    !used.has(each.index) && listTimedUsers(judged, each).length === 0 && typeof probePlan(system, each) !== 'string';
+    !used.has(each.index) && listTimedUsers(judged, each).length === 0 && canProbe(system, each);
   const probed = listRunning(system).filter(isProbed);
   const subjects = [
     ...listOwnServices(system).map(({ index, name }) => ({ component: index, kind: 'service', name }) as const),
@@ -173,6 +201,7 @@ export function listProbeLines(judged: Case): ServedLine[] {
   ];
   return subjects.flatMap(({ component, ...subject }): ServedLine | [] => {
     if (called.has(component) || !owesService(judged, component) || findLimit(judged, component) !== null) return [];
+    if (model && ifDecided(() => hasStatedOutages(system, component, model))) return [];
     const text = `downtime(${writeSubject(system, subject)}) <= ${durationLiteral(longestOutage)}`;
     return { text, limit: longestOutage, subject, callee: subject.name };
   });

@@ -13,6 +13,7 @@ import { onOneLine } from '../../words/grammar.ts';
 import { thorough } from '../api.ts';
 import { faultText } from '../replay/fault-text.ts';
 import { type Case, isAccepted, isExpected } from '../scenario-goals.ts';
+import { judgedIn } from './plan.ts';
 import type { Playable, Played } from './play.ts';
 import type { ServedLine } from './served-lines.ts';
 
@@ -28,9 +29,9 @@ export function findWitness(judged: Case, { run, results }: Played): Witness | n
 }
 
 function isPromised(judged: Case, run: Playable, verdict: Verdict): boolean {
-  if (verdict.kind === 'expectation') return run.kind === 'calls' || findLine(run, verdict) !== undefined;
+  if (verdict.kind === 'expectation') return judgedIn[run.kind].goals || findLine(run, verdict) !== undefined;
   const deployment = judged.system.deployments[verdict.deployment ?? -1];
-  return run.kind !== 'probes' && deployment !== undefined && !isWithdrawn(judged, deployment, verdict);
+  return judgedIn[run.kind].properties && deployment !== undefined && !isWithdrawn(judged, deployment, verdict);
 }
 
 export function findLine({ lines }: Playable, { text }: Pick<Verdict, 'text'>): ServedLine | undefined {

@@ -10,7 +10,7 @@ const selfExplaining = `proofs skipped-runs programs dead-links unsynced-writes 
   omitting-relays`;
 
 /** Generated runs decide these, and their obstacle has the advice. */
-const leftToRuns = 'measured-goal uncovered-attribute uncovered-fault';
+const leftToRuns = 'measured-goal uncovered-attribute uncovered-fault unread-path';
 
 /** Limits of the analysis, and gaps with several causes, which no single line closes. */
 const withoutLine = `errors blocked-runs work-limit change moving-attacker undecided-promise

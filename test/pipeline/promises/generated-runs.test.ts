@@ -159,3 +159,51 @@ test('no run starts a program of the user', async () => {
   expect(errors).toEqual([]);
   expect(requests).toEqual([]);
 });
+
+describe('a line that the calculation does not read', () => {
+  const listFailing = async (text: string) => (await judge(text)).errors.map(({ code, caller }) => [code, caller]);
+
+  test.each(['', 'requires downtime(Raft) <= 2min'])('is judged by what callers see: %s', async (goal) => {
+    expect(await listFailing(store(`faults Line { loss 99% on app }  ${goal}`))).toEqual([['DS5040', 'writers']]);
+    expect(await markOf(store(`faults Line { loss 5% on app }  ${goal}`))).toBe('holds');
+  });
+
+  test('stays open if runs ignore it too', async () => {
+    const { open } = await judge(`system S { node web (cpu: 1ms)  node app (uplink: 1bps)  service Site { needs serving(web) }
+      workload users on app { call Site with (rate: 1/s, timeout: 1s) } }`);
+    expect(open).toMatchObject([{ name: 'unread-path', fate: 'limit' }]);
+  });
+
+  test('can be the tail of a latency', async () => {
+    const watching = (factor: number) => `import Heartbeat from "dsys/membership/heartbeat"
+      system S { node server[4]  link server -- server with (latency: lognormal(15ms, 0.5))  timing partially_synchronous(delay: 150ms, gst: 0s)
+        faults One { slow 1 of server with (factor: ${factor}) }  run Heartbeat(period: 100ms, timeout: 250ms) on server }`;
+    expect([await markOf(watching(10)), await markOf(watching(2))]).toEqual(['breaks', 'holds']);
+  });
+});
+
+test('the failover after a partition counts toward the minute', async () => {
+  const split = (length: string) => `import Raft from "dsys/consensus/raft"
+    system S { node db[4]  timing partially_synchronous(delay: 50ms, gst: 0s)  faults Split { partition with (for: ${length}) }
+      run Raft(heartbeat: 1s, election: 10s..20s) on db }`;
+  expect([await markOf(split('59s')), await markOf(split('10s'))]).toEqual(['breaks', 'holds']);
+});
+
+test('probes do not overload the store behind a service', async () => {
+  const text = `import MultiPaxos from "dsys/consensus/multi_paxos"
+    system S { node db[4] (cpu: 10ms)  node web[2] (cpu: 5ms)  timing partially_synchronous(delay: 100ms, gst: 0s)  faults One { crash 1 of web }
+      run MultiPaxos(beat: 500ms, patience: 3s..6s) as store on db  service Site { needs serving(web), store }
+      workload users { call Site with (rate: 1/s, timeout: 2s) } }`;
+  expect(await markOf(text, 'test')).toBe('holds');
+});
+
+test('a pause beside a crash is played as a pause', async () => {
+  const goal = 'faults F { pause 1 of server with (for: 5s)  crash 1 of server }  requires success(Submit) >= 50%';
+  expect(await judge(store(goal))).toMatchObject({ mark: 'holds' });
+});
+
+test('a quorum of nodes needs a rate only if it might be busy', async () => {
+  const quorum = (rate: string) => `system S { node web[3] (cpu: 10ms)  service Site { needs atleast(2, web) }
+    workload users { call Site with (rate: ${rate}, timeout: 1s) } }`;
+  expect([await markOf(quorum('10/s')), await markOf(quorum('100/s'))]).toEqual(['holds', 'open']);
+});

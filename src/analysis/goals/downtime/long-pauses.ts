@@ -4,10 +4,10 @@ import { breaksWith, gapsOf, harmsOf, holdsOn, leaveOpen, type Verdict } from '.
 import type { GoalOwner } from '../../../language/model/service.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
 import { tell } from '../../../words/findings.ts';
-import { type Engine, OutageLengths, type Overrun, witnessOf } from '../../engine/index.ts';
+import { type Assessment, type Engine, OutageLengths, type Overrun, witnessOf } from '../../engine/index.ts';
 import { boundReroute } from '../../facts/links.ts';
 import { boundRetries } from '../../facts/pauses.ts';
-import { pauseBound } from '../../facts/worst-pause.ts';
+import { boundSingleFailover, pauseBound } from '../../facts/worst-pause.ts';
 import { acceptHead, narrowest, orAccept } from '../../harms/accept-lines.ts';
 import { nameComponent } from '../../harms/breach.ts';
 import { impliedCompanions } from '../../needs/companions.ts';
@@ -16,7 +16,7 @@ import { identifyOwner } from '../../needs/goal-owners.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
 import { hasStatedOutages } from '../../needs/stated-outages.ts';
 import { acceptanceOf } from '../../rules/accept.ts';
-import { maxBriefStop } from '../../rules/disruptions.ts';
+import { disruptionsOf, maxBriefStop } from '../../rules/disruptions.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';
 import type { Score, Scorecard } from '../../scorecard/scorecard.ts';
 import { type GapItem, gapUnder, leftToRuns } from '../../scorecard/sheet.ts';
@@ -86,7 +86,10 @@ function mayPauseLong(system: System, deployment: Deployment): boolean {
   if (deployment.goal) return false;
   if (system.dependencies.length + impliedCompanions(system, deployment).length > 0) return true;
   const canSplit = system.faultModels.some(({ budgets }) => budgets.some(({ kind }) => kind === 'partition'));
-  return boundRetries(system, deployment, () => canSplit) > 0 || pauseBound(system, deployment) + boundReroute(system) > maxBriefStop;
+  const stops = system.faultModels.flatMap(disruptionsOf).map(({ length }) => (length !== null && length <= maxBriefStop ? length : 0));
+  const afterStop = Math.max(0, ...stops) + boundSingleFailover(system, deployment);
+  const bound = Math.max(afterStop, pauseBound(system, deployment) + boundReroute(system));
+  return boundRetries(system, deployment, () => canSplit) > 0 || bound > maxBriefStop;
 }
 
 /** The pause of an assessment can be an upper bound, so only a timeline shows a miss. */
@@ -94,11 +97,20 @@ function judge(card: Scorecard, component: number, faults: FaultModel): PauseSco
   const assessment = card.engine.assess(component, faults);
   if (assessment.stop !== null) return holdsOn(faults);
   const { least } = assessment.pause;
-  if (least <= maxBriefStop || isJudgedElsewhere(card.engine, component, faults)) return holdsOn(faults);
+  const bound = Math.max(least, boundBriefStop(card.system, assessment));
+  if (bound <= maxBriefStop || isJudgedElsewhere(card.engine, component, faults)) return holdsOn(faults);
+  if (least <= maxBriefStop) return leaveOpen(bound);
   const verdict = card.use(OutageLengths).judge(assessment, maxBriefStop);
   if (verdict.kind === 'holds') return verdict;
   const [outage] = harmsOf(verdict);
   return outage && isCertain(outage) ? breaksWith(outage) : leaveOpen(least);
+}
+
+/** A failover can follow the end of a partition or a pause. */
+function boundBriefStop(system: System, { component, briefStop }: Assessment): number {
+  const deployment = deploymentAt(system, component);
+  const length = briefStop?.disruption.length;
+  return deployment && length ? length + boundSingleFailover(system, deployment) : 0;
 }
 
 /** Callers may notice only a part of a backlog. One that only others cause is a stop if it surely takes over a minute. */

@@ -1,6 +1,6 @@
 import { gapId } from '../../../base/gap-names.ts';
 import { formatDuration, formatRatio, roundTo } from '../../../base/units.ts';
-import { exceeds, median } from '../../../language/model/distributions.ts';
+import { exceeds } from '../../../language/model/distributions.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import { usesCores } from '../../../language/model/payloads.ts';
 import type { System } from '../../../language/model/system.ts';
@@ -83,12 +83,12 @@ function toleratedFaults(system: System): string[] {
   return mild.length === 0 ? [] : [`the protocols tolerate ${joined([...new Set(mild.map(({ text }) => text))])}`];
 }
 
-/** Requirements and scenarios take `delay` at its word. DS2104 and DS2105 report the other latencies that contradict it. */
+/** Requirements and scenarios take `delay` at its word. Under `synchronous` timing, a late message is the error DS2104. */
 function lateMessages(system: System): Gap[] {
   const { delay, model, span } = system.timing;
   if (delay === null || model !== 'partially_synchronous') return [];
   const everyone = system.nodes.map(({ index }) => index);
-  const late = largest(linksBetween(system, everyone, everyone), ({ latency }) => (median(latency) > delay ? 0 : exceeds(latency, delay)));
+  const late = largest(linksBetween(system, everyone, everyone), ({ latency }) => exceeds(latency, delay));
   if (late <= everyday) return [];
   const text = `messages that take longer than the \`delay\` of ${formatDuration(delay)}, which ${formatRatio(roundTo(late, 2))} do on the slowest link`;
   return [{ gap: gapId('late-messages'), text, span: span ?? system.nameSpan }];

@@ -33,6 +33,9 @@ const readNames: readonly string[] = ['Read', 'Get'];
 /** A key with this name is used up by the first call, so probes with a fixed key would fail from then on. */
 const singleUseKey = 'coin';
 
+/** For an operation that takes only a Bool. A vote for `false` could be answered with `false`, which reports a failure. */
+const vote: Generator = { kind: 'constant', value: true };
+
 /** Keys can belong to different shards. One is probed for each node of the largest role, up to this limit. */
 const maxKeys = 8;
 
@@ -52,9 +55,10 @@ export function probePlan(system: System, deployment: Deployment): ProbePlan | s
     const stored = stores.find((line) => line.operation === operation.name)?.field;
     const given = called.find((call) => call.operation === operation.name)?.arguments;
     const written = stored ?? operation.fields.at(-1)?.name;
+    const isVote = stored === undefined && signatureOf(operation.fields) === `${written}: Bool`;
     const argumentsFor = (key: number): WorkloadCall['arguments'] =>
       operation.fields.flatMap(({ name, type }) => {
-        const generator = name === written ? uniqueValue(type) : keyValue(type, key);
+        const generator = name === written ? (uniqueValue(type) ?? (isVote ? vote : null)) : keyValue(type, key);
         return generator === null ? [] : [{ name, generator }];
       });
     const isComplete = argumentsFor(0).length === operation.fields.length;
@@ -93,9 +97,9 @@ function keyValue(type: Type, key: number): Generator | null {
   return type.kind === 'Data' ? { kind: 'data', type: { kind: 'Int' }, of: { kind: 'constant', value: key } } : null;
 }
 
-/** The time between two probes in ns, which is also the precision of the measurement: a thousandth of the run, from 10 to 100 ms. */
-export function probeInterval({ duration, earliestEnd = duration }: Pick<Scenario, 'duration' | 'earliestEnd'>): number {
-  return Math.min(Math.max(Math.floor(earliestEnd / 1000), 1e7), 1e8);
+/** The time between two probes in ns, which is also the precision of the measurement. */
+export function probeInterval({ duration, earliestEnd = duration, probe_interval }: Scenario): number {
+  return probe_interval ?? Math.min(Math.max(Math.floor(earliestEnd / 1000), 1e7), 1e8);
 }
 
 /** One server that calls itself at a fixed interval. It needs no client node, and it shows on which side of a partition calls succeed. */

@@ -28,4 +28,11 @@ export const replayOptions = {
     otherwise: 'only the cold start is left out',
     example: '2s',
   },
+  probe_interval: {
+    takes: 'Duration',
+    allowed: bounds.positive,
+    summary: 'The time between two probes of a deployment, which is the precision of its `downtime`.',
+    otherwise: 'a thousandth of the run, from 10 to 100 ms',
+    example: '500ms',
+  },
 } as const satisfies AttributeWords;

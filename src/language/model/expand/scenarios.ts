@@ -64,6 +64,7 @@ function expandScenario(
     deployments: started,
     takeovers,
     warm_up,
+    probe_interval,
     measure_from,
     ...unread
   } = attributes.values();
@@ -114,6 +115,7 @@ function expandScenario(
     ...(takeovers === 'none' && { takeovers }),
     ...(measure_from !== null && { measure_from }),
     ...(warm_up !== null && { warm_up }),
+    ...(probe_interval !== null && { probe_interval }),
     ...(started === 'affected' && { deployments: started }),
     schedule,
     seed,
