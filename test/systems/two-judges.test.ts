@@ -45,7 +45,7 @@ test('no run of `test` contradicts a ✓ of `check`, and a ✗ of `check` stays'
 
 test('a ✓ of `test` is a ✓ of `check`, unless its budget has run out, and a scenario removes no ✗', async () => {
   const scenario = 'scenario Calm under Some (duration: 5s, seeds: 1) { expect success(users) >= 0% }';
-  const law = fc.asyncProperty(ordinarySystems, async (system) => {
+  const law = fc.property(ordinarySystems, async (system) => {
     const tested = await judge(system.text, 'test');
     if (tested.mark === 'breaks') expect((await judge(writeOrdinary(system, [scenario]), 'test')).mark).toBe('breaks');
     if (tested.mark !== 'holds') return;

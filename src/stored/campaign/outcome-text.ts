@@ -46,6 +46,7 @@ interface Rest {
   readonly outages?: readonly (MeasuredOutage | null)[];
   readonly metrics: RunMetrics;
   readonly handlerSteps?: RunResult['handlerSteps'];
+  readonly invariantSteps?: RunResult['invariantSteps'];
   readonly early: SeedOutcome['early'];
   readonly stuck?: SeedOutcome['stuck'];
   readonly busiest?: SeedOutcome['busiest'];
@@ -54,7 +55,7 @@ interface Rest {
 }
 
 export function encodeOutcome(scenario: Scenario, outcome: SeedOutcome, code: RunningCode): EncodedOutcome {
-  const { seed, digest, error, violations, expectations, metrics, handlerSteps } = outcome.result;
+  const { seed, digest, error, violations, expectations, metrics, handlerSteps, invariantSteps } = outcome.result;
   const rest: Rest = {
     error: error && [error.message, error.node, error.time],
     violations: violations.map(({ time, detail, event }) => [time, detail, event]),
@@ -62,6 +63,7 @@ export function encodeOutcome(scenario: Scenario, outcome: SeedOutcome, code: Ru
     ...(expectations.some(({ outage }) => outage) && { outages: expectations.map(({ outage }) => outage ?? null) }),
     metrics,
     handlerSteps,
+    invariantSteps,
     early: outcome.early,
     stuck: outcome.stuck,
     busiest: outcome.busiest,
@@ -78,7 +80,7 @@ export function decodeOutcome({ seed, digest, kind, numbers, rest }: EncodedOutc
   const details = JSON.parse(rest) as Rest;
   const [end = 0, steps = 0, delivered = 0, ...others] = Array.from(numbers);
   const result: RunResult = {
-    ...{ seed, digest, end, steps, handlerSteps: details.handlerSteps, delivered },
+    ...{ seed, digest, end, steps, handlerSteps: details.handlerSteps, invariantSteps: details.invariantSteps, delivered },
     error: error && errorOf(error, details.error ?? ['', '', 0], code),
     violations: violations.map(({ property, deployment, kind, span }, at) => {
       const [time = 0, detail = '', event = -1] = details.violations[at] ?? [];
