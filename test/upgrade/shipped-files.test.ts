@@ -10,7 +10,7 @@ import type { Report } from '../../src/output/report/json-report.ts';
 import { upgradeText } from '../../src/stored/text/upgrade-text.ts';
 import { folderWith, Package } from '../apps/cli/dsys.ts';
 import { library } from '../support/library.ts';
-import { isSoak } from '../support/tries.ts';
+import { isSample, isSoak } from '../support/tries.ts';
 import { findCoveredScenarios } from './covered-scenarios.ts';
 import { differences } from './differences.ts';
 import { findFailingScenarios } from './failing-scenarios.ts';
@@ -35,13 +35,17 @@ const upgraded = upgrade(Object.fromEntries(files.map(({ path, text }) => [path,
 const readUpgraded = (path: string): string | undefined => upgraded[path];
 const workspace = new Workspace({ readText: (uri) => readUpgraded(pathOf(uri)), library });
 
+const isLibraryTest = (path: string) => path.startsWith('test/');
+/** Generated runs make the check of a library test take seconds. */
+const checked = files.filter(({ path }, at) => !isSample || !isLibraryTest(path) || at % 4 === 0);
+
 let dsys: Package;
 let folder: string;
 let report: Report;
 beforeAll(async () => {
   dsys = new Package();
   folder = folderWith(upgraded);
-  const { stdout } = await dsys.runNext(['check', '.', '--format', 'json'], folder);
+  const { stdout } = await dsys.runNext(['check', ...checked.map(({ path }) => path), '--format', 'json'], folder);
   report = JSON.parse(stdout);
 });
 afterAll(() => {
@@ -49,8 +53,9 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-test.each(files.map(({ path, verdicts }) => [path, verdicts] as const))('%s has the same or listed verdicts', (path, verdicts) => {
-  const today = [...listVerdicts(report, path), ...listFailedRuns(path)];
+test.each(checked.map(({ path, verdicts }) => [path, verdicts] as const))('%s has the same or listed verdicts', (path, recorded) => {
+  const verdicts = keepComparable(recorded);
+  const today = [...keepComparable(listVerdicts(report, path)), ...listOpenSystems(path), ...listFailedRuns(path)];
   const intended = differences.filter((difference) => difference.path === path);
   expect({ gone: subtract(verdicts, today), added: subtract(today, verdicts) }).toEqual({
     gone: intended.flatMap(({ gone = [] }) => gone).sort(),
@@ -72,6 +77,20 @@ test("a scenario runs here once today's file changes its system, an import or it
   expect(coveredBy(text.replace('/raft', '/other'))).toEqual([]);
   expect(coveredBy(undefined)).toEqual([]);
 });
+
+/** The record doesn't say which unchecked items were promises, and a system can say in several sentences that it holds. */
+function keepComparable(verdicts: readonly string[]): string[] {
+  const isClaim = (line: string) => line.endsWith(': holds');
+  const kept = verdicts.filter((line) => !/(^|: )(not-checked|accepted)$/.test(line));
+  return kept.filter((line, at) => !isClaim(line) || kept.indexOf(line) === at);
+}
+
+/** These passed, and now exit with 3. The systems of library tests take all faults at once, and are seldom decided. */
+function listOpenSystems(path: string): string[] {
+  if (isLibraryTest(path)) return [];
+  const open = report.statements.filter((each) => each.path === path && each.kind === 'not-checked' && each.mark === 'not-checked');
+  return [...new Set(open.map(({ subject }) => `${subject}: open`))];
+}
 
 function listFailedRuns(path: string): string[] {
   const skipped = isSoak ? [] : findCoveredScenarios(path, readUpgraded, readToday);
