@@ -7,6 +7,8 @@ import { type Assessment, type DeploymentRules, type Engine, type OutageDoubt, O
 import { acceptsOutagesOf } from '../../needs/external-failures.ts';
 import { componentOf } from '../../needs/service-graph.ts';
 import type { Score } from '../../scorecard/scorecard.ts';
+import { neededBy } from '../../services/graph.ts';
+import { mayOutlast } from './fault-lengths.ts';
 import { type ExternalOutage, nameDeployments, UncountedOutages } from './uncounted-outages.ts';
 
 export interface RiskScore extends Score {
@@ -89,7 +91,8 @@ export class DowntimeGoals {
     const slow = this.listSlowExternals(service, goal, acceptances).filter((external) => !uncounted.findOutage(service, external));
     const externals = slow.map((external): DowntimeGap => ({ kind: 'external', external }));
     const hasTimedStop = assessments.some(({ stop, briefStop }) => stop ?? briefStop);
-    return [...externals, ...(hasTimedStop ? [] : this.instantSwitches(service)), ...gaps];
+    const restsOnSwitch = !hasTimedStop && assessments.some((each) => this.needsSwitch(each, goal.limit));
+    return [...externals, ...(restsOnSwitch ? this.instantSwitches(service) : []), ...gaps];
   }
 
   /** The outages of external services that are known to outlast the goal. */
@@ -100,6 +103,13 @@ export class DowntimeGoals {
   private listSlowExternals(service: number, goal: Goal, acceptances: readonly Acceptance[]): Service[] {
     const awaited = goal.faultModels ? [] : this.uncounted.slowExternals(service, goal.limit);
     return awaited.filter(({ name }) => !acceptances.some((line) => acceptsOutagesOf(line, name)));
+  }
+
+  /** False if the goal is met even if the service never switches. An external service can fail under any fault model. */
+  needsSwitch({ component, faults }: Assessment, limit: number): boolean {
+    const { system, graph } = this.engine;
+    if (neededBy(graph, component).some((need) => system.services[need]?.external)) return true;
+    return faults !== null && mayOutlast(faults, limit);
   }
 
   /** A goal that would hold whatever its limit rests on nothing but instant switches. */

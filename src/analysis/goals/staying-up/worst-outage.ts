@@ -97,7 +97,7 @@ function isMissed(card: Scorecard, assessment: Assessment, goal: number | null):
 function isLeftOpen(goals: DowntimeGoals, assessment: Assessment, time: number, goal: number | null): boolean {
   const { component, gaps, recovery } = assessment;
   if (gaps.length > 0) return true;
-  if (goal !== null && time === 0 && goals.instantSwitches(component).length > 0) return true;
+  if (goal !== null && time === 0 && goals.needsSwitch(assessment, goal) && goals.instantSwitches(component).length > 0) return true;
   if (recovery === null) return false;
   if (goal === null) return recovery.goal !== null && recovery.downtime.kind === 'open';
   return (recovery.goal ? recovery : assessment.outagesWithin(goal)).downtime.kind !== 'holds';
