@@ -9,6 +9,7 @@ import type { ServiceGraph, Source } from '../services/graph.ts';
 import type { Calm } from '../services/traffic/calm.ts';
 import type { Hop } from '../services/traffic/hops.ts';
 import { latencyOf } from '../services/traffic/latency.ts';
+import { boundFanOut } from '../services/traffic/light-quorums.ts';
 import { isLayered } from '../services/traffic/pools.ts';
 import { findSuccess } from '../services/traffic/timeouts.ts';
 import { bottleneckOf } from '../services/traffic/visits.ts';
@@ -111,6 +112,12 @@ export class LossyLoad {
   /** The moment at which most requests of a source are certainly lost. */
   findFailures(source: Source): LoadMiss | null {
     return this.findWorst((each) => each.least(), [source]);
+  }
+
+  /** An upper bound on the share of a source's requests that lose all their attempts, if each needs all nodes of its quorums. */
+  boundLostInQuorums(source: Source, hops: readonly Hop[]): number {
+    const losses = this.measure(source, hops);
+    return losses.most() * boundFanOut(this.graph, hops) ** losses.tries;
   }
 
   /** A moment at which lost messages and their retries may fail this share of a source's requests. */

@@ -8,7 +8,7 @@ import type { Goal, LoadGoal } from '../../language/model/service-goal.ts';
 import { covers, isLatency, type LoadMetric } from '../../language/model/service-goal.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import { noFaults } from '../../theory/quorums/fault-sets.ts';
-import { figureOf, findLateFailures, isFragile, isWithinError, listClients, unluckyFactorOf } from '../needs/load-figures.ts';
+import { failureError, figureOf, findLateFailures, isFragile, isWithinError, listClients, unluckyFactorOf } from '../needs/load-figures.ts';
 import type { Detours, ServiceGraph, Source } from '../services/graph.ts';
 import { componentAt, switchesOf } from '../services/graph.ts';
 import { fixedPauses, type Incident, lastingIncident, waiting } from '../services/timeline/incident.ts';
@@ -18,12 +18,13 @@ import { type Calm, cachesOn, type Routes } from '../services/traffic/calm.ts';
 import { isRefillAwaited } from '../services/traffic/flows.ts';
 import type { Station } from '../services/traffic/hops.ts';
 import { findDetours, latencyOf } from '../services/traffic/latency.ts';
+import { boundQuorumTimeouts } from '../services/traffic/light-quorums.ts';
 import { timeoutsInQueue } from '../services/traffic/node-waits.ts';
 import { isAtCapacity, isLayered } from '../services/traffic/pools.ts';
 import type { Moment } from '../services/traffic/queues.ts';
 import { isStorm, type Retries } from '../services/traffic/retries.ts';
 import { sumStatedRates } from '../services/traffic/senders.ts';
-import { findSuccess, isRefined } from '../services/traffic/timeouts.ts';
+import { findSuccess, isRefined, notableTimeouts } from '../services/traffic/timeouts.ts';
 import { bottleneckOf, countCalls, keyOfStation, type Visit, visitsOf } from '../services/traffic/visits.ts';
 import { findWorkerDoubts } from '../services/traffic/worker-doubts.ts';
 import type { LoadGap, LoadMiss, LoadRisk, LoadSample, LostRequests, Recovery, ServiceLoad } from './assessment.ts';
@@ -35,9 +36,6 @@ import { highest } from './recovery/goals.ts';
 
 /** Percentiles are computed for this many moments, those with the longest means. */
 const mostPercentiles = 6;
-
-/** Fewer timeouts are left to goals for latency. */
-const notableTimeouts = 0.05;
 
 /** A service that fails this share of its requests is down. */
 const mostRequests = 0.5;
@@ -153,6 +151,7 @@ export class LoadQueries implements ServiceLoad {
     const { measure } = goal;
     const doubted = pools.flatMap((pool) => {
       const doubt = pool.doubt ?? findWorkerDoubts(this.graph).get(pool.nodes[0] ?? -1);
+      if (doubt === 'quorum' && this.isMetByWholeQuorums(goal)) return [];
       return doubt ? { doubt, nodes: pool.nodes } : [];
     });
     const limited = this.recovery()?.limit;
@@ -166,6 +165,18 @@ export class LoadQueries implements ServiceLoad {
       ...(this.mayMissWithoutClients(worst.sample, goal) ? [{ kind: 'distant-clients' } as const] : []),
       ...(limited ? [{ kind: 'other', gap: limited } as const] : []),
     ];
+  }
+
+  /** Whether a goal for `success` is met however many nodes of a quorum each request needs. */
+  private isMetByWholeQuorums({ measure, limit }: LoadGoal): boolean {
+    const { graph, service, losses } = this;
+    const sources = graph.traffic?.sources.filter(({ component }) => component === service) ?? [];
+    if (measure !== 'failures' || sources.length === 0) return false;
+    const boundFailures = (source: Source, { hops }: LoadSample): number => {
+      const lost = losses?.boundLostInQuorums(source, hops) ?? 0;
+      return lost + failureError * (source.retries + 1) * boundQuorumTimeouts(graph, hops, source);
+    };
+    return this.moments().every((moment) => sources.every((source) => boundFailures(source, moment) <= limit));
   }
 
   /** A client that is down makes no calls, so the nearest ones may no longer make up for the others. */

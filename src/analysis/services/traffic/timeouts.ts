@@ -18,6 +18,9 @@ import { bottleneckOf, visitsOf } from './visits.ts';
 /** The formulas give a node at exactly its capacity an endless wait, so what else delays requests is judged at this share of it. */
 const justBelowCapacity = 0.95;
 
+/** Fewer timeouts are left to goals for latency. */
+export const notableTimeouts: number = 0.05;
+
 export function isTimingOut(graph: ServiceGraph, source: Source, hops: readonly Hop[]): boolean {
   const { timeout, clients } = source;
   if (isRefined(graph, hops)) {
