@@ -11,9 +11,10 @@ import { uniqueBy } from '../../base/group-by.ts';
 import type { ReplayFault } from '../../base/replay.ts';
 import { durationLiteral } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
+import { median } from '../../language/model/distributions.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import { listLoadGoals } from '../../language/model/service-goal.ts';
-import type { FaultModel, System } from '../../language/model/system.ts';
+import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { thorough } from '../api.ts';
 import { limitToAlternative } from '../replay/choose-scenario.ts';
@@ -30,6 +31,9 @@ export const seedsPerRun: number = 5;
 const longestWindow = 600 * second;
 
 const probesPerLimit = 60;
+
+/** For members that more probes would overload. */
+const leastProbesPerLimit = 15;
 
 export interface GeneratedRun {
   /** Null without faults. */
@@ -108,12 +112,14 @@ class RunPlanner {
   listProbeOptions({ kind }: Unnamed): string[] {
     const { system, model } = this.judged;
     const owners = listOwners(system);
-    const isPrecise =
-      this.judged.code.measuredGoals !== undefined || owners.some((each) => each.survives || listLoadGoals(each).length > 0);
+    if (this.judged.code.measuredGoals !== undefined || owners.some(({ survives }) => survives)) return [];
     const limits = owners.flatMap(({ index }) => findDemand(system, index, model?.name).limit ?? []);
     const hasProbes = listRunning(system).length > 0 && (!judgedIn[kind].properties || limits.length > 0);
-    const interval = Math.min(longestOutage, ...limits) / probesPerLimit;
-    return hasProbes && !isPrecise && interval > second / 10 ? [`probe_interval: ${durationLiteral(Math.round(interval))}`] : [];
+    const strictest = Math.min(longestOutage, ...limits);
+    const wanted = owners.some((each) => listLoadGoals(each).length > 0) ? 0 : strictest / probesPerLimit;
+    const bearable = Math.max(0, ...listRunning(system).map((deployment) => estimateProbeWork(system, deployment)));
+    const interval = Math.max(wanted, Math.min(bearable, second, strictest / leastProbesPerLimit));
+    return hasProbes && interval > second / 10 ? [`probe_interval: ${durationLiteral(Math.round(interval))}`] : [];
   }
 
   private withFaults(faults: readonly ReplayFault[]): Unnamed[] {
@@ -154,4 +160,10 @@ class RunPlanner {
     const ends = faults.map(({ at, lasts }) => at + (typeof lasts === 'number' && lasts <= this.window ? lasts : 0));
     return Math.ceil(Math.max(0, ...ends) / second) * second + this.window;
   }
+}
+
+/** The CPU time of a member (ns) if each member sends one probe, and each probe makes it handle four messages per member. */
+function estimateProbeWork({ groups, nodes }: System, { members }: Deployment): number {
+  const times = members.flatMap((member) => groups[nodes[member]!.group]!.attributes.cpu ?? []).map(median);
+  return 4 * members.length ** 2 * times.reduce((most, time) => Math.max(most, time), 0);
 }
