@@ -28,6 +28,7 @@ interface Call {
 
 const faultTime = 40;
 const minute = 60;
+const moreSeeds = [200, 300, 400, 500, 600];
 
 export function judgeByCalls(system: Ordinary): Health {
   const { budgets } = system;
@@ -49,11 +50,22 @@ const isBroken = ({ kind }: Health): boolean => kind === 'broken';
 
 function judgeFaults(system: Ordinary): Health[] {
   const all = listFaults(system);
+  const found = judgeSeed(system, all, 100);
+  // Who leads, and how long an election takes, depend on the seed.
+  const isNearLimit = system.store !== null && 3 * system.store.patience >= findLimit(system);
+  for (const seed of isNearLimit ? moreSeeds : []) {
+    if (found.some(isBroken)) return found;
+    found.push(...judgeSeed(system, all, seed));
+  }
+  return found;
+}
+
+function judgeSeed(system: Ordinary, all: readonly Faults[], seed: number): Health[] {
   const longest = Math.max(0, ...system.budgets.map((budget) => ('lasts' in budget && budget.lasts) || 0));
   const end = faultTime + Math.max(longest, findLimit(system)) + findSlack(system) + 20;
   const scenarios = all.map(({ actions }, at) => {
     const lines = actions.map((action) => `at ${faultTime}s ${action}`).join('  ');
-    const options = `duration: ${end}s, seeds: 1, seed: ${100 + at}, probe_interval: 500ms`;
+    const options = `duration: ${end}s, seeds: 1, seed: ${seed + at}, probe_interval: 500ms`;
     return `scenario F${at} under Some (${options}) { ${lines}  expect success(users) >= 0% }`;
   });
   const withoutGoals = { ...system, downtime: null, successPercent: null };
@@ -85,7 +97,8 @@ function listFaults(system: Ordinary): Faults[] {
 function countTurns(budget: Budget, groups: ReadonlyMap<string, number>): number {
   if (budget.kind === 'loss') return 2;
   if (budget.kind === 'outage') return zones.length;
-  return budget.kind === 'partition' ? Math.max(...groups.values()) : groups.get(budget.group)!;
+  // The last turn of a partition leaves every server alone, and the caller with one of them.
+  return budget.kind === 'partition' ? Math.max(...groups.values()) + 1 : groups.get(budget.group)!;
 }
 
 function spend(budget: Budget, groups: ReadonlyMap<string, number>, turn: number): Faults {
@@ -102,6 +115,11 @@ function spend(budget: Budget, groups: ReadonlyMap<string, number>, turn: number
       [0, 3].map((first) => first + (turn % 3)).flatMap((at) => (at < size ? `${group}[${at}]` : [])),
     );
     return { actions: [`outage(${zones[turn % 3]}${length})`], hit: inZone };
+  }
+  if (budget.kind === 'partition' && turn % countTurns(budget, groups) === countTurns(budget, groups) - 1) {
+    const hit = servers.flatMap(([group, size]) => choose(group, size));
+    const callers = ['app', ...(groups.has('relay') ? ['relay'] : []), hit.pop()].join(' + ');
+    return { actions: [`partition(${[callers, ...hit].join(', ')}${length})`], hit };
   }
   if (budget.kind === 'partition') {
     const hit = servers.flatMap(([group, size]) => choose(group, Math.floor(size / 2)));

@@ -7,8 +7,8 @@ import { casesOf, isSample, isSoak } from '../support/tries.ts';
 import { judgeByCalls } from './call-records.ts';
 import { ordinarySystems } from './ordinary.ts';
 
-/** Of the healthy systems. The aim is 5% with those that lack a line, which the calculation doesn't reach yet. */
-const mostAlarms = 0.1;
+/** Of the healthy systems. The aim is 5%, but about half of these alarms ask for a value that the file lacks. */
+const mostAlarms = 0.14;
 
 test('no ✓ of `test` is wrong, and few healthy systems lack one', { timeout: 3_600_000 }, async ({ annotate }) => {
   const counts: Record<string, number> = {};
@@ -27,8 +27,8 @@ test('no ✓ of `test` is wrong, and few healthy systems lack one', { timeout: 3
   }
   await annotate(JSON.stringify(counts));
   const count = (...keys: string[]): number => keys.reduce((sum, key) => sum + (counts[key] ?? 0), 0);
-  const alarms = count('healthy open', 'healthy breaks');
-  const healthy = alarms + count('healthy holds', 'healthy lacks a line');
+  const alarms = count('healthy open', 'healthy lacks a line', 'healthy breaks');
+  const healthy = alarms + count('healthy holds');
   expect(wrong).toEqual([]);
   expect(Math.min(count('healthy holds'), count('broken breaks'))).toBeGreaterThan(0);
   // A small sample may exceed the share by chance.
