@@ -29,7 +29,7 @@ const cases: readonly Case[] = [
     files: {
       'main.dsys': `protocol P {\n  var x = 0\n  on start {\n    for i in 0..1000000000000 { x += 1 }\n  }\n  invariant I { forall m in members: m.x >= 0 }\n}\n${system}`,
     },
-    code: 3,
+    code: 1,
     says: ['main.dsys:4:5', 'more than 100000 steps'],
   },
   {
@@ -37,7 +37,7 @@ const cases: readonly Case[] = [
     files: {
       'main.dsys': `protocol P {\n  var x = 0\n  fun f(k: Int): Int = f(k + 1) + 1\n  on start { x = f(0) }\n  invariant I { forall m in members: m.x >= 0 }\n}\n${system}`,
     },
-    code: 3,
+    code: 1,
     says: ['main.dsys:3:', 'levels deep'],
   },
   {
@@ -61,7 +61,7 @@ const cases: readonly Case[] = [
     files: {
       'main.dsys': `protocol P {\n  message M(k: Int)\n  var k = 0\n  on start { send M(0) to self }\n  on m: M { k = m.k  send M(m.k + 1) to self }\n  invariant I { forall a in members: a.k >= 0 }\n}\n${system}`,
     },
-    code: 3,
+    code: 1,
     says: ['main.dsys:5:', 'same instant', '`M`'],
   },
   {
@@ -69,7 +69,7 @@ const cases: readonly Case[] = [
     files: {
       'main.dsys': `protocol L {\n  var x = 0\n  operation A(k: Int): Int\n  on op: A { x = op.k  reply op.k }\n}\nprotocol P {\n  uses l: L\n  var k = 0\n  on start { call l.A(0) }\n  on r: l.A { k = r.result  call l.A(k + 1) }\n  invariant I { forall a in members: a.k >= 0 and a.l.x >= 0 }\n}\n${system.replace('run P', 'run L on a\n  run P')}`,
     },
-    code: 3,
+    code: 1,
     says: ['main.dsys:4:', 'same instant', 'protocols on one node that keep calling each other'],
   },
   {
@@ -93,7 +93,7 @@ const cases: readonly Case[] = [
     files: {
       'main.dsys': `protocol P {\n  var l: List<Int> = []\n  timer t\n  on start { set t after 1ns }\n  on timeout t {\n    for i in 0..1000 { l += i }\n    set t after 1ns\n  }\n  invariant I { forall m in members: m.l.size >= 0 }\n}\n${system}`,
     },
-    code: 3,
+    code: 1,
     says: ['main.dsys:6:24', 'a list may hold 10000000 elements'],
   },
   {

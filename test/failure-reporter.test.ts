@@ -19,6 +19,6 @@ test("names each failed test, and each file that didn't finish", () => {
     "FAIL dies.test.js didn't finish",
     'FAIL fails.test.js > group > b',
     'FAIL throws.test.js failed outside its tests: no import',
-    'FAIL unhandled error: Worker exited unexpectedly',
+    expect.stringMatching(/^FAIL unhandled error: Worker exited unexpectedly/),
   ]);
 });

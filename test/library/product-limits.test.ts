@@ -36,7 +36,8 @@ describe('fixes', () => {
 
   test('raise the `ttl` of Patroni instead of adding a watchdog that fires too early', () => {
     const patroni = (more: string) =>
-      checked(`${crash(3)}  run Etcd on d  run Patroni(synchronous_mode: true, ttl: 20s, loop_wait: 20s${more}) on postgres: d, etcd: d`);
+      checked(`${crash(3)}  run Etcd on d  run Patroni(synchronous_mode: true, ttl: 20s, loop_wait: 20s${more}) on postgres: d, etcd: d
+        requires downtime(Patroni) <= 2min`);
     const { fixes, messages } = patroni('');
     expect(fixes[0]).toContain('`ttl` to 40s');
     expect(fixes.join()).not.toContain('watchdog');
@@ -124,7 +125,7 @@ describe('settings', () => {
   });
 
   test.each([
-    `${crash(48)}  run Proxmox(token_coefficient: 125ms) on d`,
+    `${crash(48)}  run Proxmox(token_coefficient: 125ms) on d  requires downtime(Proxmox) <= 3min`,
     `${crash(5)}  run Kafka(replication_factor: 4, min_insync_replicas: 2) on d`,
     `${crash(3)}  run MongoDB(priority: [2, 1, 0.5]) on d`,
     `${crash(3)}  run Etcd on d  run Postgres(synchronous_mode: true, synchronous_node_count: 1) on d`,

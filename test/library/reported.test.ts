@@ -22,6 +22,7 @@ test.each([
   ['msk-two-zones', 'have fallen behind', 'crash 1 of broker with (recovers: true)', 'rolling 1 of broker'],
   ['aurora-two-zones-lost', 'without two of its three zones', 'outage 2 zones', 'crash 2 of db'],
   ['ceph-no-tiebreaker', 'the tiebreaker', '[a, a, a, b, b]', '[a, a, c, b, b]'],
+  ['ceph-site-without-monitor', 'run two in each site', 'mon[3] in [a, b, c]', 'mon[5] in [a, a, b, b, c]'],
   ['misleading-count', '2 of 5 nodes are left', '1 of [east, west]', '1 of [e1, w1]'],
 ])('%s fails until it is repaired', (name, reason, from, to) => {
   const text = input(name).replace('import Redis', 'import ElastiCache, Redis');
@@ -40,7 +41,6 @@ test.each([
   ['catch-up-contradiction', catchUp, 'awareness: true', 'awareness: false'],
   ['hdfs-standby-namenode', 'place the role `journalnode`', 'crash 1', 'crash 2'],
   ['unclean-still-stops', 'Ingest', 'enable: true', 'enable: false'],
-  ['ceph-site-without-monitor', 'run two in each site', 'crash 1', 'crash 2'],
   ['patroni-ttl', 'up to 23s', 'synchronous_mode: true, ', ''],
   ['short-trusting-period', 'survives', '3d)', '3d, client_refresh_rate: 1.0)'],
   ['quorum-across-sites', 'one `run` line with `multi_dc`', 'East or West', 'East, West'],

@@ -145,7 +145,7 @@ describe('weak settings', () => {
     ['consensus/zab', 'Zab(patience: 10s..@) on x'],
     ['consensus/pbft', 'Pbft(patience: @) on z'],
     ['consensus/hotstuff', 'HotStuff(patience: @) on z'],
-    ['consensus/jolteon', 'Jolteon(patience: @) on z'],
+    ['consensus/jolteon', 'Jolteon(patience: @ / 2) on z'],
     ['consensus/minimmit', 'Minimmit(patience: @) on z'],
     ['consensus/mysticeti', 'Mysticeti(patience: @) on z'],
     ['consensus/tendermint', 'Tendermint(propose: @ - 2s) on z'],

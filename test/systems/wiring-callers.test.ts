@@ -60,7 +60,7 @@ test("the replay of a caller's finding fails its calls", async () => {
   const property = fc.property(drawn, ({ tiers }) => {
     const { checked, run } = replaysOf(printTiers(tiers));
     const finding = checked.findings.find(({ caller }) => caller === 'w');
-    fc.pre(finding !== undefined && !checked.findings.some(({ severity }) => severity === 'error'));
+    fc.pre(finding !== undefined && !checked.findings.some(({ severity, caller }) => severity === 'error' && !caller));
     expect(run(finding!.replay!).outcome, `${printTiers(tiers)}${finding!.message}`).toBe('harm');
   });
   await fc.assert(property, casesOf(80, 8));

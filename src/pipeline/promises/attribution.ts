@@ -89,7 +89,8 @@ export function listUnexplained({ code, cells = [] }: CheckedSystem, system: Sys
       code.acceptances.some(
         (line) => line.outcome === 'stops' && line.deployment === subject && (line.faultModel ?? faultModel) === faultModel,
       ));
-  const isExplained = (cell: ScoredCell): boolean => items.some(({ gap }) => fateOf(gap) !== 'hint' && mayExplain(system, gap, cell));
+  const isExplained = (cell: ScoredCell): boolean =>
+    items.some(({ gap }) => fateOf(gap) !== 'hint' && (gap.name !== 'load-goal' || cell.kind === 'load') && mayExplain(system, gap, cell));
   const left = cells.filter((cell) => cell.verdict === 'open' && !isWithdrawn(cell) && !isExplained(cell));
   return [...groupBy(left, ({ subject }) => subject)].map(([subject, own]) => {
     const models = [...new Set(own.flatMap(({ faultModel }) => faultModel ?? []))];

@@ -150,9 +150,9 @@ describe('no attribute is ignored in silence', () => {
     expect(said).toMatch(/assumed: the protocols tolerate 0.1% message loss/);
   });
 
-  it('leaves link faults to a scenario that expects something', () => {
+  it('leaves link faults to generated runs, whatever a scenario expects', () => {
     const more = 'scenario Calm (duration: 1s) { expect success(Submit) >= 99% }';
-    expect(raft({ link: 'loss: 5%', call: calls, more }).match(/not-checked.*/g)).toEqual([expect.stringMatching(/the scenarios/)]);
+    expect(raft({ link: 'loss: 5%', call: calls, more }).match(/not-checked.*/g)).toContainEqual(expect.stringMatching(/5% message loss/));
   });
 });
 

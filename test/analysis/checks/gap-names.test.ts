@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { withEdits } from '../../../src/base/edits.ts';
+import { fateOf } from '../../../src/base/gap-fates.ts';
 import { auditGapNames, checkGapNames, gapId, qualify, runGapNames } from '../../../src/base/gap-names.ts';
 import { matchedBy, writeName } from '../../../src/base/item-names.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
@@ -98,7 +99,9 @@ test.each(['"no-faults" in Calm', '"no-property"', '"missing-size: Idle"'])('the
   expect(check(`accept unchecked ${written} because "Known."`).findings).toMatchObject([{ code: 'DS2091' }]);
 });
 
-test('the manual lists every name', () => {
+test('the manual lists every name, those of checks by their fate', () => {
   const page = readFileSync(new URL('../../../docs/reference/gaps.md', import.meta.url), 'utf8');
-  expect(page.match(/(?<=^\| `)[\w-]+/gm)).toEqual([...checkGapNames, ...runGapNames, ...auditGapNames]);
+  const byFate = ['runs', 'line', 'limit', 'hint'].map((fate) => checkGapNames.filter((name) => fateOf({ name, subjects: [] }) === fate));
+  const sections = page.split(/^#{2,3} /m).flatMap((section) => (section.includes('\n| `') ? [section.match(/(?<=^\| `)[\w-]+/gm)] : []));
+  expect(sections).toEqual([...byFate, runGapNames, auditGapNames]);
 });

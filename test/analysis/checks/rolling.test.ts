@@ -51,7 +51,8 @@ test.each([
   ['outage any zone with (recovers: true)', 2, { fails: false, assumesCatchUp: true }],
   ['rolling any zone', 1, { fails: false, assumesCatchUp: false }],
 ])('catching up is reported, assumed or stated, but only one of these: `%s` with %i replicas', (budget, replicas, expected) => {
-  expect(check(budget, `Elasticsearch(number_of_replicas: ${replicas}) on master: control, data: data`)).toEqual(expected);
+  const goal = 'requires downtime(Elasticsearch) <= 5min';
+  expect(check(budget, `Elasticsearch(number_of_replicas: ${replicas}) on master: control, data: data  ${goal}`)).toEqual(expected);
 });
 
 test('chaos lets each node of a rolling restart catch up', () => {

@@ -68,7 +68,7 @@ describe('a wider attribute never gets a better answer', () => {
       `scenario Drops under F (duration: 30s) { at 1s omission(x[0], side: ${side})  expect messages >= 1 }`;
     expect(under('omission 1 of x').said('holds')).not.toContain('dropping');
     expect(under('omission 1 of x', scenario('send')).said('not-checked')).toContain("sends but can't receive");
-    expect(under('omission 1 of x', scenario('receive')).problems).toEqual([]);
+    expect(under('omission 1 of x', scenario('receive')).said('not-checked')).toContain("sends but can't receive");
     expect(under('omission 1 of x with (side: send)').problems).toEqual([]);
   });
 

@@ -122,10 +122,10 @@ test.each(['stops of asks', 'stops of asks under F'])('`accept %s` accepts it', 
   expect(listTexts('accepted')).toEqual([expect.stringContaining('`asks` can stop')]);
 });
 
-test('the line is reported once the caller is served', () => {
+test('the line may be meant for a generated run, but only about stops', () => {
   const codesWith = (line: string) =>
     check(pinned(undefined, 'any(server)', `accept ${line} because "Why not."`)).findings.map(({ code }) => code);
-  expect(['stops of asks', 'lost_writes of asks'].map(codesWith)).toEqual([['DS2091'], ['DS1267']]);
+  expect(['stops of asks', 'lost_writes of asks'].map(codesWith)).toEqual([[], ['DS1267']]);
 });
 
 test("an accepted caller takes its service's goal out of the scenarios", () => {

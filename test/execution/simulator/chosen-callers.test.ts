@@ -111,7 +111,7 @@ test('a bundle counts as all of its calls, in each zone', () => {
 
 test('a goal for some callers is left to runs', () => {
   const goal = 'requires success(Site) >= 99% on far';
-  expect(errorsOf(system('', goal).replace(/scenario S.*/, ''))).toEqual([expect.stringContaining('scenario')]);
+  expect(errorsOf(system('', goal).replace(/scenario S.*/, ''))).toEqual([]);
   expect(run(system(cutOff, goal)).passed).toBe(false);
   expect(run(system(cutOff, goal.replace('far', 'near'))).passed).toBe(true);
 });

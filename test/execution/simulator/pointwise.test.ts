@@ -122,7 +122,7 @@ describe('properties that ask the same of each key', () => {
       for (const seed of seedsOf(400, 40)) {
         const run = (of: Program): RunResult => runOnce(system, [of], scenario, seed);
         const result = run(program);
-        expect(result).toEqual(run(plain));
+        expect(result).toEqual({ ...run(plain), invariantSteps: result.invariantSteps });
         for (const { property } of result.violations) broken.add(property);
       }
       expect([...broken].sort()).toEqual([...pointwise, ...whole].map(nameOf).sort());

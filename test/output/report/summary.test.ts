@@ -231,10 +231,8 @@ describe('what a check says that it covers', () => {
     expect(summary(bank('faults F { crash 1 of db  loss 90% }  run Vote on db'))).toMatch(/^\? `Bank` survives 1 crash\.\n/);
   });
 
-  it('does not contradict a warning that something stops', () => {
-    expect(summary(bank('faults F { partition with (for: 24h) }  run Vote on db[0] + db[1]'))).toMatch(
-      /^✓ `Bank` meets its requirements, but has 1 warning/,
-    );
+  it('does not contradict a finding that something stops', () => {
+    expect(summary(bank('faults F { partition with (for: 24h) }  run Vote on db[0] + db[1]'))).toMatch(/^✗ `Bank`/);
     expect(summary(bank('faults F { crash 1 of db }  run Vote on db  quorum Each = atleast(3, db)'))).toMatch(
       /^✓ In `Bank`, `Vote` survives 1 crash, but has 1 warning\.\n/,
     );

@@ -58,7 +58,7 @@ export const quorumQuestions = {
     signature: 'can_disturb(nodes: Set<Node>): Bool',
     summary:
       'Whether any fault can reach these nodes or a deployment that the protocol `uses`: a failure of any kind, slowness, a partition, a cut link or a lost message. If the members have `dependencies`, or the network has a topology, every fault model counts.',
-    example: 'risks stops "a failover takes an hour" when can_disturb(members)',
+    example: 'risks stops "a failover takes 30s" for 30s when can_disturb(members)',
   },
   keeps_last: {
     signature: 'keeps_last(copies: Set<Node>): Bool',
