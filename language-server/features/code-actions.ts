@@ -1,9 +1,9 @@
 import { type CodeAction, CodeActionKind, type Range, type WorkspaceEdit } from 'vscode-languageserver';
 import { acceptLines } from '../../src/analysis/harms/accept-lines.ts';
 import type { Finding, Fix } from '../../src/base/finding.ts';
-import { groupBy, uniqueBy } from '../../src/base/group-by.ts';
 import { predicateOf } from '../../src/base/outcomes.ts';
 import { contains, type LineIndex, spanNear } from '../../src/base/source.ts';
+import { uniqueBy } from '../../src/base/unique-by.ts';
 import { isLibraryUri } from '../../src/language/frontend/library.ts';
 import { type PreviewParams, previewCommand, repairCommand, simulateCommand } from '../../src/output/editor-api/messages.ts';
 import { forEditor, listMergedWith } from '../../src/output/report/brief-findings.ts';
@@ -45,7 +45,7 @@ export function codeActions(session: Session, uri: string, range: Range): CodeAc
 /** A menu has each title once. It counts as a fix for all the findings that proposed the same change. */
 export function mergeEqual(actions: readonly CodeAction[]): CodeAction[] {
   const changeOf = ({ edit, command }: CodeAction): string => JSON.stringify([edit, command]);
-  return [...groupBy(actions, ({ title }) => title).values()].map((named) => {
+  return [...Map.groupBy(actions, ({ title }) => title).values()].map((named) => {
     const same = named.filter((action) => changeOf(action) === changeOf(named[0]!));
     const diagnostics = same.flatMap((action) => action.diagnostics ?? []);
     return { ...named[0]!, diagnostics, ...(same.some(({ isPreferred }) => isPreferred) && { isPreferred: true }) };

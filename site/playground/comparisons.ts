@@ -1,4 +1,4 @@
-import { uniqueBy } from '../../src/base/group-by.ts';
+import { uniqueBy } from '../../src/base/unique-by.ts';
 import type { ScenarioInfo } from '../../src/output/editor-api/messages.ts';
 
 export type Runnable = ScenarioInfo & { readonly compares?: true };

@@ -1,4 +1,3 @@
-import { groupBy } from './group-by.ts';
 import type { Span } from './source.ts';
 import { enumerated } from './units.ts';
 
@@ -43,7 +42,7 @@ export function subjectsOf({ owner, attribute }: IgnoredValue): string[] {
 
 /** Many values of one attribute are only counted. */
 export function nameValues(values: readonly IgnoredValue[]): string {
-  const alike = [...groupBy(values, ({ attribute }) => attribute)];
+  const alike = [...Map.groupBy(values, ({ attribute }) => attribute)];
   return enumerated(
     alike.flatMap(([attribute, same]) => (same.length <= 2 ? same.map(nameValue) : `${same.length} values of \`${attribute}\``)),
   );

@@ -1,4 +1,4 @@
-import { uniqueBy } from './group-by.ts';
+import { uniqueBy } from './unique-by.ts';
 
 /* Reads and writes the names by which users accept items: "name", or "name: subject, subject". */
 

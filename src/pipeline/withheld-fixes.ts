@@ -1,5 +1,4 @@
 import type { Finding } from '../base/finding.ts';
-import { groupBy } from '../base/group-by.ts';
 import { sameSpan } from '../base/source.ts';
 import type { Workspace } from '../language/frontend/workspace.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
@@ -13,7 +12,7 @@ export function tryWithheldFixes(workspace: Workspace, uri: string, findings: re
   const findExpanded = ({ code, span }: Finding): SystemCode | undefined =>
     soundSystems(file).find((system) => expansionOf(system).findings.some((each) => each.code === code && sameSpan(each.span, span)));
   const results = new Map<Finding, Finding | undefined>();
-  for (const [code, group] of groupBy(withheld, ({ untried }) => findExpanded(untried))) {
+  for (const [code, group] of Map.groupBy(withheld, ({ untried }) => findExpanded(untried))) {
     const proposed = group.map(({ untried }) => untried);
     const tried = code ? tryExpansionFixes(() => workspace, code, {}, expansionOf(code), proposed) : workspace.tryFixes(file, proposed);
     for (const [at, { shown }] of group.entries()) results.set(shown, tried[at]);

@@ -1,5 +1,4 @@
 import type { Fault, FaultKind, Trigger } from '../base/explanation/trigger.ts';
-import { groupBy } from '../base/group-by.ts';
 import { counted } from '../base/units.ts';
 import { phraseFaults } from './faults.ts';
 import { quote } from './grammar.ts';
@@ -18,6 +17,6 @@ export function listRunEndings({ faults, run }: Trigger): string[] {
 }
 
 function joinAlike(faults: readonly Fault[]): Fault[] {
-  const groups = groupBy(faults, ({ kind, noun, factor, areHubs }) => `${kind} ${noun} ${factor} ${areHubs}`);
+  const groups = Map.groupBy(faults, ({ kind, noun, factor, areHubs }) => `${kind} ${noun} ${factor} ${areHubs}`);
   return [...groups.values()].map((alike) => ({ ...(alike[0] as Fault), names: [...new Set(alike.flatMap(({ names }) => names))] }));
 }

@@ -6,7 +6,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { asWritten } from '../../src/analysis/wording/expression-text.ts';
-import { groupBy } from '../../src/base/group-by.ts';
 import { checkOne, runScenarioOf } from '../support/one-system.ts';
 import { libraryProducts } from '../support/products.ts';
 import { systemText, verdictOf } from './verdict.ts';
@@ -23,7 +22,7 @@ test('no product inherits a new or changed default', () => {
         : [],
     ),
   );
-  const lines = [...groupBy(inherited, ({ setting }) => setting)].map(
+  const lines = [...Map.groupBy(inherited, ({ setting }) => setting)].map(
     ([setting, all]) =>
       `${setting} ${all
         .map(({ product }) => product)

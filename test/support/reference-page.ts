@@ -1,4 +1,3 @@
-import { groupBy } from '../../src/base/group-by.ts';
 import { listed } from '../../src/base/units.ts';
 import {
   callAttributes,
@@ -244,7 +243,7 @@ function budgetAttributes(): Readonly<Record<string, WordEntry>> {
   const all = Object.entries(faultWords).flatMap(([verb, { attributes }]) =>
     Object.entries(attributes).map(([name, word]) => ({ verb, entry: valueEntry(name, word) })),
   );
-  const alike = [...groupBy(all, ({ entry }) => `${entry.signature} ${entry.summary}`)];
+  const alike = [...Map.groupBy(all, ({ entry }) => `${entry.signature} ${entry.summary}`)];
   return Object.fromEntries(
     alike.map(([key, uses]) => {
       const { entry } = uses[0]!;

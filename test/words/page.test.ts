@@ -1,7 +1,6 @@
 // page.md has every sentence about a harm. It is the page to proofread.
 import { expect, test } from 'vitest';
 import type { Outcome } from '../../src/base/explanation/explanation.ts';
-import { groupBy } from '../../src/base/group-by.ts';
 import { describeFact } from '../../src/words/facts.ts';
 import { writeHeadline } from '../../src/words/headline.ts';
 import { loadFacts } from '../../src/words/load-facts.ts';
@@ -50,6 +49,6 @@ test('the rules reject what they are about', () => {
 test('the page is up to date', async () => {
   const section = (title: string, lines: readonly string[]) =>
     `## ${title}\n\n${[...new Set(lines)].map((line) => `- ${line}\n`).join('')}`;
-  const sections = [...groupBy(facts, ({ kind }) => kind)].map(([kind, same]) => section(kind, same.map(describeFact)));
+  const sections = [...Map.groupBy(facts, ({ kind }) => kind)].map(([kind, same]) => section(kind, same.map(describeFact)));
   await expect([section('Headlines', headlines), ...sections].join('\n')).toMatchFileSnapshot('page.md');
 });

@@ -4,7 +4,6 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withEdits } from '../../src/base/edits.ts';
 import type { Finding } from '../../src/base/finding.ts';
-import { groupBy } from '../../src/base/group-by.ts';
 import { outcomeNames } from '../../src/base/outcomes.ts';
 import { hiddenParameters } from '../../src/language/model/product.ts';
 import type { System } from '../../src/language/model/system.ts';
@@ -55,7 +54,7 @@ function judgeWords({ systems, text }: CheckReport): string[] {
 
 function judgeSummary(report: CheckReport): string[] {
   const statements = briefStatements(summaryOf(report, { scenarios: 'skipped' }), false);
-  const lines = [...groupBy(statements, ({ subject }) => subject)].flatMap(([system, own]) =>
+  const lines = [...Map.groupBy(statements, ({ subject }) => subject)].flatMap(([system, own]) =>
     systemLines(own, { system: `${system}`, path: null, isAlone: true }),
   );
   return lines.flatMap(({ text }) => (text.length > 300 ? `long line: ${text}` : []));

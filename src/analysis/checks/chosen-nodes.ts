@@ -1,5 +1,4 @@
 import { gapId, qualify } from '../../base/gap-names.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { listed } from '../../base/units.ts';
 import type { MethodName } from '../../language/model/builtins/methods.ts';
@@ -108,7 +107,7 @@ function haveSameBudgets({ faultModels }: System, nodes: readonly number[]): boo
 
 /** Whether every placement of `count` copies has the same number of interchangeable nodes in each zone. */
 function isEvenlySpread(system: System, nodes: readonly number[], count: number): boolean {
-  const groups = [...groupBy(nodes, (node) => system.nodes[node]?.zone ?? -1).values()];
+  const groups = [...Map.groupBy(nodes, (node) => system.nodes[node]?.zone ?? -1).values()];
   if (!groups.every((group) => areAlike(system, group))) return false;
   const around = zonesAround(system.nodes, system.zones);
   // Ties between zones go to the zone that is listed first, so each zone gets a turn at the front.

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { ifDecided, OutOfWork, Work } from '../../base/work.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
@@ -184,7 +183,7 @@ class Designer {
   private search(objective: Objective, effort: number): SearchResult {
     const { subject, system, request } = this;
     const work = this.work.again(effort);
-    const zones = groupBy(subject.nodes, (node) => system.nodes[node]?.zone ?? -1);
+    const zones = Map.groupBy(subject.nodes, (node) => system.nodes[node]?.zone ?? -1);
     const task: OptimizationTask = {
       ...objective,
       nodes: subject.nodes,

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import type { System } from '../../language/model/system.ts';
 import { serviceGraphOf } from '../needs/service-graph.ts';
@@ -20,7 +19,7 @@ export function alikeNodes(system: System): readonly (readonly number[])[] {
       ...leaders.flatMap(({ candidates, needs }) => [candidates, ...needs.map((need) => leavesOf([need]).nodes)]),
     ].map((nodes) => new Set(nodes));
     return interchangeableNodes(system, graph, modelOf(system, budgets)).flatMap((nodes) => [
-      ...groupBy(nodes, (node) => `${lists.map((list) => list.has(node))}`).values(),
+      ...Map.groupBy(nodes, (node) => `${lists.map((list) => list.has(node))}`).values(),
     ]);
   });
 }

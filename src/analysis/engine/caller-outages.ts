@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { once } from '../../base/once.ts';
 import { ifDecided } from '../../base/work.ts';
 import type { Budget } from '../../language/model/budget.ts';
@@ -33,7 +32,7 @@ export class CallerOutages {
   private readonly timed = new Map<FaultModel, FaultModel>();
   private readonly searches = new Map<FaultModel, Map<number, Lasting>>();
   private readonly withoutFaults = once((): UnservedCallers => new UnservedCallers(this.engine, null));
-  private readonly byCallee = once(() => groupBy(listCallers(this.engine.system), ({ callee }) => callee));
+  private readonly byCallee = once(() => Map.groupBy(listCallers(this.engine.system), ({ callee }) => callee));
   private readonly needed = once(() => new Set(this.engine.graph.components.flatMap(({ needs }) => leavesOf(needs).nodes)));
 
   constructor(private readonly engine: Callees) {}

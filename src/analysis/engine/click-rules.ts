@@ -1,6 +1,6 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { type OutcomeName, outcomesOf } from '../../base/outcomes.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { ifDecided } from '../../base/work.ts';
 import { isQuestion } from '../../language/model/builtins/questions.ts';
 import type { GivenName, ProtocolCode, Requirement } from '../../language/model/code.ts';
@@ -113,7 +113,7 @@ type NodeBudget = Budget & { readonly kind: ClickedFault };
 
 /** If all of the nodes fail, each node group gets its own budget, or else the checks would spend the whole count on each group. */
 function modelOf(system: System, budget: NodeBudget, count: number, among: readonly number[]): FaultModel {
-  const parts = count < among.length ? [among] : [...groupBy(among, (node) => system.nodes[node]?.group).values()];
+  const parts = count < among.length ? [among] : [...Map.groupBy(among, (node) => system.nodes[node]?.group).values()];
   const budgets = parts.map((nodes) => ({ ...budget, count: Math.min(count, nodes.length), nodes }));
   return { name: '', span: budget.span, nameSpan: budget.span, budgets };
 }

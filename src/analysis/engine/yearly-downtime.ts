@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { once } from '../../base/once.ts';
 import { strongComponents } from '../../base/strong-components.ts';
 import { ifDecided, type Work } from '../../base/work.ts';
@@ -175,7 +174,7 @@ export class YearlyDowntime {
     const certain = this.routesOf(service)?.outages.filter(({ isCertain }) => isCertain) ?? [];
     const nameCause = ({ nodes, domains }: Required<Failures>): string =>
       `${domains[0] ?? [...new Set(nodes.map((node) => graph.nodes[node]!.group))].sort()}`;
-    return [...groupBy(certain, ({ failures }) => nameCause(failures)).values()].map((same) => {
+    return [...Map.groupBy(certain, ({ failures }) => nameCause(failures)).values()].map((same) => {
       const { nodes, domains } = joinFailures(same);
       return {
         kind: 'outage',
@@ -364,7 +363,7 @@ export class YearlyDowntime {
     const keyOf = ({ failures }: YearlyChange): string | undefined =>
       failures.nodes ? graph.nodes[failures.nodes[0] ?? -1]?.group : JSON.stringify(failures);
     return [
-      ...groupBy(
+      ...Map.groupBy(
         this.recoveries.of(service).filter(({ added }) => added),
         keyOf,
       ),

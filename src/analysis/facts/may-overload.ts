@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { limitsBandwidth } from '../../language/model/network/access.ts';
 import type { System } from '../../language/model/system.ts';
 import { sumTraffic } from '../../theory/paths/gauges.ts';
@@ -18,7 +17,7 @@ export function mayOverload(system: System, warm: SystemLoad): boolean {
   if (nodes.some(({ node, rate }) => rate > 0 && system.groups[system.nodes[node]!.group]!.attributes.queue)) return true;
   const known = system.deployments.map((deployment) => nodesKnownTo(system, deployment));
   const limits = nodes.flatMap(({ node, limits: own }) => own.map((each) => ({ ...each, node })));
-  return [...groupBy(limits, ({ limit }) => limit.kind)].some(([kind, alike]) => {
+  return [...Map.groupBy(limits, ({ limit }) => limit.kind)].some(([kind, alike]) => {
     const total = (shareOf: (each: LimitLoad) => number): number =>
       alike.reduce((sum, each) => sum + (shareOf(each) * 1e9) / each.service.mean, 0);
     const others = total(({ background, uncounted }) => background + uncounted);

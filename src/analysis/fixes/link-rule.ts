@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { nodeLabel } from '../../base/node-label.ts';
 import { networkOf, withHosts } from '../../language/model/network/carriers.ts';
 import type { Network } from '../../language/model/network/network.ts';
@@ -71,7 +70,7 @@ export class LinkRule {
   /** Those that are linked to several nodes of just one other tier, like servers to leaves. The fewest links per node come first. */
   private listOuterTiers(): number[][] {
     const { tiers } = this;
-    const all = groupBy(tiers.keys(), (node) => tiers[node]!);
+    const all = Map.groupBy(tiers.keys(), (node) => tiers[node]!);
     const isOuter = (tier: readonly number[]): boolean => {
       const neighbors = this.listNeighbors(tier);
       const [front, ...others] = new Set(neighbors.map((node) => all.get(tiers[node]!)!));
@@ -91,7 +90,7 @@ export class LinkRule {
     const busy = [...listRunning(system).flatMap(({ members }) => members), ...system.workloads.flatMap(({ clients }) => clients)];
     const own = new Set(deployment.members);
     return [
-      ...groupBy(
+      ...Map.groupBy(
         busy.filter((node) => !own.has(node)),
         (node) => this.tiers[node],
       ).values(),

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { covers, type Goal } from '../../language/model/service-goal.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import { callsText } from '../../language/model/text/metric-text.ts';
@@ -15,7 +14,7 @@ export function listGoalLimits<Measure extends Goal['measure']>(
   { faultModels }: System,
   goals: readonly (Goal & { readonly measure: Measure })[],
 ): GoalLimit<Measure>[] {
-  return [...groupBy(goals, ({ measure }) => measure)].flatMap(([part, same]) => {
+  return [...Map.groupBy(goals, ({ measure }) => measure)].flatMap(([part, same]) => {
     const findLimit = (model: FaultModel | null): number =>
       Math.min(...same.flatMap((goal) => (covers(goal, model?.name) ? goal.limit : [])));
     return [null, ...faultModels].flatMap((faults) => {

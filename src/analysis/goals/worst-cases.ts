@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { predictsHarm, type Replay, type ReplayFault } from '../../base/replay.ts';
 import { listOwnServices } from '../../language/model/service.ts';
 import type { FaultModel } from '../../language/model/system.ts';
@@ -21,7 +20,7 @@ export function worstCasesOf(engine: Engine, model: FaultModel): Replay[] {
     ...listCases(goalKinds.deployment, system.deployments),
     ...listCases(goalKinds.system, [system]),
   ];
-  const worst = [...groupBy(cases, ({ topic }) => topic).values()].flatMap(worstAmong);
+  const worst = [...Map.groupBy(cases, ({ topic }) => topic).values()].flatMap(worstAmong);
   const networks = listWorstNetworks(engine, model, () => ({ ...anyFaults(system, model), cut: linksToCut(system, model, []) }));
   const linkFaults = linkFaultsOf(model);
   return [...worst, ...networks].map((replay) => ({ ...replay, ...(linkFaults.length > 0 && { linkFaults }) }));

@@ -1,5 +1,5 @@
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import type { Proposal, Replay, ReplayFault } from '../../base/replay.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import type { System } from '../../language/model/system.ts';
 
 /*
@@ -53,7 +53,7 @@ function chooseSides([first, second]: Quorums, members: readonly Member[]): Side
 /** Members of equal weight trade places, so that leaders who take turns soon reach each side. Most quorums don't tell them apart. */
 function interleave([one, other]: Sides, members: readonly Member[]): Sides {
   const correct = members.filter(({ name }) => one.includes(name) || other.includes(name));
-  const moved = [...groupBy(correct, ({ group, weight }) => `${group} ${weight}`).values()].flatMap((alike) => {
+  const moved = [...Map.groupBy(correct, ({ group, weight }) => `${group} ${weight}`).values()].flatMap((alike) => {
     const count = alike.filter(({ name }) => other.includes(name)).length;
     const countBefore = (at: number): number => Math.floor((at * count) / alike.length);
     return alike.filter((_, at) => countBefore(at + 1) > countBefore(at)).map(({ name }) => name);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { ifDecided } from '../../base/work.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import type { System } from '../../language/model/system.ts';
@@ -31,8 +30,8 @@ export function describeParts(system: System): string[] {
 
 /** The first class of each group comes before the second class of any, so that a few runs already reach every group. */
 export function listClasses(system: System, parts: readonly string[], nodes: readonly number[]): number[][] {
-  const classes = [...groupBy(nodes, (node) => parts[node]).values()];
-  const ofGroups = [...groupBy(classes, ([first]) => system.nodes[first!]!.group).values()];
+  const classes = [...Map.groupBy(nodes, (node) => parts[node]).values()];
+  const ofGroups = [...Map.groupBy(classes, ([first]) => system.nodes[first!]!.group).values()];
   const ranked = ofGroups.flatMap((own) => own.map((members, rank) => ({ members, rank })));
   return ranked.sort((a, b) => a.rank - b.rank).map(({ members }) => members);
 }

@@ -1,6 +1,6 @@
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { isLoss, type OutcomeName } from '../../base/outcomes.ts';
 import { attackOf, type Replay, type ReplayFault, type Trial } from '../../base/replay.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import type { ProtocolCode } from '../../language/model/code.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import type { Engine } from '../engine/index.ts';
@@ -154,7 +154,7 @@ export class Trials {
     const lasts = this.findSplitLength();
     const hit = nodesHitBy(system, faults);
     const healthy = system.nodes.filter(({ index, name }) => this.deployment.members.includes(index) && !hit.includes(name));
-    const groups = [...groupBy(healthy, ({ group }) => group).values()];
+    const groups = [...Map.groupBy(healthy, ({ group }) => group).values()];
     const halves = groups.flatMap((nodes) => nodes.slice(0, Math.floor(nodes.length / 2)));
     const first = (halves.length > 0 ? halves : healthy.slice(0, 1)).map(({ name }) => name);
     const others = healthy.map(({ name }) => name).filter((name) => !first.includes(name));

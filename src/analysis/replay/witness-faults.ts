@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import type { FaultKind, ReplayFault } from '../../base/replay.ts';
 import type { Slowness } from '../../base/traffic.ts';
 import { ifDecided } from '../../base/work.ts';
@@ -207,7 +206,7 @@ function stopOf(
 
 /** Makes one fault of those that differ only in their nodes. */
 function joined(faults: readonly ReplayFault[]): ReplayFault[] {
-  return [...groupBy(faults, (fault) => JSON.stringify({ ...fault, nodes: null })).values()].map(
+  return [...Map.groupBy(faults, (fault) => JSON.stringify({ ...fault, nodes: null })).values()].map(
     (alike) => ({ ...alike[0], nodes: alike.flatMap((fault) => ('nodes' in fault ? fault.nodes : [])) }) as ReplayFault,
   );
 }

@@ -1,4 +1,4 @@
-import { uniqueBy } from '../../base/group-by.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { canCut, linksAmong } from '../../language/model/cut-links.ts';
 import type { LinkId } from '../../language/model/network/link-id.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { numbered } from '../../base/numbered.ts';
 import { OutOfWork, orOutOfWork } from '../../base/work.ts';
 import { zonesAround } from '../../language/model/placement.ts';
@@ -72,7 +71,7 @@ function familiesOf(facts: Facts, sharding: Sharding, other: Replicas): Family[]
     const each = (needed: number): QuorumSystem => everyAllowedSet(rule, needed);
     return [{ samples: distinct([...samples, sharding.replicas, other]), each, all, sites: rule.sites }];
   }
-  return [...groupBy(distinct(sharding.assignment), ({ length }) => length)].map(([size, sets]) => ({
+  return [...Map.groupBy(distinct(sharding.assignment), ({ length }) => length)].map(([size, sets]) => ({
     samples: distinct([...samples.filter(({ length }) => length === size), ...sets.slice(0, 2)]),
     each: (needed) =>
       isListed(sets)
@@ -93,7 +92,8 @@ function isListed(sets: readonly Replicas[]): boolean {
 
 /** Whether the formula for an assignment is exact. Otherwise, it also covers similar replica sets. */
 export function isExactForAssignment(assignment: readonly Replicas[]): boolean {
-  const areListed = (sets: readonly Replicas[]): boolean => [...groupBy(distinct(sets), ({ length }) => length).values()].every(isListed);
+  const areListed = (sets: readonly Replicas[]): boolean =>
+    [...Map.groupBy(distinct(sets), ({ length }) => length).values()].every(isListed);
   // The start of a long assignment usually decides it.
   return areListed(assignment.slice(0, maxListed)) && areListed(assignment);
 }

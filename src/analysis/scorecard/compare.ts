@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { asAnswer } from '../../base/verdict.ts';
 import type { Versions } from '../../base/versions.ts';
 import type { FaultModel } from '../../language/model/system.ts';
@@ -95,7 +94,7 @@ export class Comparison<Subject> {
       `${faults && models.findIndex((model) => model[side] === faults)} ${part}`;
     const before = list(cards.old, subject.old).filter(({ faults }) => faults === null || models.some(({ old }) => old === faults));
     if (before.length === 0) return [];
-    const after = groupBy(list(cards.now, subject.now), (item) => makeKey('now', item));
+    const after = Map.groupBy(list(cards.now, subject.now), (item) => makeKey('now', item));
     return before.map((old) => ({ old, now: after.get(makeKey('old', old))?.shift() }));
   }
 }

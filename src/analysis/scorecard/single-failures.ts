@@ -1,5 +1,5 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { uniqueBy } from '../../base/group-by.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import type { System } from '../../language/model/system.ts';
 import type { Engine } from '../engine/index.ts';
 import { pauseSignatures } from '../facts/pause-times.ts';

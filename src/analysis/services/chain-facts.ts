@@ -1,6 +1,5 @@
 import type { Fact } from '../../base/explanation/explanation.ts';
 import type { DownState } from '../../base/explanation/service-facts.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { componentAt, leavesOf, type ServiceGraph } from './graph.ts';
 import type { Link, Reason } from './what-if.ts';
 
@@ -84,7 +83,7 @@ export function listNodeNames(graph: ServiceGraph, nodes: readonly number[]): st
 
 /** The names of nodes, with that of a group in place of all of its nodes. */
 export function foldNodeNames(graph: ServiceGraph, nodes: readonly number[]): string[] {
-  return [...groupBy(nodes, (node) => graph.nodes[node]?.group ?? '')].flatMap(([group, own]) =>
+  return [...Map.groupBy(nodes, (node) => graph.nodes[node]?.group ?? '')].flatMap(([group, own]) =>
     graph.nodes.filter((node) => node.group === group).length === own.length ? group : listNodeNames(graph, own),
   );
 }

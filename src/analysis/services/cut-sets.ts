@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { ifDecided, type Work } from '../../base/work.ts';
 import { choose } from '../../theory/probability/durability.ts';
 import { type FailureEvent, FaultTree, failuresOf } from './fault-tree.ts';
@@ -118,7 +117,7 @@ export function groupCutSets(graph: ServiceGraph, sets: readonly Required<Failur
     ...nodes.map((index): Member => ({ kind: 'node', index, family: `node ${graph.nodes[index]?.group}` })),
   ];
   const grouped = (some: readonly Required<Failures>[], joinsDomains: boolean): CutSetGroup[] => {
-    const alike = groupBy(some, (set) => `${membersOf(set, joinsDomains).map(({ family }) => family)}`);
+    const alike = Map.groupBy(some, (set) => `${membersOf(set, joinsDomains).map(({ family }) => family)}`);
     return [...alike.values()].flatMap((same) => {
       const members = same.map((set) => membersOf(set, joinsDomains));
       const group = groupOf(graph, members);
@@ -136,7 +135,7 @@ interface Member extends FailureEvent {
 
 /** Null unless the sets, which take equally many members from each family, are all the combinations of their members. */
 function groupOf(graph: ServiceGraph, sets: readonly (readonly Member[])[]): CutSetGroup | null {
-  const choices = [...groupBy(sets.flat(), ({ family }) => family).values()].map((members) => ({
+  const choices = [...Map.groupBy(sets.flat(), ({ family }) => family).values()].map((members) => ({
     kind: (members[0] as Member).kind,
     count: members.length / sets.length,
     of: [...new Set(members.map(({ index }) => index))].sort((a, b) => a - b),

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { numbered } from '../../base/numbered.ts';
 import type { Work } from '../../base/work.ts';
 import { type Condition, componentAt, type ServiceGraph } from './graph.ts';
@@ -131,7 +130,7 @@ export class SequenceSearch {
       const faults = allowed.ofNode(node).map((fault) => (fault.domain < 0 ? fault.budgets : numbered(numbers, fault)));
       return `${graph.nodes[node]?.group} ${places.get(node)} ${faults} ${startsOf(node).map((each) => numbered(numbers, each))}`;
     };
-    this.classes = [...groupBy(nodes, signatureOf).values()];
+    this.classes = [...Map.groupBy(nodes, signatureOf).values()];
     this.classes.forEach((members, index) => {
       for (const node of members) this.classOf.set(node, index);
     });

@@ -1,5 +1,4 @@
 import { countAtLeast, type ShareRule, scaleWeights, weighShare } from '../../base/exact-weights.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import {
   allConditions,
@@ -39,9 +38,9 @@ const indices = new WeakMemo<ServiceGraph, StoreIndex>();
 
 function indexOf(graph: ServiceGraph): StoreIndex {
   return indices.get(graph, ({ copies = [], nodes }) => ({
-    copies: groupBy(copies, ({ original }) => original),
+    copies: Map.groupBy(copies, ({ original }) => original),
     originals: new Map(copies.flatMap((copy) => (copy.kind === 'standby' ? [[copy.component, copy.original]] : []))),
-    nodes: groupBy(nodes.keys(), (node) => nodes[node]?.component ?? -1),
+    nodes: Map.groupBy(nodes.keys(), (node) => nodes[node]?.component ?? -1),
   }));
 }
 

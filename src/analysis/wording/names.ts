@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { counted } from '../../base/units.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
@@ -14,7 +13,7 @@ export function shortName(system: System, deployment: Deployment): string {
 
 /** The names of these nodes. A whole group has only its own name. */
 export function groupAndNodeNames(system: System, nodes: readonly number[]): string[] {
-  const byGroup = groupBy(new Set(nodes), (node) => system.groups[system.nodes[node]?.group ?? -1]);
+  const byGroup = Map.groupBy(new Set(nodes), (node) => system.groups[system.nodes[node]?.group ?? -1]);
   return [...byGroup].flatMap(([group, own]) => (own.length === group?.size ? [group.name] : nodeNames(system, own)));
 }
 
@@ -23,7 +22,7 @@ const maxParts = 6;
 
 /** "`etcd`, `pg[1]` and 12 nodes of `web`" */
 export function groupsAndNodes(system: System, nodes: readonly number[]): string {
-  const byGroup = groupBy(new Set(nodes), (node) => system.groups[system.nodes[node]?.group ?? -1]);
+  const byGroup = Map.groupBy(new Set(nodes), (node) => system.groups[system.nodes[node]?.group ?? -1]);
   const parts = [...byGroup].flatMap(([group, own]) => {
     if (own.length === group?.size) return [`\`${group.name}\``];
     return own.length > 3 ? [`${counted(own.length, 'node')} of \`${group?.name}\``] : nodeNames(system, own).map((name) => `\`${name}\``);

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { Finding } from '../../base/finding.ts';
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { contains, type Span } from '../../base/source.ts';
 import { type Statement, type StatementKind, wholeSystem } from '../../base/statement.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import { sweepSummary } from '../../execution/simulator/summary/sweep.ts';
 import type { System } from '../../language/model/system.ts';
@@ -145,7 +145,7 @@ export function withoutSystem({ uri, findings }: Pick<CheckReport, 'uri' | 'find
 function runsOf({ scenarios = [], played }: ReportedSystem): NamedRun[] {
   // The spans of a summary have absolute paths.
   const unlinked = (summary: RunSummary): RunSummary => ({ ...summary, links: [], explanation: undefined });
-  return [...groupBy(scenarios, ({ result }) => result.scenario).values()].flatMap((same): NamedRun[] => {
+  return [...Map.groupBy(scenarios, ({ result }) => result.scenario).values()].flatMap((same): NamedRun[] => {
     const sweep = sweepSummary(same.map(({ result }) => result));
     const single = sweep ? same.filter(({ result }) => result.schedule) : same;
     const runs = single.map((scenario): NamedRun => {

@@ -4,7 +4,7 @@
  */
 
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 
 export type LogEntry = readonly [offset: number, message: number];
 
@@ -51,7 +51,7 @@ interface Sighting {
 /** @param quiet how long after the last send a poll must return a message that no other poll has returned, in ns. */
 export function checkLogs(steps: readonly LogStep[], quiet: number): LogResult {
   const lastSend = steps.reduce((last, { kind, start, end }) => (kind === 'send' ? Math.max(last, end ?? start) : last), 0);
-  const logs = [...groupBy(steps, ({ key }) => key)].map(([key, own]) => new Log(key, own));
+  const logs = [...Map.groupBy(steps, ({ key }) => key)].map(([key, own]) => new Log(key, own));
   return {
     anomalies: logs.flatMap((log) => log.anomalies(lastSend + quiet)),
     unread: logs.reduce((sum, log) => sum + log.unread.length, 0),
@@ -103,7 +103,7 @@ class Log {
 
   /** An offset holds one message, and a message has at most one offset for each time that it was sent. */
   private misplaced(): LogAnomaly[] {
-    const sends = groupBy(this.sends, ({ message }) => message);
+    const sends = Map.groupBy(this.sends, ({ message }) => message);
     const atOffset = new Map<number, Sighting>();
     const copies = new Map<number, Sighting[]>();
     return uniqueBy(this.sightings, ({ entry }) => entry.join()).flatMap((sighting): LogAnomaly[] => {

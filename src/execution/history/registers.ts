@@ -4,7 +4,6 @@
  * polynomial time. Without a cycle, little is left to search.
  */
 
-import { groupBy } from '../../base/group-by.ts';
 import type { Budget, HistoryOperation, RegisterAccess, SequentialModel } from './model.ts';
 import type { Precedence } from './precedence.ts';
 
@@ -42,7 +41,7 @@ export function saturate(
   const least = budget.left / 2;
   const cost = 1 + (order.size >>> 4);
   const writes = [...accesses.keys()].filter((index) => accesses[index]?.kind === 'write');
-  const writesTo = groupBy(writes, (index) => accesses[index]?.key);
+  const writesTo = Map.groupBy(writes, (index) => accesses[index]?.key);
   const known: { readonly read: number; readonly writer: number; readonly others: readonly number[] }[] = [];
   for (const read of reads) {
     const access = accesses[read] as RegisterAccess;

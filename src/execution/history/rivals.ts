@@ -1,4 +1,4 @@
-import { uniqueBy } from '../../base/group-by.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { partitions } from './linearizability.ts';
 import type { HistoryOperation, SequentialModel } from './model.ts';
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import type { HistoryOperation, OperationKind, SequentialModel } from './model.ts';
 
 /**
@@ -19,7 +18,7 @@ export class Sessions {
       .filter((operation) => operation.response !== null || kind(operation) !== 'read')
       .sort((a, b) => a.call - b.call || a.id - b.id);
     this.kinds = this.operations.map(kind);
-    this.sessions = [...groupBy(this.operations.keys(), (index) => this.at(index).client).values()];
+    this.sessions = [...Map.groupBy(this.operations.keys(), (index) => this.at(index).client).values()];
   }
 
   at(index: number): HistoryOperation {

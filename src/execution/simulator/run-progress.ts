@@ -1,6 +1,5 @@
 // Takes the moments of a run that goes on. Looking at a run never changes it. Times are in ns.
 
-import { groupBy } from '../../base/group-by.ts';
 import { createSteps, type Served, type ServedRow } from '../../base/served-rows.ts';
 import type { FaultAction, Scenario } from '../../language/model/scenario.ts';
 import type { System } from '../../language/model/system.ts';
@@ -72,7 +71,7 @@ function listPlannedRows({ workloads, traffic = [], deployments, services, nodes
   const ofServices = traffic.flatMap(({ callee, clients }) =>
     callee.kind === 'service' ? { name: services[callee.service]?.name ?? '', clients } : [],
   );
-  return [...groupBy([...ofOperations, ...ofServices], ({ name }) => name)].flatMap(([name, lines]) => {
+  return [...Map.groupBy([...ofOperations, ...ofServices], ({ name }) => name)].flatMap(([name, lines]) => {
     const places = new Set(lines.flatMap(({ clients }) => (clients.length > 0 ? clients.map((node) => nodes[node]?.zone ?? -1) : -1)));
     const first = [...places].sort((a, b) => a - b).slice(0, maxRows);
     return first.map(

@@ -3,8 +3,6 @@
  * long the answered ones have waited. All times are in ns.
  */
 
-import { groupBy } from '../../base/group-by.ts';
-
 /** A wait is an outage if it lasts this many times as long as the median one. */
 export const outageFactor: number = 10;
 
@@ -57,7 +55,7 @@ export function expectWaitsOfClients(answered: readonly AnsweredCall[], grace: n
       grace,
     );
   const ofAll = expect(answered);
-  const own = [...groupBy(answered, ({ client }) => client)].map(([client, calls]) => [client, expect(calls)] as const);
+  const own = [...Map.groupBy(answered, ({ client }) => client)].map(([client, calls]) => [client, expect(calls)] as const);
   const slow = new Map(own.filter(([, { usual }]) => usual > ofAll.limit));
   return (client) => slow.get(client) ?? ofAll;
 }

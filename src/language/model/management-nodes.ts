@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import type { System } from './system.ts';
 import type { SystemCode } from './system-code.ts';
 import { markUsedNodes } from './used-nodes.ts';
@@ -22,7 +21,7 @@ export function withManagementNodes(system: System, code: SystemCode): System {
 /** The nodes that a figure of the network is about. A management node counts only in a set that picks it from its group. */
 export function selectNetworkNodes(system: System, nodes: readonly number[] = [...system.nodes.keys()]): readonly number[] {
   if (!system.managementNodes) return nodes;
-  const byGroup = groupBy(nodes, (node) => system.nodes[node]!.group);
+  const byGroup = Map.groupBy(nodes, (node) => system.nodes[node]!.group);
   const isWhole = (group: number): boolean => byGroup.get(group)?.length === system.groups[group]!.size;
   const left = new Set(system.managementNodes.filter((node) => isWhole(system.nodes[node]!.group)));
   return nodes.filter((node) => !left.has(node));

@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import type { SystemNode, Zone } from './system.ts';
 
@@ -114,7 +113,7 @@ export function groupByZone(nodes: readonly number[], around: ZonesAround): numb
   const isShared = (zone: number | undefined): boolean => zone !== undefined && nodes.every((node) => around(node)[level] === zone);
   while (isShared(around(first)[level])) level++;
   if (level > 0 && nodes.every((node) => around(node)[level] === undefined)) return [[...nodes]];
-  const groups = groupBy(nodes, (node) => {
+  const groups = Map.groupBy(nodes, (node) => {
     const zone = around(node)[level];
     return zone === undefined ? `node ${node}` : `${zone}`;
   });

@@ -10,7 +10,7 @@ import {
   switchesOf,
 } from '../../analysis/services/graph.ts';
 import type { MapRow } from '../../analysis/services/what-if-map.ts';
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { formatSpacedHours } from '../../base/units.ts';
 import { type Arrow, among, type Box, boxIdOf, type Diagram, type NodeGroup } from './diagram.ts';
 import { readingKindsOf } from './readings.ts';
@@ -25,7 +25,7 @@ export interface SystemParts {
 }
 
 export function diagramOf({ graph, rows }: SystemParts): Diagram {
-  const groups = groupBy([...graph.nodes.keys()], (node) => graph.nodes[node]?.group ?? '');
+  const groups = Map.groupBy([...graph.nodes.keys()], (node) => graph.nodes[node]?.group ?? '');
   const groupId = (node: number): string => {
     const { component = -1, group } = graph.nodes[node] ?? {};
     return component < 0 ? `group ${group}` : boxIdOf(component);
@@ -63,7 +63,7 @@ export function diagramOf({ graph, rows }: SystemParts): Diagram {
     [...ofNeeds, ...ofCopies].filter(({ from, to }) => from !== to),
     ({ from, to }) => `${from} ${to}`,
   );
-  const [incoming, outgoing] = [groupBy(arrows, ({ to }) => to), groupBy(arrows, ({ from }) => from)];
+  const [incoming, outgoing] = [Map.groupBy(arrows, ({ to }) => to), Map.groupBy(arrows, ({ from }) => from)];
   const plain = new Map(
     [...groups].flatMap(([name, nodes]) => (incoming.has(`group ${name}`) ? [[`group ${name}`, { name, nodes }]] : [])),
   );
@@ -150,7 +150,7 @@ const [maxZones, maxLabel] = [9, 11];
 function zonesOf({ domains }: ServiceGraph, all: readonly number[], place: number): NodeGroup[] {
   const zones = domains.filter(({ kind }) => kind === 'zone').map((zone) => ({ zone, nodes: new Set(zone.nodes) }));
   const around = (node: number): FailureDomain[] => zones.flatMap(({ zone, nodes }) => (nodes.has(node) ? zone : []));
-  const groupings = [-1, 0].map((end) => groupBy(all, (node) => around(node).at(end)?.name ?? ''));
+  const groupings = [-1, 0].map((end) => Map.groupBy(all, (node) => around(node).at(end)?.name ?? ''));
   const groups = groupings.find(({ size }) => size <= maxZones) ?? new Map([['', all]]);
   const outer = domains[place]?.name ?? '';
   return Array.from(groups, ([name, nodes]) => {

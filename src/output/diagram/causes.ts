@@ -1,6 +1,5 @@
 // Follows the harms of a story back along the arrows, to the boxes in which they begin. It judges nothing itself.
 
-import { groupBy } from '../../base/group-by.ts';
 import { type Tone, tones } from '../../base/tone.ts';
 import type { Arrow, Box, Diagram } from './diagram.ts';
 import { type Frame, frameAt, isOut, type Status, type Story } from './story.ts';
@@ -123,7 +122,7 @@ function lacksNodes(box: Box, frame: Frame): boolean {
 
 /** A search for some boxes and all that lead to them, the nearest first. */
 function searchBack(arrows: readonly Arrow[]): (starts: readonly Box[]) => Set<string> {
-  const incoming = groupBy(arrows, ({ to }) => to);
+  const incoming = Map.groupBy(arrows, ({ to }) => to);
   return (starts) => {
     const reached = new Set(starts.map(({ id }) => id));
     for (const id of reached) for (const { from } of incoming.get(id) ?? []) reached.add(from);

@@ -1,5 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
-
 /* What the diagram of a system shows, as data that survives JSON. Nodes, domains and components have the indices of the service graph. */
 
 export interface Diagram {
@@ -87,7 +85,7 @@ export function openingFocus({ boxes }: Diagram, component: number): string | nu
  */
 export function focusedOn(diagram: Diagram, root: string | null, path: readonly number[] = []): Diagram {
   if (root === null) return diagram;
-  const outgoing = groupBy(diagram.arrows, ({ from }) => from);
+  const outgoing = Map.groupBy(diagram.arrows, ({ from }) => from);
   const reached = (first: readonly string[], most: number): Set<string> => {
     const kept = new Set(first);
     for (const id of kept) for (const { to } of outgoing.get(id) ?? []) if (kept.size < most) kept.add(to);

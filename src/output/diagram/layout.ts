@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import type { Box, Diagram, NodeGroup, ReadingKind } from './diagram.ts';
 import { type Point, type Rectangle, type RoutedArrow, type Row, routesOf } from './routes.ts';
 import { fittedLines, textWidth } from './shapes.ts';
@@ -67,7 +66,7 @@ export function layoutOf(diagram: Diagram): Layout {
     y += height + channel;
   };
   const addTiers = (unplaced: readonly Box[]): void => {
-    for (const tier of groupBy(unplaced, depthOf).values()) {
+    for (const tier of Map.groupBy(unplaced, depthOf).values()) {
       const plain = tier.filter(({ stake }) => !stake);
       for (const row of chunked(plain, maxAcross)) addRow(spread(row, column));
       for (const box of tier) if (box.stake) addRow([{ box, x: gutter, width: column - gutter - regionEdge }]);
@@ -90,7 +89,7 @@ export function layoutOf(diagram: Diagram): Layout {
     y += channel / 2;
   };
   const below = new Set(byDepth.flatMap(({ id, place }) => (place >= 0 ? id : [])));
-  const outgoing = groupBy(diagram.arrows, ({ from }) => from);
+  const outgoing = Map.groupBy(diagram.arrows, ({ from }) => from);
   for (const id of below) for (const { to } of outgoing.get(id) ?? []) below.add(to);
   addTiers(byDepth.filter(({ id }) => !below.has(id)));
   if (across > 1) for (const band of chunked(regions, across)) addRegions(band, across);
@@ -107,7 +106,7 @@ interface Slot {
 
 /** The length of the longest chain of users above a box. An arrow that closes a cycle doesn't count, and a copy is beside its original. */
 function depthsOf({ arrows, boxes }: Diagram): (box: Box) => number {
-  const outgoing = groupBy(arrows, ({ from }) => from);
+  const outgoing = Map.groupBy(arrows, ({ from }) => from);
   const [seen, finished] = [new Set<string>(), [] as string[]];
   const visit = (id: string): void => {
     if (seen.has(id)) return;
@@ -192,5 +191,5 @@ function heightOf(kind: ReadingKind): number {
 }
 
 function chunked<Item>(items: readonly Item[], size: number): Item[][] {
-  return [...groupBy([...items.entries()], ([at]) => Math.floor(at / size)).values()].map((chunk) => chunk.map(([, item]) => item));
+  return [...Map.groupBy([...items.entries()], ([at]) => Math.floor(at / size)).values()].map((chunk) => chunk.map(([, item]) => item));
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import type { Point } from './routes.ts';
 import { type Palette, type Shape, shape } from './shapes.ts';
 
@@ -21,7 +20,7 @@ export interface Mark extends Point {
 
 /** One path for all marks of a kind, which keeps the file small. */
 export function marksShape(marks: readonly Mark[], palette: Palette): Shape {
-  const byLook = groupBy(marks, ({ look }) => look);
+  const byLook = Map.groupBy(marks, ({ look }) => look);
   const paths = Object.entries(looks).map(([look, { outline, color, isFilled }]) => {
     const d = (byLook.get(look as Mark['look']) ?? []).map(({ x, y }) => `M${x} ${y}${outline}`).join('');
     return shape('path', isFilled ? { d, fill: palette[color] } : { d, fill: 'none', stroke: palette[color], 'stroke-width': 2 });

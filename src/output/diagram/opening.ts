@@ -5,7 +5,6 @@ import type { ConcreteFailure, FailureColumn, Headline, OverviewRow } from '../.
 import type { Fact, Outcome } from '../../base/explanation/explanation.ts';
 import type { Trigger } from '../../base/explanation/trigger.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { predicateOf } from '../../base/outcomes.ts';
 import type { Status } from './story.ts';
 
@@ -46,7 +45,7 @@ export function failedIn(failure: ConcreteFailure, { hasByzantine, compromised, 
     .find((domain) => byzantine.every((name) => domain?.nodes.some((node) => graph.nodes[node]?.name === name)));
   if (whole) return { nodes: [], domains: [whole.name], components: [], isByzantine };
   // The outage that closes a restart cycle can also be that of nodes or of an external service.
-  const { domains = [], nodes = [], components = [] } = Object.fromEntries(groupBy(zones, (name) => findKind(graph, name)));
+  const { domains = [], nodes = [], components = [] } = Object.fromEntries(Map.groupBy(zones, (name) => findKind(graph, name)));
   return { nodes: [...crashed, ...byzantine, ...nodes], domains, components, isByzantine };
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { type Tone, toneSigns } from '../../base/tone.ts';
 import { type Layout, type NodeRun, type PlacedBox, sizes } from './layout.ts';
 import { type Mark, marksShape } from './marks.ts';
@@ -53,10 +52,10 @@ export class Picture {
     const { statusOf } = this.frame;
     const { muted } = this.palette;
     const colorOf = ({ from, to }: RoutedArrow): string => (statusOf(from).tone === 'ok' ? muted : this.colorsOf(statusOf(to).tone).line);
-    const byColor = [...groupBy(all, colorOf)].sort(([a], [b]) => Number(b === muted) - Number(a === muted));
+    const byColor = [...Map.groupBy(all, colorOf)].sort(([a], [b]) => Number(b === muted) - Number(a === muted));
     const groups = byColor.flatMap(([color, colored]) =>
       Array.from(
-        groupBy(colored, ({ kind }) => kind),
+        Map.groupBy(colored, ({ kind }) => kind),
         ([kind, alike]) =>
           shape(
             'g',

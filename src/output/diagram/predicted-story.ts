@@ -5,7 +5,6 @@ import { downtimeOf, returnOf } from '../../analysis/services/timeline/timeline.
 import { type Answer, failedNodesOf, type Selection, type WhatIfResult } from '../../analysis/services/what-if-answers.ts';
 import type { MapRow, WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import { nodesText } from '../../analysis/wording/service-words.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { counted, formatShare, formatSpacedHours } from '../../base/units.ts';
 import type { Box, Diagram } from './diagram.ts';
 import { type BrokenCell, findBrokenCells, type Overview, openingComponent } from './opening.ts';
@@ -198,7 +197,7 @@ class Prediction {
       returnOf(this.result.timeline, component) === Infinity &&
       this.answers.get(component)?.tone === 'stops' &&
       !this.result.goalOf(component)?.figures?.some(({ isMissed }) => isMissed);
-    const byGoal = [...groupBy(rows.filter(staysDown), (row) => this.goalClause(row))].sort(([a], [b]) => b.length - a.length);
+    const byGoal = [...Map.groupBy(rows.filter(staysDown), (row) => this.goalClause(row))].sort(([a], [b]) => b.length - a.length);
     const down = byGoal.map(([goal, same]): Status => {
       const names = same.map((row) => this.nameOf(row));
       return { tone: 'stops', text: `${clauseOf(names, 'stays down', 'stay down')}${goal}` };

@@ -1,5 +1,4 @@
 import { allConditions, type Condition, componentAt, type ServiceGraph, type Threshold } from '../../analysis/services/graph.ts';
-import { groupBy } from '../../base/group-by.ts';
 import type { Stake, Votes } from './diagram.ts';
 
 /** The votes of a deployment's widest quorum, if its members have different stakes or belong to domains such as operators. */
@@ -14,7 +13,7 @@ export function stakeOf(graph: ServiceGraph, component: number, nodes: readonly 
   const ofKind = holders.filter(([, { kind }]) => kind === holders[0]?.[1].kind);
   if (ofKind.length === 0 && new Set(weightOf.values()).size === 1) return undefined;
   const domainOf = (node: number): number => ofKind.find(([, domain]) => domain.nodes.includes(node))?.[0] ?? -1;
-  const parties = Array.from(groupBy(voters, (node) => (domainOf(node) < 0 ? -1 - node : domainOf(node))).values(), (held) => {
+  const parties = Array.from(Map.groupBy(voters, (node) => (domainOf(node) < 0 ? -1 - node : domainOf(node))).values(), (held) => {
     const [first = -1] = held;
     const domain = domainOf(first);
     return { label: (graph.domains[domain] ?? graph.nodes[first])?.name ?? '', nodes: held, domain };

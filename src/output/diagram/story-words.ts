@@ -2,8 +2,8 @@ import type { Copy, ServiceGraph } from '../../analysis/services/graph.ts';
 import { openEnded } from '../../analysis/services/timeline/incident.ts';
 import type { RecoveryAction } from '../../analysis/services/timeline/steps.ts';
 import { conditionText, downText, stepText } from '../../analysis/wording/recovery-words.ts';
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { type Tone, tones } from '../../base/tone.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { counted, enumerated, formatSpacedHours } from '../../base/units.ts';
 import { quote } from '../../words/grammar.ts';
 import { boxIdOf } from './diagram.ts';
@@ -100,7 +100,7 @@ const [maxSteps, maxClauses, maxEndings] = [6, 3, 3];
 export function joinedSteps(all: readonly Step[]): Step[] {
   const distinct = uniqueBy(all, ({ time, text }) => `${time} ${text}`).toSorted((a, b) => a.time - b.time);
   const steps = Array.from(
-    groupBy(distinct, ({ time }) => clockText(time)).values(),
+    Map.groupBy(distinct, ({ time }) => clockText(time)).values(),
     (same): Step => ({ time: same.at(-1)?.time ?? 0, tone: worstOf(same), text: shortened(same, maxClauses, 'event').join('; ') }),
   );
   const [next, last] = [steps[maxSteps - 2], steps.at(-1)];

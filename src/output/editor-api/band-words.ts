@@ -1,6 +1,5 @@
 // Says what the lasting faults of a run do. Names are in backticks.
 
-import { groupBy } from '../../base/group-by.ts';
 import { nodeLabel } from '../../base/node-label.ts';
 import { counted, enumerated, formatTime, integerRanges } from '../../base/units.ts';
 import type { FaultReach } from '../../execution/simulator/trace/annex.ts';
@@ -23,7 +22,7 @@ const linkConditions: Readonly<Record<string, string>> = { cut: 'cut', slow: 'sl
 /** The bands that begin and end together, and differ only in their nodes. */
 export function groupBands(bands: readonly BandView[]): BandView[][] {
   return [
-    ...groupBy(
+    ...Map.groupBy(
       bands,
       ({ kind, fromMs, toMs, domain, external, reach }) => `${kind} ${fromMs} ${toMs} ${domain ?? external} ${reach?.id}`,
     ).values(),
@@ -88,7 +87,7 @@ function listNames(nodes: readonly number[], topology: TopologyView): string[] |
   const zone = topology.nodes[nodes[0] ?? -1]?.zone ?? -1;
   const isInZone = nodes.length > 1 && zone >= 0 && nodes.every((node) => topology.nodes[node]?.zone === zone);
   if (isInZone && topology.nodes.filter((node) => node.zone === zone).length === nodes.length) return [topology.zones[zone]?.name ?? ''];
-  const byGroup = groupBy(
+  const byGroup = Map.groupBy(
     nodes.toSorted((a, b) => a - b),
     (node) => topology.nodes[node]?.group ?? '',
   );

@@ -4,7 +4,6 @@ import { componentAt, hasWorkingSite, type ServiceGraph } from '../../analysis/s
 import { down } from '../../analysis/services/status-words.ts';
 import { Outage } from '../../analysis/services/what-if.ts';
 import { listGoalLimits } from '../../analysis/views/overview/goal-limits.ts';
-import { groupBy } from '../../base/group-by.ts';
 import type { Span } from '../../base/source.ts';
 import { counted, formatQuantity, formatShare, formatSpacedHours } from '../../base/units.ts';
 import type { RunResult, ScenarioResult, Violation } from '../../execution/simulator/result.ts';
@@ -290,7 +289,7 @@ class RunStory {
         return isTurn ? { time: change.time, stops: isOut(change), name: isService ? name : `\`${name}\`` } : [];
       }),
     );
-    const ofBoxes = [...groupBy(turns, ({ time, stops }) => `${time} ${stops}`).values()].map((same): Step => {
+    const ofBoxes = [...Map.groupBy(turns, ({ time, stops }) => `${time} ${stops}`).values()].map((same): Step => {
       const [{ time, stops }, names] = [same[0] as (typeof turns)[number], same.map(({ name }) => name)];
       return {
         time,

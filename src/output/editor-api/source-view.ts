@@ -1,7 +1,6 @@
 // What the panel knows about the text of a system: what each declaration creates, and what edits would do.
 
 import type { DiffLine } from '../../base/fix-diff.ts';
-import { groupBy } from '../../base/group-by.ts';
 import type { Span } from '../../base/source.ts';
 import { isDomain } from '../../language/model/domains.ts';
 import type { System } from '../../language/model/system.ts';
@@ -35,5 +34,5 @@ export function listDeclarations(system: System, rangeOf: (span: Span) => Source
 /** The indices of the links of a `TopologyView`, by that of their `link` line. */
 export function groupLinksByLine({ network: { line, complete } }: System): Map<number | undefined, number[]> {
   const drawn = complete || !line ? [] : [...line.subarray(0, maxLinks).keys()];
-  return groupBy(drawn, (link) => line?.[link]);
+  return Map.groupBy(drawn, (link) => line?.[link]);
 }

@@ -1,7 +1,6 @@
 // The nodes, zones and links of a system as the panel draws them.
 
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { isLibraryUri } from '../../base/source.ts';
 import { formatMoment, formatShare } from '../../base/units.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
@@ -92,7 +91,7 @@ function nameRoles({ deployments }: System): Map<number, string> {
     .flatMap(({ name, nodes }) => nodes.map((node) => ({ name, node })));
   return new Map(
     Array.from(
-      groupBy(cast, ({ node }) => node),
+      Map.groupBy(cast, ({ node }) => node),
       ([node, own]) => [node, own.map(({ name }) => name).join(', ')],
     ),
   );

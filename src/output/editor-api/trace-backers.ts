@@ -1,6 +1,5 @@
 // Who has voted for the decisions of a fork.
 
-import { groupBy } from '../../base/group-by.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
 import { detailAt, nameAt } from '../../execution/simulator/trace/trace-steps.ts';
 import type { BackedValue } from './scene.ts';
@@ -13,7 +12,7 @@ export function findBackers(trace: Trace): BackedValue[] {
     const sends: number[] = [];
     for (let row = 0; row < trace.length && (trace.time[row] as number) <= decided; row++)
       if (trace.kind[row] === EventKind.send && detailAt(trace, row).includes(own.hash)) sends.push(row);
-    const kinds = groupBy(sends, (row) => nameAt(trace, row));
+    const kinds = Map.groupBy(sends, (row) => nameAt(trace, row));
     const listNodes = (column: Trace['node'], rows: readonly number[]): number[] => [...new Set(rows.map((row) => column[row] as number))];
     const [votes = []] = [...kinds.values()].sort((a, b) => listNodes(trace.node, b).length - listNodes(trace.node, a).length);
     const receivers = listNodes(trace.peer, votes);

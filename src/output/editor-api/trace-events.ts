@@ -1,6 +1,6 @@
 // When the events happen that the expectations of a scenario count.
 
-import { uniqueBy } from '../../base/group-by.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import { limitOf } from '../../execution/simulator/summary/limit.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';

@@ -1,7 +1,7 @@
 import { findFact } from '../../base/explanation/explanation.ts';
 import type { Finding, Fix } from '../../base/finding.ts';
 import { amendFinding, withAsides } from '../../base/finding.ts';
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { spanKey } from '../../language/model/span-key.ts';
 import { rankFixes } from '../../words/findings.ts';
 
@@ -9,14 +9,14 @@ const maxFixes = 3;
 
 /** The findings as the terminal shows them without `--verbose`: one for each cause, and those of services first. */
 export function briefFindings(findings: readonly Finding[]): Finding[] {
-  const brief = [...groupBy(forEditor(findings), remedyOf).values()].map(joinFacts);
+  const brief = [...Map.groupBy(forEditor(findings), remedyOf).values()].map(joinFacts);
   return brief.sort((a, b) => Number(isServiceError(b)) - Number(isServiceError(a)));
 }
 
 /** One error for each cause. Fixes play no part, because an editor gets them later. */
 export function forEditor(findings: readonly Finding[]): Finding[] {
   const overloaded = findOverloaded(findings);
-  return [...groupBy(findings, (finding) => causeOf(finding, overloaded)).values()].map(merged);
+  return [...Map.groupBy(findings, (finding) => causeOf(finding, overloaded)).values()].map(merged);
 }
 
 /** The findings that the editor shows as this one. */
@@ -102,7 +102,7 @@ export function foldRepeats(findings: readonly Finding[]): { readonly shown: Fin
     const cause = finding.explanation?.facts.at(-1);
     return cause ? JSON.stringify([finding.code, finding.severity, finding.outcomes, { ...cause, span: null }]) : finding;
   };
-  const folded = [...groupBy(findings, keyOf).values()].map((group) => group.slice(maxRepeats)).filter(({ length }) => length > 1);
+  const folded = [...Map.groupBy(findings, keyOf).values()].map((group) => group.slice(maxRepeats)).filter(({ length }) => length > 1);
   const hidden = new Set(folded.flat());
   return { shown: findings.filter((finding) => !hidden.has(finding)), folded };
 }

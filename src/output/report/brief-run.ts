@@ -1,6 +1,6 @@
 import type { Finding, FindingCode } from '../../base/finding.ts';
-import { uniqueBy } from '../../base/group-by.ts';
 import { isLibraryUri } from '../../base/source.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import { describeFact } from '../../words/facts.ts';

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { isHint } from '../../base/mark.ts';
 import type { Statement } from '../../base/statement.ts';
 import { foldedStatements, subjectKey } from './statement-lines.ts';
@@ -6,7 +5,7 @@ import { foldedStatements, subjectKey } from './statement-lines.ts';
 /** The summary without `--verbose`. With `--strict`, whatever fails the command stays. */
 export function briefStatements(statements: readonly Statement[], isStrict: boolean, showsHints: boolean = isStrict): Statement[] {
   const shown = statements.filter((each) => each.kind === 'breaks' || (!each.isDetail && (showsHints || !isHint(each))));
-  const needed = isStrict ? shown : [...groupBy(shown, subjectKey).values()].flatMap(listNeeded);
+  const needed = isStrict ? shown : [...Map.groupBy(shown, subjectKey).values()].flatMap(listNeeded);
   return foldedStatements(needed.map((each) => (each.kind === 'accepted' ? each : { ...each, text: each.briefText ?? each.text })));
 }
 

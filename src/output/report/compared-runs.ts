@@ -1,7 +1,7 @@
 /* Joins the runs of a system's alternatives with what the check says that each survives. */
 
 import { cellStatuses, cellText, type SystemOverview } from '../../analysis/views/overview/system-overview.ts';
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { listed } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
 import { shareOfFailed } from '../../execution/simulator/summary/failed-calls.ts';
@@ -98,7 +98,7 @@ function listFailures(overviews: readonly SystemOverview[]): ComparedFailure[] {
     };
     return { key: isZone ? JSON.stringify(found) : id, title, found };
   });
-  const groups = [...groupBy(columns, ({ key }) => key).values()];
+  const groups = [...Map.groupBy(columns, ({ key }) => key).values()];
   return groups.map(([first, ...rest]) => ({ ...first!.found, title: first!.title, alike: rest.map(({ title }) => title) }));
 }
 
@@ -113,7 +113,7 @@ function findCell({ columns, rows }: SystemOverview, column: string): ComparedFa
 /** A note names its protocols, unless it is true of all. */
 function joinNotes(reports: readonly ScenarioReport[], listNotes: (report: ScenarioReport) => readonly string[]): string[] {
   const notes = reports.flatMap((report) => listNotes(report).map((text) => ({ text, title: report.alternative!.title })));
-  return [...groupBy(notes, ({ text }) => text)].map(([text, same]) => {
+  return [...Map.groupBy(notes, ({ text }) => text)].map(([text, same]) => {
     const titles = [...new Set(same.map(({ title }) => title))];
     return titles.length === reports[0]!.alternative!.count ? text : `with ${listed(titles)}, ${text}`;
   });

@@ -2,7 +2,6 @@ import stringWidth from 'fast-string-width';
 import { cellText, type Premise, type SystemOverview } from '../../analysis/views/overview/system-overview.ts';
 import type { Finding } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { outcomeNames, outcomes } from '../../base/outcomes.ts';
 import { jsonText, printableLine } from '../../base/printable.ts';
 import { formatSpacedTime, roundTo } from '../../base/units.ts';
@@ -123,7 +122,7 @@ function notesOf(alternatives: readonly Alternative[], verbose: boolean): string
     ].map((text) => ({ text, title: titles[column] }));
   });
   return [
-    ...[...groupBy(said, ({ text }) => text)].map(
+    ...[...Map.groupBy(said, ({ text }) => text)].map(
       ([text, same]) => `${same.length === alternatives.length ? '' : `${same.map(({ title }) => title).join('; ')}: `}${text}.`,
     ),
     ...(verbose ? [] : ['--verbose lists what is accepted and assumed.']),

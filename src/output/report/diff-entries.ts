@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import type { Change } from '../../pipeline/diff/change.ts';
 import { describeFact } from '../../words/facts.ts';
 
@@ -10,7 +9,7 @@ export function listEntries<Shown extends Change>(changes: readonly Shown[]): En
   const errors = changes.filter(({ finding }) => finding?.severity === 'error' && finding.outcomes);
   const findError = ({ system, weakened = [] }: Change): Change | undefined =>
     errors.find((error) => error.system === system && weakened.includes(error.finding?.service ?? error.finding?.deployment ?? ''));
-  const byError = groupBy(changes, findError);
+  const byError = Map.groupBy(changes, findError);
   return (byError.get(undefined) ?? []).map((change) => ({
     ...change,
     details: [...(byError.get(change) ?? []).map(({ text }) => `${text}.`), ...listDetails(change)],

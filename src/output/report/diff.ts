@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { jsonText, printableLine } from '../../base/printable.ts';
 import { counted, listed } from '../../base/units.ts';
 import type { Versions } from '../../base/versions.ts';
@@ -79,7 +78,7 @@ function referenceOf({ code, location, effect }: LocatedChange): string {
 
 export function renderDiffText(report: DiffReport, { style, verbose }: { readonly style: Style; readonly verbose: boolean }): string {
   const colors = { worse: style.red, better: style.green, neutral: style.bold };
-  const sections = [...groupBy(listEntries(report.changes), ({ effect }) => effect)].flatMap(([effect, all]) => {
+  const sections = [...Map.groupBy(listEntries(report.changes), ({ effect }) => effect)].flatMap(([effect, all]) => {
     const system = findSystem(all);
     const shown = verbose || all.length <= maxLines[effect] + 1 ? all : all.slice(0, maxLines[effect]);
     return [
@@ -116,7 +115,7 @@ export function renderDiffMarkdown(report: DiffReport, limit = Infinity): string
   const bytesOf = (text: string): number => new TextEncoder().encode(text).length;
   // The reserve is for headings and the like.
   let left = limit - bytesOf(head + foot) - 1_000;
-  const sections = [...groupBy(listEntries(report.changes), ({ effect }) => effect)].flatMap(([effect, all]) => {
+  const sections = [...Map.groupBy(listEntries(report.changes), ({ effect }) => effect)].flatMap(([effect, all]) => {
     const system = findSystem(all);
     const items: string[] = [];
     for (const change of all) {

@@ -1,5 +1,4 @@
 import type { Severity } from '../../base/finding.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { isOpenPromise } from '../../base/mark.ts';
 import { printable } from '../../base/printable.ts';
 import type { Span } from '../../base/source.ts';
@@ -44,7 +43,7 @@ const standsAlone: ByKind<boolean> = { holds: false, breaks: false, risk: true, 
 
 function statementAnnotations(report: Report, places: SourceLocator): string[] {
   const statements = statementsOf(report);
-  const shared = groupBy(
+  const shared = Map.groupBy(
     statements.filter(({ kind }) => !standsAlone[kind]),
     ({ span, subject }) => `${span.uri} ${subject}`,
   );

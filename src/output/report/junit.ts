@@ -1,5 +1,4 @@
 import type { Finding } from '../../base/finding.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { isOpenPromise } from '../../base/mark.ts';
 import type { ByKind, Statement } from '../../base/statement.ts';
 import { sizesText } from '../../execution/simulator/shrink/report.ts';
@@ -39,7 +38,7 @@ const isCase: ByKind<boolean> = { holds: false, breaks: false, risk: true, accep
 
 /** A report as JUnit XML: a suite for each file, with a case for its checks, each scenario, each risk, and each item that was not checked. */
 export function renderJunit(report: Report, places: SourceLocator): string {
-  const byFile = groupBy(statementsOf(report), ({ span }) => span.uri);
+  const byFile = Map.groupBy(statementsOf(report), ({ span }) => span.uri);
   const suites = report.files.map((file): Suite => {
     const name = places.sources.pathOf(file.uri);
     const statements = byFile.get(file.uri) ?? [];

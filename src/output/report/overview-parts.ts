@@ -11,9 +11,9 @@ import {
   severityOf,
   type YearlyOverview,
 } from '../../analysis/views/overview/system-overview.ts';
-import { uniqueBy } from '../../base/group-by.ts';
 import { isHint, isOpenPromise } from '../../base/mark.ts';
 import type { Statement } from '../../base/statement.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { counted, formatSpacedTime } from '../../base/units.ts';
 import { joined } from '../../words/grammar.ts';
 import { withProductsFolded } from './statement-lines.ts';

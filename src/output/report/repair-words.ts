@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import type { ForbiddingFigure, Proposal, RepairChange, RepairGoal, RepairReplay, RepairSize, SystemRepair } from '../../base/repair.ts';
 import { counted, enumerated, formatDuration, formatRatio, formatSpacedHours, listed, roundTo } from '../../base/units.ts';
 import { capitalised } from '../../words/grammar.ts';
@@ -131,7 +130,7 @@ const unreplayed: Readonly<Record<Exclude<RepairReplay['outcome'], 'harm' | 'no-
 };
 
 function describeReplays(replays: readonly RepairReplay[]): string[] {
-  return [...groupBy(replays, ({ outcome }) => outcome)].flatMap(([outcome, same]) => {
+  return [...Map.groupBy(replays, ({ outcome }) => outcome)].flatMap(([outcome, same]) => {
     const goals = enumerated([...new Set(same.map(({ goal }) => goalText(goal)))], mostQuoted);
     if (outcome === 'harm') return [];
     return outcome === 'no-harm' ? `A run confirms this for ${goals}.` : `No run confirms this for ${goals}: ${unreplayed[outcome]}.`;

@@ -7,7 +7,6 @@ import {
 } from '../../analysis/views/overview/promise-words.ts';
 import type { FirstScreen, ReasonedPromises } from '../../analysis/views/overview/system-overview.ts';
 import type { Finding, Severity } from '../../base/finding.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { insertedLines } from '../../base/inserted-lines.ts';
 import { isOpenPromise, type Mark } from '../../base/mark.ts';
 import { printable } from '../../base/printable.ts';
@@ -40,7 +39,7 @@ const markEmojis: Readonly<Record<Mark, string>> = { holds: '✅', breaks: '❌'
 export function renderMarkdown(report: Report, places: SourceLocator): string {
   const findings = allFindings(report);
   const problems = (['error', 'warning'] as const).flatMap((severity) => findings.filter(({ finding }) => finding.severity === severity));
-  const byResult = groupBy(report.scenarios, markOfScenario);
+  const byResult = Map.groupBy(report.scenarios, markOfScenario);
   const scenarios = (['breaks', 'not-checked', 'holds', null] as const).flatMap((kind) => byResult.get(kind) ?? []);
   const statements = statementsOf(report);
   const screens = report.files.flatMap(({ uri }) => listShownScreens(report, uri).map((screen) => [uri, screen] as const));
@@ -115,7 +114,7 @@ export function statementList(lines: readonly StatementLine[], strict: boolean):
     const parts = list ? [list.title, ...list.items] : [text, ...help];
     return `- ${signOf(line)} ${parts.map(markdownText).join('\n  - ')}`;
   };
-  const items = [...groupBy(lines, (line) => `${line.kind} ${signOf(line)}`).values()].flatMap((same) => [
+  const items = [...Map.groupBy(lines, (line) => `${line.kind} ${signOf(line)}`).values()].flatMap((same) => [
     ...same.slice(0, maxRows).map(writeItem),
     ...same.slice(maxRows, maxRows + 1).map((first) => `- ${signOf(first)} ${same.length - maxRows} more aren't shown.`),
   ]);

@@ -2,7 +2,6 @@
 
 import type { ZoneCalls } from '../../base/explanation/run-facts.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy } from '../../base/group-by.ts';
 import type { Result } from '../../base/statement.ts';
 import { formatWholeShare } from '../../base/units.ts';
 import type { LoadSearchReport, Quantity, ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
@@ -40,9 +39,9 @@ const maxZoneRows: number = 6;
 
 export function listRunTables(reports: readonly ScenarioReport[]): RunTable[] {
   const nameOf = ({ alternative, result }: ScenarioReport): string => `${alternative?.system ?? result.system}.${result.scenario}`;
-  const scenarios = groupBy(reports.filter(isTabled), (report) => `${report.result.uri} ${nameOf(report)}`);
+  const scenarios = Map.groupBy(reports.filter(isTabled), (report) => `${report.result.uri} ${nameOf(report)}`);
   return [...scenarios.values()].map((group) => {
-    const columns = [...groupBy(group, ({ alternative }) => alternative?.title ?? '')];
+    const columns = [...Map.groupBy(group, ({ alternative }) => alternative?.title ?? '')];
     return { title: nameOf(group[0]!), columns: columns.map(([title, own]) => buildColumn(title, own)) };
   });
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { isOpenPromise, type Mark, markOfStatement } from '../../base/mark.ts';
 import type { RecoveryRow } from '../../base/recovery-row.ts';
 import type { ByKind, Statement, StatementKind } from '../../base/statement.ts';
@@ -59,14 +58,14 @@ export function statementLines(statements: readonly Statement[], pathOf: ((uri: 
         return { kind, mark: markOfStatement(statement), ...(recovery && { recovery }), text: `${file}${sentence(kind, text, '')}` };
       });
     }
-    const merged = [...groupBy(kind === 'risk' ? withSameRisksOnce(own) : own, ({ text }) => text)].map(([text, same]) => ({
+    const merged = [...Map.groupBy(kind === 'risk' ? withSameRisksOnce(own) : own, ({ text }) => text)].map(([text, same]) => ({
       text,
       same,
       scope: subjects.scopeOf(same),
     }));
     if (kind !== 'assumed')
       return merged.map(({ text, same, scope }) => ({ kind, text: sentence(kind, text, scope), ...markMerged(same) }));
-    return [...groupBy(merged, ({ same }) => same.map(subjectKey).join('\n')).values()].map((group) => {
+    return [...Map.groupBy(merged, ({ same }) => same.map(subjectKey).join('\n')).values()].map((group) => {
       const [items, scope] = [group.map(({ text }) => text), group[0]?.scope ?? ''];
       const text = sentence(kind, items.join('; '), scope);
       return { kind, text, ...(items.length > 1 && text.length > maxLineLength && { list: { title: `${labels[kind]}${scope}:`, items } }) };
@@ -82,7 +81,7 @@ function markMerged(same: readonly Statement[]): Pick<StatementLine, 'mark' | 'h
 }
 
 export function withSameRisksOnce(risks: readonly Statement[]): Statement[] {
-  const groups = groupBy(risks, (risk) => (risk.parts ? `${subjectKey(risk)} ${risk.parts.predicate}` : risk));
+  const groups = Map.groupBy(risks, (risk) => (risk.parts ? `${subjectKey(risk)} ${risk.parts.predicate}` : risk));
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (first?.parts === undefined || others.length === 0) return first ?? [];
     const names = [first, ...others].flatMap(({ parts }) => parts?.subject ?? []);
@@ -105,7 +104,7 @@ export function withProductsFolded<Item extends Pick<Statement, 'text' | 'produc
 /** Applies `withProductsFolded` to the assumptions of each system. */
 export function foldedStatements(statements: readonly Statement[]): Statement[] {
   const assumed = statements.filter(({ kind }) => kind === 'assumed');
-  const folded = [...groupBy(assumed, subjectKey).values()].flatMap((own) => withProductsFolded(own));
+  const folded = [...Map.groupBy(assumed, subjectKey).values()].flatMap((own) => withProductsFolded(own));
   return [...statements.filter(({ kind }) => kind !== 'assumed'), ...folded];
 }
 
@@ -117,7 +116,7 @@ export function compactLines(statements: readonly Statement[], pathOf: (uri: str
   const subjects = new Subjects(statements, pathOf, 3);
   const merged = (kind: StatementKind, most: number): StatementLine[] => {
     const own = statements.filter((statement) => statement.kind === kind);
-    const groups = [...groupBy(own, ({ text }) => text)].sort(([, a], [, b]) => b.length - a.length);
+    const groups = [...Map.groupBy(own, ({ text }) => text)].sort(([, a], [, b]) => b.length - a.length);
     const more = groups.slice(most).flatMap(([, same]) => same);
     return [
       ...groups.slice(0, most).map(([text, same]) => ({ kind, text: sentence(kind, text, subjects.scopeOf(same)), ...markMerged(same) })),

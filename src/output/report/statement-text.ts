@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { isOpenPromise, markSigns } from '../../base/mark.ts';
 import { printableLine } from '../../base/printable.ts';
 import { type ByKind, failsStrict, type Statement } from '../../base/statement.ts';
@@ -41,9 +40,9 @@ function groupLines(
   verbose: boolean,
 ): StatementLine[] {
   const checked = report.files.flatMap((file) => file.statements).filter(({ subject }) => subject !== null);
-  const systems = groupBy(checked, subjectKey);
+  const systems = Map.groupBy(checked, subjectKey);
   const isSkipped = ({ kind, gap }: Statement): boolean => kind === 'not-checked' && gap?.name === 'skipped-runs';
-  const bySystem = groupBy(statements, (each) => (systems.has(subjectKey(each)) && !isSkipped(each) ? subjectKey(each) : null));
+  const bySystem = Map.groupBy(statements, (each) => (systems.has(subjectKey(each)) && !isSkipped(each) ? subjectKey(each) : null));
   const grouped = [...systems].flatMap(([key, own]) => {
     const { subject, span } = own[0] as Statement;
     const shown = bySystem.get(key) ?? [];

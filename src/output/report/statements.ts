@@ -1,6 +1,5 @@
 import { idealTransport } from '../../analysis/views/summary/performance.ts';
 import { type GapName, gapId } from '../../base/gap-names.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { nameValues } from '../../base/ignored-value.ts';
 import { asPartial, isOpenPromise, type Mark, markOf } from '../../base/mark.ts';
 import { distinct, failsStrict, type Statement } from '../../base/statement.ts';
@@ -36,7 +35,7 @@ function dropBookkeeping(statements: readonly Statement[], report: Report): read
 
 function gatherStatements({ files, scenarios, stopped }: Report): Statement[] {
   const results = scenarios.map(({ result }) => result);
-  const failed = groupBy(
+  const failed = Map.groupBy(
     results.filter(({ passed, stopped }) => !passed && stopped === 'no'),
     ({ uri, system }) => `${uri} ${system}`,
   );
@@ -44,7 +43,7 @@ function gatherStatements({ files, scenarios, stopped }: Report): Statement[] {
     scenarios.filter((each) => markOfScenario(each) === 'not-checked').map(({ result }) => `${result.uri} ${result.system}`),
   );
   const ofChecks = files.flatMap(({ uri, statements }) =>
-    [...groupBy(statements, ({ subject }) => subject)].flatMap(([subject, own]) => {
+    [...Map.groupBy(statements, ({ subject }) => subject)].flatMap(([subject, own]) => {
       const failing = failed.get(`${uri} ${subject}`);
       if (failing) return withFailedRuns(own, failing);
       return open.has(`${uri} ${subject}`) ? own.map(asPartial) : own;

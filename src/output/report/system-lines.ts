@@ -7,7 +7,6 @@ import {
   sumUpPromises,
 } from '../../analysis/views/overview/promise-words.ts';
 import type { FirstScreen, OpenReason, ReasonedPromises } from '../../analysis/views/overview/system-overview.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { isHint, isOpenPromise, type Mark, markOf, markSigns } from '../../base/mark.ts';
 import type { ByKind, Statement } from '../../base/statement.ts';
 import { adviseOnGap } from './gap-advice.ts';
@@ -102,7 +101,7 @@ function listVerdicts(statements: readonly Statement[], mark: Mark, { system, pa
 }
 
 function listLimits(statements: readonly Statement[]): StatementLine[] {
-  const byLabel = groupBy(statements, ({ kind }) => labels[kind]);
+  const byLabel = Map.groupBy(statements, ({ kind }) => labels[kind]);
   return Object.values(labels).flatMap((label) => {
     const own = label === null ? [] : (byLabel.get(label) ?? []);
     return (label === labels.risk ? withSameRisksOnce(own) : own).flatMap((statement): StatementLine[] => {

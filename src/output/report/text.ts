@@ -1,6 +1,5 @@
 import type { Finding, Severity } from '../../base/finding.ts';
 import { fateOf } from '../../base/gap-fates.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { isOpenPromise } from '../../base/mark.ts';
 import { printable, printableLine } from '../../base/printable.ts';
 import { counted } from '../../base/units.ts';
@@ -39,7 +38,7 @@ export function isShown(finding: Finding, options: TextOptions): boolean {
 export function renderSummary(report: Report, options: TextOptions): string {
   const scenarios = report.scenarios.map((each) => ({ ...each, result: { ...each.result, findings: briefRunFindings(each.result) } }));
   const all = allFindings(options.verbose ? report : { ...report, scenarios }).map(({ finding }) => finding);
-  const findings = options.verbose ? all : [...groupBy(all, ({ span }) => span.uri).values()].flatMap(briefFindings);
+  const findings = options.verbose ? all : [...Map.groupBy(all, ({ span }) => span.uri).values()].flatMap(briefFindings);
   const { style } = options;
   const accepted = findings.filter(({ isAccepted, severity }) => isAccepted && severity === 'information' && !options.verbose);
   const counts = countFindings(findings.filter((finding) => !accepted.includes(finding)));

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { counted } from '../../base/units.ts';
 import type { CutBudget } from '../../language/model/budget.ts';
 import { isDomainBudget, withChosenDomains, zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
@@ -83,7 +82,7 @@ function partsOf(system: System, budget: Budget, own: ReadonlySet<number>): Part
     const phrase = { partition: 'a partition', loss: 'lost messages', duplicate: 'duplicated messages' }[budget.kind];
     return [{ budgets: [budget], size: 1, phrases: [phrase] }];
   }
-  const groups = groupBy(
+  const groups = Map.groupBy(
     budget.nodes.filter((node) => own.has(node)),
     (node) => system.groups[system.nodes[node]?.group ?? -1]?.name,
   );

@@ -1,5 +1,4 @@
 import { groupsAndNodes } from '../../analysis/wording/names.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { formatDuration } from '../../base/units.ts';
 import { inBoth } from '../../base/versions.ts';
 import type { Budget, CutBudget } from '../../language/model/budget.ts';
@@ -91,7 +90,7 @@ function allows(match: SystemMatch, old: Line, now: Line): boolean {
     return zones.now.some((listed) => holdsLinks(listed) && nodes.every((node) => all[listed]?.nodes.includes(node)));
   };
   const modeOf = (line: Line): string => `${'recovers' in line && line.recovers} ${'whole' in line && line.whole !== undefined}`;
-  const sides = groupBy([old, now], (line) => ('side' in line ? line.side : 'both'));
+  const sides = Map.groupBy([old, now], (line) => ('side' in line ? line.side : 'both'));
   return (
     before.every((strength, at) => (after[at] ?? 0) >= strength) &&
     zones.old.every(isListed) &&

@@ -1,6 +1,6 @@
 import { reasonSuffix } from '../../analysis/views/summary/accepted-gaps.ts';
 import type { Finding, Severities } from '../../base/finding.ts';
-import { uniqueBy } from '../../base/group-by.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import type { Versions } from '../../base/versions.ts';
 import { headlineOf } from '../../words/findings.ts';
 import { onOneLine } from '../../words/grammar.ts';

@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy } from '../../base/group-by.ts';
 import type { Versions } from '../../base/versions.ts';
 
 /** A declaration, with its references to others. */
@@ -34,7 +33,7 @@ export function matchGraphs(graphs: Versions<readonly Vertex[]>): Map<Vertex, Ve
   /** Matches the classes with one vertex on each side. If there are none, it matches up to `ties` pairs of larger classes. */
   const matchBy = (keyOf: (vertex: Vertex) => string | null, ties: number): boolean => {
     const open = all.filter((vertex) => !fixed.has(vertex));
-    const classes = [...groupBy(open, keyOf)].flatMap(([key, same]) => {
+    const classes = [...Map.groupBy(open, keyOf)].flatMap(([key, same]) => {
       const [old, now] = [same.filter((vertex) => isOld.has(vertex)), same.filter((vertex) => !isOld.has(vertex))];
       return key === null ? [] : [old.slice(0, now.length).map((vertex, at) => [vertex, now[at] as Vertex, same.length] as const)];
     });

@@ -1,6 +1,6 @@
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { nodeLabel } from '../../base/node-label.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { counted, enumerated, formatTime, listed } from '../../base/units.ts';
 import { inBoth, sides, type Versions } from '../../base/versions.ts';
 import { mean } from '../../language/model/distributions.ts';
@@ -111,7 +111,7 @@ function describeLinks(match: SystemMatch, skipsMaps: boolean): string[] {
   // The links of a full mesh come, go and move with its nodes.
   const kept = staysMesh ? pairs.filter((pair) => staysInPlace(match, pair)) : pairs;
   const ofEnds = staysMesh ? [] : [...describeSome('loses', deleted), ...describeSome('gains', added)];
-  const ofAttributes = [...groupBy(kept, describeEdit)].flatMap(([edit, same]) =>
+  const ofAttributes = [...Map.groupBy(kept, describeEdit)].flatMap(([edit, same]) =>
     edit === null
       ? []
       : describeSome(

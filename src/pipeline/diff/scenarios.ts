@@ -1,6 +1,5 @@
 /* Compares what scenarios, explorations and workloads test. Nothing is run, so an edit that may test less counts as worse. */
 
-import { groupBy } from '../../base/group-by.ts';
 import { isSpan, type Span } from '../../base/source.ts';
 import type { Versions } from '../../base/versions.ts';
 import { faultActionWords } from '../../language/model/builtins/fault-actions.ts';
@@ -197,7 +196,7 @@ class TestComparison {
     const { match } = this;
     const system = match.systems[side];
     const nodesKey = (nodes: readonly number[]): string[] =>
-      [...groupBy(nodes, (node) => system.nodes[node]?.group ?? -1)]
+      [...Map.groupBy(nodes, (node) => system.nodes[node]?.group ?? -1)]
         .map(([group, own]) => {
           const ids = own.map((node) => (byPosition ? system.nodes[node]?.position : match.id(side, 'nodes', node)));
           return `${match.id(side, 'groups', group)}: ${own.length === system.groups[group]?.size ? 'all' : ids.sort()}`;

@@ -10,7 +10,6 @@ import type { GoalChange } from '../../analysis/scorecard/goal-kind.ts';
 import { commonGuarantees, type Guarantee } from '../../analysis/scorecard/guarantees.ts';
 import { mostSurvived } from '../../analysis/scorecard/tolerance.ts';
 import type { Condition } from '../../analysis/services/graph.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { once } from '../../base/once.ts';
 import { type OutcomeName, outcomes } from '../../base/outcomes.ts';
 import { counted, pluralOf } from '../../base/units.ts';
@@ -149,7 +148,7 @@ export class SurvivalTrials {
         systems.now,
         some.map(({ zone }) => zone),
       );
-    for (const [outcome, same] of groupBy(this.guarantees, (each) => each.outcome)) {
+    for (const [outcome, same] of Map.groupBy(this.guarantees, (each) => each.outcome)) {
       const lost = outages.filter((outage) => this.listLost(same, outage).length > 0);
       if (outcome !== 'stops') {
         if (lost.length > 0) this.sayHarm(same[0] as Guarantee, `after the loss of ${name(lost)}`);
@@ -218,7 +217,7 @@ export class SurvivalTrials {
     const nodes: Scope = { noun: 'failed node', suffix: '', items: inBoth(subject, (each) => each.nodes), kind: 'crash' };
     const isWorse = this.compare(nodes, () => false);
     const byGroup = (side: Side) =>
-      groupBy(subject[side].nodes, (node) => match.id(side, 'groups', systems[side].nodes[node]?.group ?? -1));
+      Map.groupBy(subject[side].nodes, (node) => match.id(side, 'groups', systems[side].nodes[node]?.group ?? -1));
     const groups = { old: byGroup('old'), now: byGroup('now') };
     const overall = once(() => this.guarantees.map(this.toleranceIn('now', nodes)));
     for (const [group, own] of isWorse || groups.now.size < 2 || this.isLargeNetwork() ? [] : groups.now) {
@@ -239,7 +238,7 @@ export class SurvivalTrials {
       this.compare({ ...nodes, noun: 'Byzantine node', kind: 'byzantine' }, () => false);
     }
     const byLevel = (side: Side) =>
-      groupBy(this.zonesOf(side), (zone) => systems[side].zones[zone]?.domainKind ?? depthOf(systems[side], zone));
+      Map.groupBy(this.zonesOf(side), (zone) => systems[side].zones[zone]?.domainKind ?? depthOf(systems[side], zone));
     const levels = { old: byLevel('old'), now: byLevel('now') };
     for (const [level, own] of levels.now) {
       const scope = { noun: `failed ${zoneNoun(systems.now.zones[own[0] ?? -1])}`, suffix: '', kind: 'outage' } as const;

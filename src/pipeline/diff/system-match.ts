@@ -1,7 +1,6 @@
 import { serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { type Condition, componentAt } from '../../analysis/services/graph.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { nodeLabel } from '../../base/node-label.ts';
 import type { Span } from '../../base/source.ts';
 import { inBoth, type Versions } from '../../base/versions.ts';
@@ -72,7 +71,7 @@ export class SystemMatch {
   /** The nodes of the other version that stand for these. A whole group stands for the whole group, whatever its size. */
   nodesInOther(side: Side, nodes: readonly number[]): number[] {
     const [own, other] = [this.systems[side], this.systems[side === 'old' ? 'now' : 'old']];
-    return [...groupBy(nodes, (node) => own.nodes[node]?.group ?? -1)]
+    return [...Map.groupBy(nodes, (node) => own.nodes[node]?.group ?? -1)]
       .flatMap(([group, members]) => {
         const whole = members.length === own.groups[group]?.size && other.groups[this.partner(side, 'groups', group) ?? -1];
         return whole
@@ -124,7 +123,7 @@ export function verticesOf({ code, system, text }: SystemVersion): Map<Vertex, n
     if (target) from?.edges.push([label, target]);
   };
   const linkNodes = (from: Vertex | undefined, label: string, nodes: readonly number[]): void => {
-    for (const [group, own] of groupBy(nodes, (node) => system.nodes[node]?.group ?? -1))
+    for (const [group, own] of Map.groupBy(nodes, (node) => system.nodes[node]?.group ?? -1))
       link(from, `${label} ${own.length}`, 'groups', group);
   };
   const names = new Set(declarationLists.flatMap((list) => system[list].map(nameOfItem)));
@@ -153,7 +152,7 @@ export function verticesOf({ code, system, text }: SystemVersion): Map<Vertex, n
     ),
     ...[...code.links, ...code.channels, ...(code.demands ?? [])].map(({ span }) => ({ kind: 'links', name: null, span })),
   ].map(({ kind, name, span }) => ({ lines: linesOf(span), vertex: add(kind, name, withoutNames(linesOf(span).flat()), true) }));
-  const byName = groupBy(indices.keys(), ({ name }) => name);
+  const byName = Map.groupBy(indices.keys(), ({ name }) => name);
   for (const { lines, vertex } of written) {
     for (const words of lines) {
       const targets = words.flatMap((word) => byName.get(word) ?? []).filter((target) => target !== vertex);

@@ -8,7 +8,6 @@ import { reliedOnBy } from '../../analysis/services/stores.ts';
 import type { Gap } from '../../analysis/views/summary/gap.ts';
 import { fateOf } from '../../base/gap-fates.ts';
 import { type GapId, type GapName, gapId } from '../../base/gap-names.ts';
-import { groupBy } from '../../base/group-by.ts';
 import type { Promised, ScoredCell } from '../../base/promise-table.ts';
 import { listed } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
@@ -92,7 +91,7 @@ export function listUnexplained({ code, cells = [] }: CheckedSystem, system: Sys
   const isExplained = (cell: ScoredCell): boolean =>
     items.some(({ gap }) => fateOf(gap) !== 'hint' && (gap.name !== 'load-goal' || cell.kind === 'load') && mayExplain(system, gap, cell));
   const left = cells.filter((cell) => cell.verdict === 'open' && !isWithdrawn(cell) && !isExplained(cell));
-  return [...groupBy(left, ({ subject }) => subject)].map(([subject, own]) => {
+  return [...Map.groupBy(left, ({ subject }) => subject)].map(([subject, own]) => {
     const models = [...new Set(own.flatMap(({ faultModel }) => faultModel ?? []))];
     const text = `whether \`${subject}\` keeps its promises${models.length > 0 ? ` under ${listed(models)}` : ''}, which the calculation can't decide`;
     return { gap: gapId('undecided-promise', [subject]), text, span: code.nameSpan };

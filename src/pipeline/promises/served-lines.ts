@@ -7,9 +7,9 @@ import { componentOf, serviceGraphOf } from '../../analysis/needs/service-graph.
 import { hasStatedOutages } from '../../analysis/needs/stated-outages.ts';
 import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
 import { reliedOnBy } from '../../analysis/services/stores.ts';
-import { uniqueBy } from '../../base/group-by.ts';
 import type { ReplayFault, Subject } from '../../base/replay.ts';
 import { setText } from '../../base/set-text.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { durationLiteral } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
 import { probePlan } from '../../execution/simulator/services/probes.ts';

@@ -13,7 +13,6 @@ import type { Finding } from '../../base/finding.ts';
 import { fateOf } from '../../base/gap-fates.ts';
 import { type GapId, identifyGap } from '../../base/gap-names.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import {
   doubtedByRun,
   type PromiseCell,
@@ -23,6 +22,7 @@ import {
   type ScoredCell,
 } from '../../base/promise-table.ts';
 import type { Statement } from '../../base/statement.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { ifDecided } from '../../base/work.ts';
 import type { System } from '../../language/model/system.ts';
 import type { CheckedSystem, CheckReport } from '../api.ts';
@@ -53,10 +53,12 @@ export function buildPromiseTable(
 ): PromiseTable {
   const faultModels = system.faultModels.map(({ name }) => name);
   const judge = new CellJudge(checked, system, statements, listLimitations(report, checked, system));
-  const rows = [...groupBy(judge.listPromises(), ({ subject }) => subject).values()].flatMap(putSafetyFirst).map((promise): PromiseRow => {
-    const columns = promise.kind === 'availability' || promise.kind === 'cut-off' ? [undefined] : faultModels;
-    return { ...promise, cells: columns.map((column) => judge.cellOf(promise, column)) };
-  });
+  const rows = [...Map.groupBy(judge.listPromises(), ({ subject }) => subject).values()]
+    .flatMap(putSafetyFirst)
+    .map((promise): PromiseRow => {
+      const columns = promise.kind === 'availability' || promise.kind === 'cut-off' ? [undefined] : faultModels;
+      return { ...promise, cells: columns.map((column) => judge.cellOf(promise, column)) };
+    });
   const rest: PromiseRow = { subject: system.name, kind: 'rest', cells: judge.judgeRest(rows, faultModels) };
   return { system: checked.code.name, faultModels, rows: [...rows, rest].filter(({ cells }) => cells.some(Boolean)) };
 }
@@ -73,8 +75,8 @@ class CellJudge {
     statements: readonly Statement[],
     private readonly limitations: readonly Limitation[],
   ) {
-    this.scored = groupBy(checked.cells ?? [], keyOf);
-    this.limitsByPromise = groupBy(limitations, keyOf);
+    this.scored = Map.groupBy(checked.cells ?? [], keyOf);
+    this.limitsByPromise = Map.groupBy(limitations, keyOf);
     const toItem = (gap: GapId, state: Item['state']): Item[] =>
       fateOf(gap) === 'hint' ? [] : [{ gap, state, named: listNamedPromises(system, gap).map((each) => this.findStated(each)) }];
     const listed = statements.flatMap(({ kind, gap }) => (gap ? toItem(gap, kind === 'accepted' ? 'accepted' : 'open') : []));

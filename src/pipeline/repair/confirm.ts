@@ -1,6 +1,5 @@
 import { mayPauseLonger, prolong } from '../../analysis/replay/variants.ts';
 import { buildCutFault } from '../../analysis/replay/witness-faults.ts';
-import { groupBy } from '../../base/group-by.ts';
 import type { RepairReplay } from '../../base/repair.ts';
 import { attackOf, type Replay, type ReplayFault } from '../../base/replay.ts';
 import { sameSpan } from '../../base/source.ts';
@@ -45,7 +44,7 @@ export function* replayFindings(subject: Subject, original: Version, text: strin
   const planAt = (at: number, replay: Replay | undefined): PlannedReplay | Unplanned =>
     planReplay({ text, code, fileAs: (other) => check(`${uri}~replayed${at}`, other) }, system, replay);
   const plans = findings.map(({ replay }, at) => planAt(at, replay));
-  const alike = groupBy(
+  const alike = Map.groupBy(
     plans.filter((plan) => typeof plan !== 'string'),
     identifyRun,
   );

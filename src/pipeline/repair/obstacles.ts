@@ -3,7 +3,6 @@ import { Regions } from '../../analysis/fixes/regions.ts';
 import { findAvailabilityObstacles } from '../../analysis/goals/availability/obstacles.ts';
 import { findRecoveryObstacles, type Obstacle, type TrappedNodes } from '../../analysis/goals/recovery/obstacles.ts';
 import { withEdits } from '../../base/edits.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { isLoss } from '../../base/outcomes.ts';
 import type { ForbiddingFigure } from '../../base/repair.ts';
 import { contains, type Span } from '../../base/source.ts';
@@ -35,7 +34,7 @@ export function findObstacles({ system, checked, errors }: Version, isStuck: boo
     const isOnlyData = error.outcomes?.some(isLoss) === true && !error.outcomes.includes('stops');
     return (model && ifDecided(() => findRecoveryObstacles(engine, service, model, listTrapped, isOnlyData))) ?? [];
   });
-  const alike = groupBy(all, (each) => (each.kind === 'figure' ? `${each.figure} ${each.owner}` : `${each.kind} ${each.store}`));
+  const alike = Map.groupBy(all, (each) => (each.kind === 'figure' ? `${each.figure} ${each.owner}` : `${each.kind} ${each.store}`));
   return [...alike.values()].map((same) => same.reduce(pickStricter));
 }
 

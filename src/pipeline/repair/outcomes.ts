@@ -1,5 +1,5 @@
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import type { SystemRepair } from '../../base/repair.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import type { System } from '../../language/model/system.ts';
 
 /** The outcome of a system is the first that one of its parts has. */
@@ -12,7 +12,7 @@ export function createRepair(system: string, outcome: SystemRepair['outcome']): 
 /** The repair of a system from those of its parts. Failures stay apart unless they have the same kind of reason. */
 export function joinRepairs(parts: readonly SystemRepair[]): SystemRepair {
   const sorted = parts.toSorted((a, b) => order.indexOf(a.outcome) - order.indexOf(b.outcome));
-  const alike = groupBy(sorted, ({ outcome, isInterrupted, conflict, obstacles = [], replays = [] }) =>
+  const alike = Map.groupBy(sorted, ({ outcome, isInterrupted, conflict, obstacles = [], replays = [] }) =>
     JSON.stringify([outcome, isInterrupted, conflict, obstacles.length > 0, replays.some((each) => each.outcome === 'harm')]),
   );
   const [first, ...rest] = [...alike.values()].map((same) => same.reduce(addRepairs)) as [SystemRepair, ...SystemRepair[]];

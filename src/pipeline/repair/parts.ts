@@ -1,7 +1,6 @@
 import { listLinks } from '../../analysis/scorecard/units/links.ts';
 import type { Finding, TextEdit } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { contains, fixedSpan, type Span } from '../../base/source.ts';
 import { strongComponents } from '../../base/strong-components.ts';
 import { spanOf } from '../../language/frontend/syntax.ts';
@@ -91,7 +90,7 @@ class Members {
   ) {
     const declarations = [...system.services, ...system.deployments, ...system.groups];
     const places = declarations.map(({ nameSpan }) => members.findIndex(({ span }) => contains(span, nameSpan)));
-    const byName = groupBy(declarations.entries(), ([, each]) => ('called' in each ? each.called : each.name));
+    const byName = Map.groupBy(declarations.entries(), ([, each]) => ('called' in each ? each.called : each.name));
     const mentions = members.map(({ span }) =>
       [...text.slice(span.start, span.end).matchAll(namePattern)]
         .flatMap(([name]) => byName.get(name) ?? [])

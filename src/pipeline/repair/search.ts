@@ -1,8 +1,8 @@
 import { type Direction, type Steps, searchStep } from '../../analysis/fixes/search-step.ts';
 import type { Finding } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import type { ReplayFault } from '../../base/replay.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import type { System } from '../../language/model/system.ts';
 import { type Choice, type Decision, isSwitch, type Option } from './decision.ts';
 import { countViolations, stillMisses, sumExcess, sumOverloads } from './misses.ts';
@@ -258,7 +258,7 @@ export class Search {
 
   private *trimmed(repair: Trial, decision: Decision): Steps<Trial> {
     const { distance = 0 } = repair.choice.get(decision) ?? {};
-    const nearer = groupBy(
+    const nearer = Map.groupBy(
       decision.options().filter((option) => option.distance < distance),
       (option) => option.distance,
     );

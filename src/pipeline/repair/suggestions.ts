@@ -1,10 +1,10 @@
 import type { Steps } from '../../analysis/fixes/search-step.ts';
 import { withEdits } from '../../base/edits.ts';
 import type { TextEdit } from '../../base/finding.ts';
-import { uniqueBy } from '../../base/group-by.ts';
 import type { Proposal } from '../../base/repair.ts';
 import { contains } from '../../base/source.ts';
 import type { Suggestion } from '../../base/suggestion.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { durationLiteral, formatBandwidth, listed, roundTo } from '../../base/units.ts';
 import { childrenOf } from '../../language/frontend/elaborate/walk.ts';
 import type * as ast from '../../language/frontend/generated/ast.ts';

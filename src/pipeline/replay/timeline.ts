@@ -2,7 +2,6 @@ import type { Explanation, Outcome } from '../../base/explanation/explanation.ts
 import type { MeasuredOutage } from '../../base/explanation/measured-outage.ts';
 import type { ReplayEvent } from '../../base/explanation/replay-events.ts';
 import type { Fault } from '../../base/explanation/trigger.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { isCall, predictsHarm, type Replay, type ReplayFault } from '../../base/replay.ts';
 import type { Replayed } from '../../base/replayed.ts';
 import type { RunResult } from '../../execution/simulator/result.ts';
@@ -43,9 +42,9 @@ function listCauses(system: System, { leader, trial, faultModel, linkFaults = []
   for (const text of [...linkFaults.map(faultText), ...steps]) events.push({ kind: 'action', text });
   if (!plan) return events;
   const inOrder = plan.faults.toSorted((a, b) => a.at - b.at);
-  for (const [at, together] of groupBy(inOrder, (fault) => plan.start + fault.at)) {
+  for (const [at, together] of Map.groupBy(inOrder, (fault) => plan.start + fault.at)) {
     const faults = joinAlike(together.flatMap((fault) => toFaults(system, fault).map((each) => withLength(each, fault))));
-    for (const same of groupBy(faults, isLoss).values()) events.push({ kind: 'faults', faults: same, at });
+    for (const same of Map.groupBy(faults, isLoss).values()) events.push({ kind: 'faults', faults: same, at });
     const untold = together.filter((fault) => toFaults(system, fault).length === 0 && fault.kind !== 'hold');
     for (const fault of untold) events.push({ kind: 'action', text: faultText(fault), at });
     events.push(...listSides(together, at));
@@ -149,6 +148,6 @@ function withLength(fault: Fault, { lasts }: ReplayFault): Fault {
 
 /** The sides of a partition stay apart. */
 function joinAlike(faults: readonly Fault[]): Fault[] {
-  const alike = groupBy(faults, (fault) => JSON.stringify(fault.kind === 'isolation' ? fault : { ...fault, names: [] }));
+  const alike = Map.groupBy(faults, (fault) => JSON.stringify(fault.kind === 'isolation' ? fault : { ...fault, names: [] }));
   return [...alike.values()].map((same) => ({ ...(same[0] as Fault), names: same.flatMap(({ names }) => names) }));
 }

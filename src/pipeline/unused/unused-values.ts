@@ -4,7 +4,6 @@
  */
 
 import { isUndecided } from '../../analysis/checks/undecided.ts';
-import { groupBy } from '../../base/group-by.ts';
 import type { UnusedValues } from '../../base/ignored-value.ts';
 import { once } from '../../base/once.ts';
 import type { Statement } from '../../base/statement.ts';
@@ -121,6 +120,6 @@ function keepUnnamed(unused: readonly WrittenValue[], code: SystemCode, options:
   };
   const without = once(() => observeGaps([]));
   const doubtful = unused.filter(canBeGap);
-  const alike = groupBy(doubtful, ({ word, list }) => (word.everyday === 'uptime' ? list.owner.kind : word));
+  const alike = Map.groupBy(doubtful, ({ word, list }) => (word.everyday === 'uptime' ? list.owner.kind : word));
   return [...alike.values()].filter((same) => observeGaps(same).every((gap) => without().includes(gap))).flat();
 }

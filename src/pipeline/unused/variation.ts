@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { once } from '../../base/once.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
@@ -42,7 +41,7 @@ export class Variation {
       else if (this.ignores([value])) ignored.push(value);
     }
     const doubtful = rest.filter(({ described }) => described.isDoubtful);
-    const late = new Set([...groupBy(doubtful, ({ word }) => word).values()].filter((same) => this.ignores(same)).flat());
+    const late = new Set([...Map.groupBy(doubtful, ({ word }) => word).values()].filter((same) => this.ignores(same)).flat());
     return { ignored: [...ignored, ...late], untried: rest.filter((value) => !late.has(value)) };
   }
 

@@ -1,5 +1,4 @@
 import { type DecimalMark, failAtRow, isBlank, numberWith, type Row, readCsv } from '../../base/csv.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { type Layout, Table } from '../../base/table.ts';
 import type { FieldOwner, Unread } from '../../base/unread.ts';
 import { ImportError } from './network.ts';
@@ -64,7 +63,7 @@ export function readValidatorTable(text: string): ValidatorPage {
       domains: new Map(kinds.map(([at, kind]) => [kind, isBlank(cells[at] as string) ? '' : (cells[at] as string)])),
     }),
   );
-  const others = groupBy(table.listOtherColumns([stakeAt, ...kinds.map(([at]) => at)]), (at) => reasons[at] as FieldOwner);
+  const others = Map.groupBy(table.listOtherColumns([stakeAt, ...kinds.map(([at]) => at)]), (at) => reasons[at] as FieldOwner);
   const unread = [
     ...Array.from(others, ([of, own]): Unread => ({ kind: 'fields', of, noun: 'column', names: own.map((at) => table.nameColumn(at)) })),
     ...totals.map(({ number }): Unread => ({ kind: 'total', line: number })),

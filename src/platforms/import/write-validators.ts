@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { roundTo } from '../../base/units.ts';
 import { Identifiers } from './identifiers.ts';
 import { type Chain, cometChain, isUrl, type Validator } from './validator.ts';
@@ -45,7 +44,7 @@ function exponentFor(stakes: readonly number[]): number {
 function domainLines(validators: readonly Validator[], column: string, identifiers: Identifiers): string[] {
   const kind = identifiers.unique(column === 'zone' ? 'site' : column.replace(/_domain$/, ''), 'kind');
   const spellingOf = (at: number): string => validators[at]?.domains.get(column)?.toLowerCase() || `unknown ${kind}`;
-  const domains = Array.from(groupBy(validators.keys(), (at) => appearanceOf(spellingOf(at))).values(), (members) => {
+  const domains = Array.from(Map.groupBy(validators.keys(), (at) => appearanceOf(spellingOf(at))).values(), (members) => {
     const spellings = [...new Set(members.map(spellingOf))];
     const note = spellings.length > 1 ? ` // written as ${comment(spellings.join(', '))}` : '';
     return { name: identifiers.unique(spellings[0] as string, kind), members: members.map((at) => `validator[${at}]`), note };

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import type { Work } from '../../base/work.ts';
 import { complement, mark, marked } from '../node-marks.ts';
 import type { FaultSelection } from '../quorums/budget-matroid.ts';
@@ -85,7 +84,7 @@ export function worstIntact(federation: Federation, selection: FaultSelection, w
   const { nodeCount } = federation;
   const classes = exchangeable(federation, closure(federation, everyNode(federation), work));
   const fallible = [...classes.keys()].filter((node) => selection.canFail(node) && (classes[node] as number) >= 0);
-  const groups = [...groupBy(fallible, (node) => `${classes[node]}/${selection.type[node]}`).values()];
+  const groups = [...Map.groupBy(fallible, (node) => `${classes[node]}/${selection.type[node]}`).values()];
   selection.clear();
   for (const node of groups.flat()) selection.add(node);
   const size = selection.nodes.length;

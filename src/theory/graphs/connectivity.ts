@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { Random } from '../../base/random.ts';
 import type { Work } from '../../base/work.ts';
 import { complement, mark, marked } from '../node-marks.ts';
@@ -107,7 +106,7 @@ function cutBelow(graph: Graph, members: readonly number[], wanted: number, work
  * two of each kind of host.
  */
 function cutAmongHosts(graph: Graph, members: readonly number[], wanted: number, work: Work, removable?: Uint8Array): number[] | null {
-  const kinds = groupBy(members, (node) => (graph.hosts![node] ? `${graph.out[node]}/${graph.in[node]}` : node));
+  const kinds = Map.groupBy(members, (node) => (graph.hosts![node] ? `${graph.out[node]}/${graph.in[node]}` : node));
   const examples = [...kinds.values()].flatMap((same) => same.slice(0, 2));
   const safe = new Set(inseparable(graph, wanted, work, removable));
   const pairs = new DisjointPaths(graph, removable);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { mean } from '../../language/model/distributions.ts';
 import type { Network, System } from '../../language/model/system.ts';
@@ -22,7 +21,7 @@ function listTiers({ network, nodes }: System, { targets, isNearest }: Call, cli
     if (target === client) return -1;
     return paths.findRoute(client, target)?.reduce((sum, { linkClass }) => sum + mean(network.classes[linkClass]!.latency), 0) ?? Infinity;
   };
-  const tiers = [...groupBy(targets, measure)].sort(([a], [b]) => a - b);
+  const tiers = [...Map.groupBy(targets, measure)].sort(([a], [b]) => a - b);
   return tiers.flatMap(([delay, tier], at) => (delay < Infinity || at === 0 ? [tier] : []));
 }
 

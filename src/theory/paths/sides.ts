@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { once } from '../../base/once.ts';
 import { ifDecided, Work } from '../../base/work.ts';
 import { type Graph, graphWith, labelParts, reach, traversalCost, without } from '../graphs/graph.ts';
@@ -33,12 +32,12 @@ export function listSides(graph: Graph, live: Uint8Array, among?: readonly numbe
   const nodes = among ? among.filter((node) => live[node]).sort((a, b) => a - b) : marked(live);
   if (graph.complete || nodes.length === 0) return nodes.length === 0 ? [] : [nodes];
   const labels = labelSides(graph, complement(live), nodes);
-  if (labels) return [...groupBy(nodes, (node) => labels[node]).values()];
+  if (labels) return [...Map.groupBy(nodes, (node) => labels[node]).values()];
   const groups = groupTwins(graph, live, nodes, work);
   if (areAllPeers(groups)) return [nodes];
   const steps = groups.length > maxTwins ? 0 : maxSideSteps;
   const cliques = work ? listCliques(groups, work) : ifDecided(() => listCliques(groups, new Work(steps)));
-  return Array.from(cliques ?? groupBy(groups, ({ hub }) => hub).values(), listNodes).sort((a, b) => a[0]! - b[0]!);
+  return Array.from(cliques ?? Map.groupBy(groups, ({ hub }) => hub).values(), listNodes).sort((a, b) => a[0]! - b[0]!);
 }
 
 /** The sides of some nodes, from a test of which two are linked. Throws OutOfWork. */
@@ -140,7 +139,7 @@ function groupTwins(graph: Graph, live: Uint8Array, nodes: readonly number[], wo
     const others = listOtherPeers(node);
     return parts.length > 0 && others.length === 0 ? `${parts}` : `${parts}/${[node, ...others].sort((a, b) => a - b)}`;
   };
-  const classes = [...groupBy(nodes, describe).values()];
+  const classes = [...Map.groupBy(nodes, describe).values()];
   const attached = new Map<number, number[]>();
   for (const [first] of classes) for (const label of partsOf.get(first!)!) getOrInsert(attached, label, () => []).push(first!);
   const listPeers = (node: number): number[] => {

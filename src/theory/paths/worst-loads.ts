@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { ifDecided, type Work } from '../../base/work.ts';
 import type { Damage } from '../graphs/faults/fallible-graph.ts';
 import { type FaultFamily, type FaultSet, noFaults, unresponsive } from '../quorums/fault-sets.ts';
@@ -168,7 +167,7 @@ class LoadSearch {
   private shareAmong(equals: EqualNodes): void {
     const { highest, causes } = this;
     const arcs = arcsOf(this.question.network, this.question.nodeCount);
-    for (const same of groupBy(this.gauges, (gauge) => equals.identifyGauge(gaugeAt(arcs, gauge))).values()) {
+    for (const same of Map.groupBy(this.gauges, (gauge) => equals.identifyGauge(gaugeAt(arcs, gauge))).values()) {
       const worst = same.reduce((a, b) => (highest[b]! > highest[a]! * (1 + roundingError) ? b : a));
       for (const gauge of same.filter((each) => highest[each]! * (1 + roundingError) < highest[worst]!)) {
         highest[gauge] = highest[worst]!;

@@ -1,5 +1,4 @@
 import { lastWhere } from '../../base/bisect.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { OutOfWork, type Work } from '../../base/work.ts';
 import type { System } from '../../language/model/system.ts';
 import { FaultSelection } from '../quorums/budget-matroid.ts';
@@ -106,7 +105,7 @@ function chanceByClass(condition: HonestCondition, honesty: readonly Chance[], w
   const of = interchangeable(condition.about, honesty.length);
   const honest = new Uint8Array(honesty.length).fill(1);
   const fallible = leaves(...condition.about).filter((node) => (honesty[node]?.down ?? 0) !== 0);
-  const classes = groupBy(fallible, (node) => of[node]);
+  const classes = Map.groupBy(fallible, (node) => of[node]);
   // Put the largest class last, where binary search replaces enumeration.
   const lists = [...classes.values()].sort((a, b) => a.length - b.length);
   if (lists.slice(0, -1).reduce((product, list) => product * (list.length + 1), 1) > maxCombinations) {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import type { Work } from '../../base/work.ts';
 import { interchangeable } from '../quorums/formula.ts';
 import { reliability, type StructureFunction } from './reliability.ts';
@@ -41,7 +40,7 @@ function replaced(uptimes: Uptimes, kind: Importance['kind'], index: number, cha
 /** Groups the nodes that have the same positions in the formula, the same zone and the same availability. */
 function classesOf(structure: StructureFunction, nodes: readonly number[], uptimes: Uptimes): number[][] {
   const places = structure.kind === 'formula' ? interchangeable([structure.formula], uptimes.nodes.length) : null;
-  const classes = groupBy(
+  const classes = Map.groupBy(
     nodes,
     (node) => `${places === null ? node : places[node]}|${commonCauses(uptimes, node)}|${uptimes.nodes[node]?.up}`,
   );

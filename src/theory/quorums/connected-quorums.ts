@@ -1,4 +1,4 @@
-import { uniqueBy } from '../../base/group-by.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { OutOfWork, type Work } from '../../base/work.ts';
 import { type Graph, reach } from '../graphs/graph.ts';
 import { mark } from '../node-marks.ts';

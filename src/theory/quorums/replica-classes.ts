@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { numbered } from '../../base/numbered.ts';
 import { OutOfWork, type Work } from '../../base/work.ts';
 import type { ZonesAround } from '../../language/model/placement.ts';
@@ -54,7 +53,7 @@ export class Symmetry {
 
   private fold(nodes: readonly number[], depth: number, ofZone: (zone: number, inside: string) => string): string {
     const parts: string[] = [];
-    for (const [zone, inside] of groupBy(nodes, (node) => this.around(node)[depth] ?? -1)) {
+    for (const [zone, inside] of Map.groupBy(nodes, (node) => this.around(node)[depth] ?? -1)) {
       if (zone >= 0) parts.push(ofZone(zone, this.fold(inside, depth + 1, ofZone)));
       else for (const node of inside) parts.push(`${this.nodeKinds[node]}`);
     }
@@ -74,7 +73,7 @@ export function allowedClasses(rule: PlacementRule, symmetry: Symmetry, work: Wo
     for (let placed = 1; placed <= rule.size; placed++) {
       const larger = new Map<string, { readonly replicas: number[]; share: number }>();
       for (const { replicas, share } of classes) {
-        const cells = groupBy(rule.candidates(replicas), ({ node }) => symmetry.cells[node]);
+        const cells = Map.groupBy(rule.candidates(replicas), ({ node }) => symmetry.cells[node]);
         work.spend(4 * nodes.length + 20 * placed * cells.size);
         for (const candidates of cells.values()) {
           const next = [...replicas, candidates[0]?.node as number].sort((a, b) => a - b);
@@ -106,7 +105,7 @@ export function assignedClasses(assignment: readonly (readonly number[])[], symm
   }
   const commonestFirst = patterns.sort((a, b) => b.count - a.count);
   return charged(work, () =>
-    [...groupBy(commonestFirst, ({ replicas }) => symmetry.canonical(replicas)).values()].map((same) => ({
+    [...Map.groupBy(commonestFirst, ({ replicas }) => symmetry.canonical(replicas)).values()].map((same) => ({
       replicas: (same[0] as Pattern).replicas,
       share: same.reduce((sum, { count }) => sum + count, 0) / assignment.length,
     })),

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import type { Work } from '../../base/work.ts';
 import type { Zone } from '../../language/model/system.ts';
 
@@ -126,7 +125,7 @@ function makeCandidates(zones: readonly Zone[], budgets: readonly OutageBudget[]
   const inner = new Set(parents);
   // Swapping the nodes of two zones leaves all other zones unchanged if both are leaves with the same parent.
   const innermost = [...items.entries()].filter(([i]) => !inner.has(i));
-  for (const family of groupBy(innermost, ([i, { key }]) => `${parents[i]}/${key}`).values()) {
+  for (const family of Map.groupBy(innermost, ([i, { key }]) => `${parents[i]}/${key}`).values()) {
     const siblings = family.map(([, item]) => item);
     inOrder(siblings, work);
   }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import type { Work } from '../../base/work.ts';
 import { dual, eachLeaf, type Formula, leaves } from '../quorums/formula.ts';
 import { kindsOf, type OptimizationTask } from './task.ts';
@@ -8,7 +7,7 @@ export function readable(formula: Formula, task: OptimizationTask, work: Work): 
   const kindOf = kindsOf(task);
   const ordered = sorted(formula);
   const ascending = task.nodes.toSorted((a, b) => a - b);
-  const free = groupBy(ascending, kindOf);
+  const free = Map.groupBy(ascending, kindOf);
   const names = new Map<number, number>();
   eachLeaf(ordered, (node) => {
     if (!names.has(node)) names.set(node, free.get(kindOf(node))?.shift() ?? node);

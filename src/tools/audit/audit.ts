@@ -1,9 +1,9 @@
 import { maxBriefStop } from '../../analysis/rules/disruptions.ts';
 import type { Finding } from '../../base/finding.ts';
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { once } from '../../base/once.ts';
 import { type OutcomeName, predicateOf } from '../../base/outcomes.ts';
 import type { Statement } from '../../base/statement.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { listed, roundTo } from '../../base/units.ts';
 import type { Library } from '../../language/frontend/library.ts';
 import type { CheckedApplication } from './application/check.ts';
@@ -75,7 +75,7 @@ export function audit(files: readonly InputFile[], library: Library, judge: Judg
   const graphs = new Map(files.map((file) => [file, observedCalls(file)]));
   const calls = [...graphs.values()].flatMap((each) => each ?? []);
   const patches = patchesIn(files);
-  const byReader = groupBy(
+  const byReader = Map.groupBy(
     files.filter((file) => !graphs.get(file) && !patches.has(file.uri)),
     (file) => (file.text.trim() === '' ? undefined : readerOf(file)),
   );
@@ -85,7 +85,7 @@ export function audit(files: readonly InputFile[], library: Library, judge: Judg
   const clusters = readings.flatMap((reading) => reading.clusters);
   const assessed = clusters.map((cluster) => ({ cluster, ...assess(cluster, judge) }));
   const all: readonly Omit<Reading, 'clusters'>[] = [...assessed, ...readings];
-  const byName = groupBy(clusters, ({ name }) => name);
+  const byName = Map.groupBy(clusters, ({ name }) => name);
   const repeats = new Set(assessed.flatMap(({ cluster, findings = [] }) => (cluster.isSinglePoint ? findings.filter(lacksSpare) : [])));
   const findings: Finding[] = [];
   const statements = all.flatMap((each) => each.statements ?? []);

@@ -14,7 +14,6 @@ import {
   type SystemOverview,
   severityOf,
 } from '../../analysis/views/overview/system-overview.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { type OutcomeName, outcomeNames, predicateOf } from '../../base/outcomes.ts';
 import { type Span, sameSpan } from '../../base/source.ts';
 import type { StatementKind } from '../../base/statement.ts';
@@ -124,7 +123,7 @@ export function auditOverview(
 function rowOf(cluster: Cluster, { findings, replaced }: ShownAudit, judge: Judge): MapRow {
   const { name, members, product } = cluster;
   const scope = indicesOf(cluster).filter((index) => !members[index]?.isDown);
-  const domains = placeKinds.flatMap((kind) => [...groupBy(scope, (index) => members[index]?.[kind]).values()]);
+  const domains = placeKinds.flatMap((kind) => [...Map.groupBy(scope, (index) => members[index]?.[kind]).values()]);
   const stops = (failed: readonly number[]): boolean => judge.lose(cluster, [{ count: failed.length, among: failed }], 'now').stops;
   const ruleFor = (outcome: OutcomeName): Rule[] => {
     const holds = (count: number, among: readonly number[]): boolean | null => {
@@ -164,10 +163,10 @@ function rowOf(cluster: Cluster, { findings, replaced }: ShownAudit, judge: Judg
 /** Joins the rows of some clusters, and renumbers their members. */
 function mapOf(clusters: readonly Cluster[], ownRows: readonly MapRow[]): WhatIfMap {
   const members = clusters.flatMap((cluster) => cluster.members.map((member) => ({ ...member, group: cluster.name })));
-  const namesakes = groupBy(members, ({ name }) => name);
+  const namesakes = Map.groupBy(members, ({ name }) => name);
   const unreliable = { chance: null, repair: null };
   const domains = placeKinds.flatMap((kind) =>
-    [...groupBy(members.keys(), (node) => members[node]?.[kind])]
+    [...Map.groupBy(members.keys(), (node) => members[node]?.[kind])]
       .flatMap(([name, nodes]): FailureDomain[] => (name === undefined ? [] : [{ kind, name, nodes, ...unreliable }]))
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
   );

@@ -1,5 +1,4 @@
 import type { Finding } from '../../base/finding.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { counted, enumerated, listed } from '../../base/units.ts';
 import { copiesOf, stopsOf, votersOf, withRacks } from './catalogue.ts';
 import type { Cluster, Member } from './cluster.ts';
@@ -43,7 +42,7 @@ export function checkPlaces(cluster: Cluster, judge: Judge): PlacesChecked {
 export function fatalPlaces(cluster: Cluster, kind: PlaceKind, judge: Judge): readonly FatalPlace[] {
   const { members } = cluster;
   const up = indicesOf(cluster).filter((index) => !members[index]?.isDown);
-  return [...groupBy(up, (index) => members[index]?.[kind])].flatMap(([place, indices]) => {
+  return [...Map.groupBy(up, (index) => members[index]?.[kind])].flatMap(([place, indices]) => {
     if (place === undefined || (cluster.product === null && indices.length < up.length)) return [];
     const verdict = judge.lose(cluster, exactly(indices), 'now');
     return verdict.stops ? [{ place, lost: indices.map((index) => members[index] as Member), verdict }] : [];

@@ -1,5 +1,4 @@
 import type { Finding, Fix } from '../../base/finding.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { counted } from '../../base/units.ts';
 import { asDeployed, catalogue, copiesOf, entryOf, settingFor, stopsOf, timingOf, votersOf, withDefaultTiming } from './catalogue.ts';
 import type { Cluster, ReplicaSet } from './cluster.ts';
@@ -32,8 +31,8 @@ function withoutSpare(cluster: Cluster, judge: Judge): readonly Finding[] {
   if (cluster.members.length === 1 || verdict.affected.length === 0) return [tooFew(cluster, verdict, judge)];
   const valuesOf = (set: ReplicaSet): string =>
     `${copiesOf(cluster, set)} ${settingFor('copies', cluster, set)?.value} ${settingFor('needs', cluster, set)?.value}`;
-  const byName = groupBy(verdict.affected, (set) => `${valuesOf(set)} ${set.name}`);
-  const groups = byName.size > maxSeparateFindings ? groupBy(verdict.affected, valuesOf) : byName;
+  const byName = Map.groupBy(verdict.affected, (set) => `${valuesOf(set)} ${set.name}`);
+  const groups = byName.size > maxSeparateFindings ? Map.groupBy(verdict.affected, valuesOf) : byName;
   return [...groups.values()].map((sets) => tooFewCopies(cluster, sets, judge));
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { type RecordedCall, RecordingError } from './calls.ts';
 import { type Datum, fullText, isPair, nameOf } from './datum.ts';
 
@@ -39,7 +38,7 @@ export function byKeyEntry(calls: readonly RecordedCall[]): ReadonlyMap<string, 
     ignored: new Map([...(call.ignored ?? [])].filter(([name]) => name !== 'key')),
   });
   // Clients in different languages may write the same key as 1 and as "1".
-  const parts = groupBy(calls, (call) => nameOf(keyOf(call)) ?? fullText(keyOf(call)));
+  const parts = Map.groupBy(calls, (call) => nameOf(keyOf(call)) ?? fullText(keyOf(call)));
   return new Map([...parts].map(([key, part]) => [key, part.map(withoutKey)]));
 }
 

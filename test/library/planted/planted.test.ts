@@ -6,7 +6,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { groupBy } from '../../../src/base/group-by.ts';
 import { formatDuration } from '../../../src/base/units.ts';
 import type { RunSize, ShrinkReport } from '../../../src/execution/simulator/shrink/report.ts';
 import { expand } from '../../../src/language/model/expand/expand.ts';
@@ -90,7 +89,7 @@ function paperOf({ source }: Planted): string {
 /** For the bugs of one protocol and paper. */
 function sourceRow(own: readonly Planted[]): string {
   const { twin } = own[0]!;
-  const broken = [...groupBy(own, ({ breaks }) => breaks)].map(([breaks, same]) => `${same.map(({ id }) => id).join(', ')}: ${breaks}`);
+  const broken = [...Map.groupBy(own, ({ breaks }) => breaks)].map(([breaks, same]) => `${same.map(({ id }) => id).join(', ')}: ${breaks}`);
   return row([broken.join('; '), `[${posix.basename(twin, '.dsys')}](${posix.relative('docs/background', twin)})`, paperOf(own[0]!)]);
 }
 
@@ -105,7 +104,7 @@ function tables(all: readonly Planted[], found: ReadonlyMap<string, string>): st
     '',
     row(['breaks', 'correct protocol', 'source (details in each patch)']),
     '|---|---|---|',
-    ...[...groupBy(all, (bug) => `${bug.twin} ${paperOf(bug)}`).values()].map(sourceRow),
+    ...[...Map.groupBy(all, (bug) => `${bug.twin} ${paperOf(bug)}`).values()].map(sourceRow),
     '',
   ].join('\n');
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { formatNumber, listed, pluralOf } from '../../../base/units.ts';
 import { canCutBetween } from '../../../language/model/cut-links.ts';
 import { sharedNoun, zonesOfBudget, zonesPhrase } from '../../../language/model/domains.ts';
@@ -112,7 +111,7 @@ function describeNewVoters(migration: Migration, steps: readonly Step[]): string
   });
   const firstStake = (node: number): number => stakes.of(node, steps.find(({ after }) => after.voters.includes(node))!.after);
   const unstaked = joined.filter((node) => stakes.lacking.includes(node) && stakes.usual !== 1);
-  const given = [...groupBy(unstaked, firstStake)].map(
+  const given = [...Map.groupBy(unstaked, firstStake)].map(
     ([stake, nodes]) => `${migration.quote(...nodes)} ${nodes.length === 1 ? 'gets' : 'each get'} a stake of ${formatNumber(stake)}`,
   );
   return [...given, ...unplaced];

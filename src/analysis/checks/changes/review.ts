@@ -3,7 +3,6 @@ import { addAsides } from '../../../base/explanation/explanation.ts';
 import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
 import { withAsides } from '../../../base/finding.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { type OutcomeName, type Outcomes, predicateOf } from '../../../base/outcomes.ts';
 import { spanAfter } from '../../../base/source.ts';
 import { stringLiteral } from '../../../base/source-text.ts';
@@ -165,7 +164,7 @@ export function stepFindings(migration: Migration, reviewed: readonly ReviewedSt
     const help = takeAdvice();
     return { ...(help && { help }), fixes: advice.fixes ?? [] };
   };
-  return [...groupBy(reviewed, ({ step }) => step.line as StepCode)].flatMap(([{ span, acceptance }, steps]): Finding[] => {
+  return [...Map.groupBy(reviewed, ({ step }) => step.line as StepCode)].flatMap(([{ span, acceptance }, steps]): Finding[] => {
     const exposed = steps.filter(({ exposures }) => exposures.length > 0);
     const rank = (each: ReviewedStep): number => 32 * Number(acceptedBecause(each) !== null) + rankOf(each.exposures[0] as StepExposure);
     const [shown] = exposed.toSorted((a, b) => rank(a) - rank(b));

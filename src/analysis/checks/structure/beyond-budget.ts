@@ -1,5 +1,5 @@
 import type { Finding, Fix } from '../../../base/finding.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { counted, formatDuration } from '../../../base/units.ts';
 import { isWithinCuts, linksCutBy } from '../../../language/model/cut-links.ts';
 import { zonesPhrase } from '../../../language/model/domains.ts';

@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { formatDuration } from '../../../base/units.ts';
 import { type PlainAction, withDefaultArguments } from '../../../language/model/builtins/fault-actions.ts';
@@ -139,7 +138,10 @@ function linksOf({ network }: System, { budgets }: FaultModel, active: readonly 
   if (network.complete) {
     const lists = [...budgets, ...active.map((each) => each.action)].flatMap((each) => Object.values(each).filter(Array.isArray));
     const kindOf = (node: number): number => network.kind[node] as number;
-    const similar = groupBy([...new Set([...ends.from, ...ends.to])], (node) => `${kindOf(node)} ${lists.map((list) => has(list, node))}`);
+    const similar = Map.groupBy(
+      [...new Set([...ends.from, ...ends.to])],
+      (node) => `${kindOf(node)} ${lists.map((list) => has(list, node))}`,
+    );
     const groups = [...similar.values()].map((group) => group.slice(0, Math.max(2, sampledNodes / similar.size)));
     for (const from of groups) {
       for (const to of groups) {
@@ -200,7 +202,7 @@ function fits(
     open[0]?.causes.some((cause) => {
       if (++steps > maxSteps) return true;
       const faulty = [...chosen, cause];
-      const added = [...groupBy(faulty, ({ kind }) => nodeActions[kind])].map(
+      const added = [...Map.groupBy(faulty, ({ kind }) => nodeActions[kind])].map(
         ([kind, group]): FaultAction => ({
           at,
           span,

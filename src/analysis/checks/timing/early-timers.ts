@@ -1,6 +1,6 @@
 import type { Finding } from '../../../base/finding.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
 import { WeakMemo } from '../../../base/memo.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { formatDuration, formatRatio, roundTo } from '../../../base/units.ts';
 import { Work } from '../../../base/work.ts';
 import type { Handler, ProtocolCode } from '../../../language/model/code.ts';

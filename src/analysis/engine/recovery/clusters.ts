@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
 import { type Condition, componentAt, componentsIn, hasGrace, mayDeadlock, type ServiceGraph } from '../../services/graph.ts';
@@ -93,7 +92,7 @@ export class Clusters {
   private readonly contested = once((): ReadonlySet<number> => {
     const { graph } = this;
     const lines = graph.copies ? graph.components.flatMap((_, component) => linesOf(graph, component)) : [];
-    const families = groupBy(storeNeeds(graph, lines), (need) => primaryOf(graph, storeOf(graph, need)));
+    const families = Map.groupBy(storeNeeds(graph, lines), (need) => primaryOf(graph, storeOf(graph, need)));
     const votes = new Set(
       [...this.index.loads.keys()].flatMap((group) => (group === primaryOf(graph, group) ? [] : primaryOf(graph, group))),
     );
@@ -157,9 +156,9 @@ export class Clusters {
     });
     const leaderOf = joinParts(this.graph, [...new Set(uses.map(({ part }) => part))]);
     const byService = new Map<number, Cluster[]>();
-    for (const own of groupBy(uses, ({ part }) => leaderOf(part)).values()) {
+    for (const own of Map.groupBy(uses, ({ part }) => leaderOf(part)).values()) {
       const users = new Map(
-        [...groupBy(own, ({ service }) => service)].map(([service, all]) => [
+        [...Map.groupBy(own, ({ service }) => service)].map(([service, all]) => [
           service,
           all.flatMap(({ part, isNeeded }) => (isNeeded ? part : [])),
         ]),

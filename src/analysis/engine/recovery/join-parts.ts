@@ -1,5 +1,4 @@
 import { DisjointItems } from '../../../base/disjoint-sets.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
 import { type Condition, componentAt, componentsIn, type ServiceGraph } from '../../services/graph.ts';
 import { findUsers } from '../../services/reach.ts';
@@ -16,7 +15,7 @@ export function joinParts(graph: ServiceGraph, parts: readonly Condition[]): (pa
   const clusters = new DisjointItems(parts);
   const joiner = new Joiner(graph, clusters);
   const claims = joiner.sortUsersFirst(parts).map((part) => joiner.claim(part));
-  for (const [leader, own] of groupBy(claims, ({ part }) => clusters.find(part))) joiner.joinLender(leader, own);
+  for (const [leader, own] of Map.groupBy(claims, ({ part }) => clusters.find(part))) joiner.joinLender(leader, own);
   return (part) => clusters.find(part);
 }
 

@@ -1,6 +1,6 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
 import { numbered } from '../../../base/numbered.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { goalUnder } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
 import { goneNodes } from '../../../theory/quorums/fault-sets.ts';

@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { Work } from '../../../base/work.ts';
 import type { Budget } from '../../../language/model/budget.ts';
 import { listConversations, listRequestPairs } from '../../needs/conversations.ts';
@@ -96,7 +95,7 @@ export class RoutedDisasters {
 
   private *addHosts(failures: readonly Failure[], phases: readonly Phase[]): Generator<Disaster> {
     const { scope, zones } = this.cluster;
-    const ofBudgets = groupBy(
+    const ofBudgets = Map.groupBy(
       failures.filter(({ kind }) => kind !== 'cut'),
       (failure) => this.budgetOf(failure),
     );
@@ -107,7 +106,10 @@ export class RoutedDisasters {
     const hosts = [...scope.nodes.keys()].filter((node) => !this.isRelay(node)).sort((a, b) => a - b);
     const describeIn = ({ effect }: Phase, node: number): string =>
       `${effect.sides?.findIndex((side) => side.includes(node))} ${effect.detours?.kinds[node]}`;
-    const classes = groupBy(hosts, (node) => `${this.classOf(node)} ${down.has(node)} ${phases.map((phase) => describeIn(phase, node))}`);
+    const classes = Map.groupBy(
+      hosts,
+      (node) => `${this.classOf(node)} ${down.has(node)} ${phases.map((phase) => describeIn(phase, node))}`,
+    );
     const routed = new Set(this.index.all.flatMap((failure) => (this.movesRoutes(failure) ? failure.zone : [])));
     const plainZones = zones.filter((zone) => !routed.has(zone));
     const routing = this.toRouting(failures, phases);

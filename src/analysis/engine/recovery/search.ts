@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { ifDecided, type Work } from '../../../base/work.ts';
 import { domainChoices } from '../../../language/model/domains.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
@@ -81,7 +80,7 @@ function* disastersIn(
   if ('unreachable' in model) return yield* listCutOff(model, scope);
   const heals = longestPartition({ model }) ?? Infinity;
   const countsNodes = heals > 0 || model.budgets.some((budget) => budget.kind !== 'outage' && takesAway(budget));
-  const classes = countsNodes ? [...groupBy(nodes, classOf).values()] : [];
+  const classes = countsNodes ? [...Map.groupBy(nodes, classOf).values()] : [];
   function* listPlain(): Generator<Spending> {
     for (const { budgets } of domainChoices(system.zones, model.budgets, nodes))
       yield* listSpendings(budgets.filter(takesAway), classes, zones);
@@ -94,7 +93,7 @@ function* disastersIn(
   for (const spending of heals === 0 ? [] : listPlain()) {
     const budgetOf = (node: number): number =>
       spending.findIndex(({ budget, targets }) => budget.kind !== 'outage' && targets.includes(node));
-    const alike = [...groupBy(nodes, (node) => `${classOf(node)} ${budgetOf(node)}`).values()];
+    const alike = [...Map.groupBy(nodes, (node) => `${classOf(node)} ${budgetOf(node)}`).values()];
     for (const split of splitsOf(alike, heals, nodes.length < system.nodes.length || system.inWhole !== undefined))
       yield fallsApart(system, scope, split) ? { spending, split, ignoresRelays: true } : { spending, split };
   }

@@ -1,5 +1,5 @@
-import { uniqueBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { withDomains } from '../../../theory/quorums/domain-faults.ts';
 import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
 import {

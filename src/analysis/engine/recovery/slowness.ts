@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import type { Slowness } from '../../../base/traffic.ts';
 import { type Budget, isSlowdown } from '../../../language/model/budget.ts';
 import { domainChoices } from '../../../language/model/domains.ts';
@@ -29,7 +28,7 @@ export function* addSlowness(
   for (const disaster of plain) {
     const gone = new Set(goneNodes(system, faultsOfDisaster(disaster)));
     const working = sized.filter((node) => !gone.has(node));
-    const classes = [...groupBy(working, (node) => `${classOf(node)} ${disaster.split?.sides?.[0].includes(node)}`).values()];
+    const classes = [...Map.groupBy(working, (node) => `${classOf(node)} ${disaster.split?.sides?.[0].includes(node)}`).values()];
     const left = slowing.map((budget) => ({
       ...budget,
       count: budget.count - (disaster.spending.find((each) => each.budget === budget)?.targets.length ?? 0),

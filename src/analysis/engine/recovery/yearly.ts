@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
@@ -163,7 +162,7 @@ export class YearlyRecoveries {
 
   private readonly singlesByNode = once((): ReadonlyMap<number | undefined, readonly number[]> => {
     const singles = this.singles();
-    return groupBy(singles.keys(), (at) => singles[at]?.failures.nodes?.[0]);
+    return Map.groupBy(singles.keys(), (at) => singles[at]?.failures.nodes?.[0]);
   });
 
   /** The share of time in which nothing has failed that can affect a service. */

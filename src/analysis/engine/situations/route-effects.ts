@@ -1,6 +1,5 @@
 import { DisjointItems } from '../../../base/disjoint-sets.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
 import { endsOf } from '../../../language/model/network/link-id.ts';
 import type { Network, System } from '../../../language/model/system.ts';
@@ -66,7 +65,7 @@ export class RouteEffects {
     for (const [at, nodes] of [...needed, ...timed].flatMap(({ from, to }) => [from, to]).entries()) {
       for (const node of nodes) keys.set(node, `${keys.get(node) ?? describe(node)} ${at}`);
     }
-    this.twins = [...groupBy([...keys.keys()], (node) => keys.get(node)).values()];
+    this.twins = [...Map.groupBy([...keys.keys()], (node) => keys.get(node)).values()];
   }
 
   /** Unless a link is one-way, the route of a call shows that its answer has one too. */
@@ -134,7 +133,7 @@ export class RouteEffects {
       isApart,
     );
     // The nodes that never talk to each other aren't apart.
-    const families = [...groupBy(sides, ([first]) => this.families().find(first!)).values()];
+    const families = [...Map.groupBy(sides, ([first]) => this.families().find(first!)).values()];
     return [families.flatMap(([largest]) => largest!), ...families.flatMap((own) => own.slice(1))];
   }
 
@@ -204,7 +203,7 @@ function groupLinked(classes: Classes, nodes: ReadonlySet<number>, pairs: readon
     for (const node of pair) alone.delete(node);
   }
   for (const same of among) if (!alone.has(same.at(-1)!)) for (const node of same) joined.join(node, same.at(-1)!);
-  return [...groupBy(among.flat(), (node) => joined.find(node)).values()].sort((a, b) => b.length - a.length);
+  return [...Map.groupBy(among.flat(), (node) => joined.find(node)).values()].sort((a, b) => b.length - a.length);
 }
 
 /** @param partners for each node that stands for a class, another node of that class. */

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { Memo } from '../../../base/memo.ts';
 import { ifDecided, OutOfWork, type Work } from '../../../base/work.ts';
 import { compileDeployment } from '../../../compiler/compile.ts';
@@ -385,7 +384,7 @@ export class Profiler {
       const time = answeredAt - began - this.way(client, called);
       return this.detours(tally).map(({ delay, share }) => ({ called, time: time + delay, weight: (share * weight) / total }));
     });
-    return [...groupBy(times, ({ called, time }) => `${called} ${Math.round(time)}`).values()].map((same) => ({
+    return [...Map.groupBy(times, ({ called, time }) => `${called} ${Math.round(time)}`).values()].map((same) => ({
       ...(same[0] as CallProfile['inside'][number]),
       weight: same.reduce((sum, { weight }) => sum + weight, 0),
     }));

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { accessOf } from '../../../language/model/network/access.ts';
 import type { Network, System } from '../../../language/model/system.ts';
 import { arcsOf } from '../../../theory/paths/arcs.ts';
@@ -65,7 +64,7 @@ export class RoutedBytes {
     const rates = cause === undefined ? causes.flat() : causes[cause]!;
     const pairs = rates.filter(({ kind, to, rate }) => kind === 'link' && rate > 0 && !this.down[to]);
     const flows = Array.from(
-      groupBy(pairs, ({ layer }) => layer),
+      Map.groupBy(pairs, ({ layer }) => layer),
       ([layer, own]): Flow => ({
         ...listEnds(own),
         rate: new Float64Array(own.map(({ rate }) => rate)),

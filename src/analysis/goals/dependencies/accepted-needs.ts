@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { listed } from '../../../base/units.ts';
 import { gapsOf, harmsOf, type Verdict } from '../../../base/verdict.ts';
 import type { Deployment, FaultModel } from '../../../language/model/system.ts';
@@ -56,7 +55,7 @@ export const acceptedNeedsGoal: GoalKind<Deployment, NeedsScore> = {
       remarks.gaps.push(...gaps.map((gap) => describeStopGap(engine, 'stop', faults, gap)));
     }
     const held = scores.filter(({ verdict }) => verdict.kind === 'holds');
-    for (const [needs, same] of groupBy(held, (score) => listed(score.needs))) {
+    for (const [needs, same] of Map.groupBy(held, (score) => listed(score.needs))) {
       const models = same.flatMap(({ faults }) => faults?.name ?? []);
       const under = models.length > 0 ? ` under ${listed(models)}` : '';
       remarks.claims.push(`\`${deployment.called}\` stays up through the stops of ${needs}${under}`);

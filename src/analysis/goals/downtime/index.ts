@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { formatDuration, listed } from '../../../base/units.ts';
 import { addGaps, gapsOf, harmsOf, type Verdict, verdictOn } from '../../../base/verdict.ts';
 import { zonesPhrase } from '../../../language/model/domains.ts';
@@ -178,7 +177,7 @@ function findCallerCell(card: Scorecard, service: GoalOwner, model: FaultModel, 
 
 /** The limits for some calls have parts of their own, such as "downtime for `Submit`". */
 function listLimits({ system }: Scorecard, service: GoalOwner): DowntimeLimit[] {
-  return [...groupBy(listGoals(service, 'downtime'), describeCalls)].flatMap(([calls, goals]) =>
+  return [...Map.groupBy(listGoals(service, 'downtime'), describeCalls)].flatMap(([calls, goals]) =>
     listGoalLimits(system, goals).map((limit) => ({ ...limit, part: `${limit.part}${calls}`, calls })),
   );
 }

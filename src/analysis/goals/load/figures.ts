@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { counted, formatDuration, formatRatio, formatRoundedRate, roundTo } from '../../../base/units.ts';
 import type { NonEmpty } from '../../../base/verdict.ts';
 import { inBoth, type Versions } from '../../../base/versions.ts';
@@ -142,7 +141,7 @@ function describeHeadroom(comparison: Comparison<Service>): GoalChange[] {
 /** A miss shows in the findings, and utilization in the headroom. */
 function describeLatency(comparison: Comparison<Service>): GoalChange[] {
   const changes = comparison.compareFigures(measureLoad).filter(({ now }) => isLatency(now.part));
-  const worst = [...groupBy(changes, ({ now }) => now.part).values()].flatMap(pickWorst);
+  const worst = [...Map.groupBy(changes, ({ now }) => now.part).values()].flatMap(pickWorst);
   return worst
     .filter(({ now }) => now.value <= (now.limit as number))
     .map(({ old, now, trend }) => {

@@ -1,8 +1,8 @@
 import type { Explanation, Fact, Outcome } from '../../../base/explanation/explanation.ts';
 import { noTrigger, type Trigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
 import type { LoadMeasure, Replay, ReplayFault } from '../../../base/replay.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { LoadGoal, LoadMetric } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';

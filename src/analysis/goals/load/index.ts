@@ -1,7 +1,7 @@
 import type { Finding, Fix } from '../../../base/finding.ts';
 import { gapId } from '../../../base/gap-names.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
 import { isClose } from '../../../base/traffic.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { formatShare } from '../../../base/units.ts';
 import { allOf, gapsOf, harmsOf, leaveOpen, mapNonEmpty, type Verdict } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';

@@ -1,5 +1,4 @@
 import type { TextEdit } from '../../../base/finding.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { spanAfter } from '../../../base/source.ts';
 import { counted, formatBandwidth, listed } from '../../../base/units.ts';
 import type { Expression } from '../../../language/model/code.ts';
@@ -52,7 +51,7 @@ export function raiseBandwidths(code: SystemCode, system: System, needs: readonl
   const span = spanAfter((code.channels.at(-1) ?? code.links.at(-1) ?? code.groups.at(-1)!).span);
   const nodeAt = (value: number): Expression => ({ kind: 'literal', value, type: { kind: 'Node' }, span });
   let text = '';
-  for (const own of groupBy(single, ({ arc }) => `${endsOf(arcs.linkOf(arc))}`).values()) {
+  for (const own of Map.groupBy(single, ({ arc }) => `${endsOf(arcs.linkOf(arc))}`).values()) {
     const [a, b] = arcs.linkOf(own[0]!.arc);
     // A channel sets all links between two nodes, and must lower none of them.
     const all = [...arcs.listBetween(a, b), ...arcs.listBetween(b, a)];
@@ -103,7 +102,7 @@ function chooseBandwidth(needs: readonly LinkNeed[], least: number): number | un
 
 function groupByLine({ network, nodes }: System, needs: readonly LinkNeed[]): Map<number, LinkNeed[]> {
   const { row } = arcsOf(network, nodes.length);
-  return groupBy(needs, ({ arc }) => network.line?.[row[arc]!] ?? -1);
+  return Map.groupBy(needs, ({ arc }) => network.line?.[row[arc]!] ?? -1);
 }
 
 function nameLinks(system: System, links: readonly LinkId[]): string {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { formatShare, listed } from '../../../base/units.ts';
 import type { Deployment, FaultModel } from '../../../language/model/system.ts';
 import { joined } from '../../../words/grammar.ts';
@@ -16,7 +15,7 @@ export function listMetCases(scores: readonly RequirementScore[]): string[] {
     if (load?.busiest) margins.push(`the busiest ${load.busiest.kind} is at ${formatShare(load.busiest.utilization)}`);
     return [{ model: figures.length > 0 || load ? model : null, margin: joined([...new Set(margins)]) }];
   });
-  return [...groupBy(cases, ({ margin }) => margin)].map(([margin, same]) => {
+  return [...Map.groupBy(cases, ({ margin }) => margin)].map(([margin, same]) => {
     const names = same.flatMap(({ model }) => model?.name ?? []);
     return `${names.length > 0 ? `under ${listed(names)}` : 'when nothing fails'}${margin && `: ${margin}`}`;
   });

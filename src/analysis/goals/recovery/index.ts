@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { listed } from '../../../base/units.ts';
 import { allOf, verdictOn } from '../../../base/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
@@ -63,7 +62,7 @@ export const recoveryGoal: GoalKind<Service, RecoveryScore> = {
     const met = lines.flatMap(({ faults, verdict }) => (verdict.kind === 'holds' ? faults.name : []));
     if (met.length > 0) remarks.claims.push(`meets its goals for ${listed(met)}${apartFrom(listRiskyNeeds(card, service))}`);
     const rows = listRecoveryRows(card, service).filter(({ goal }) => goal);
-    for (const [proviso, same] of groupBy(rows, provisoOf)) {
+    for (const [proviso, same] of Map.groupBy(rows, provisoOf)) {
       if (proviso !== null) remarks.claims.push(`meets its goals for ${listed(same.map(({ faultModel }) => faultModel))}${proviso}`);
     }
   },

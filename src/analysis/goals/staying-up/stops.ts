@@ -1,7 +1,6 @@
 import type { Finding, Fix } from '../../../base/finding.ts';
 import { withAsides } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { GoalOwner, Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Harm } from '../../engine/index.ts';
@@ -98,7 +97,7 @@ export class Stops {
   private addFixes(trials: FixTrials): void {
     const { report } = this;
     const isDeferred = trials.defers(this.nearest.size);
-    const byCause = groupBy([...this.stops.values()], ({ stop }) => stop.finding.sharedCause);
+    const byCause = Map.groupBy([...this.stops.values()], ({ stop }) => stop.finding.sharedCause);
     for (const [cause, { service, model, stop }] of this.nearest) {
       const related = stop.related.map((each) => (isDeferred ? report.current(each) : report.use(Violations).withFixes(each, trials)));
       const found = isDeferred ? null : survivalFixes(trials, service.index, model, { ...stop, related });

@@ -1,6 +1,5 @@
 import { scaleDistribution } from '../../../base/distribution.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { Memo, WeakMemo } from '../../../base/memo.ts';
 import { type Recursion, runRecursion } from '../../../base/recursion.ts';
 import { type Count, once } from '../../../theory/probability/counts.ts';
@@ -136,7 +135,7 @@ class Latency {
     if (lacksCpu) this.untimed.push({ kind: 'cpu', nodes: pool.nodes, deployment });
     if (deployment !== undefined && this.hasSlowLinks(nodes)) this.untimed.push({ kind: 'protocol', nodes: pool.nodes, deployment });
     const classes = [
-      ...groupBy(
+      ...Map.groupBy(
         nodes.keys(),
         (at) =>
           `${this.classOf(station, at)} ${rates[at]} ${station.slowdowns?.[at]} ${station.loads?.[at]?.held?.cost} ${station.loads?.[at]?.cores.cost}`,
@@ -203,7 +202,7 @@ class Latency {
   }
 
   private alike(nodes: readonly number[], shares: readonly number[]): Callers {
-    const classes = [...groupBy(nodes.keys(), (at) => this.kinds[nodes[at] as number]).values()];
+    const classes = [...Map.groupBy(nodes.keys(), (at) => this.kinds[nodes[at] as number]).values()];
     return classes.map((same) => [same.reduce((sum, at) => sum + (shares[at] as number), 0), nodes[same[0] as number] as number]);
   }
 }

@@ -1,4 +1,4 @@
-import { groupBy, uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { accessOf } from '../../../language/model/network/access.ts';
 import { identifyLink } from '../../../language/model/network/link-id.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
@@ -87,7 +87,7 @@ export function mapLoads(system: System, effort: number, hasWorst: boolean): Loa
   );
   if (!hasWorst || system.faultModels.length === 0) return loaded;
   const { all, isExact } = searchLines(system, Math.min(effort, maxEffortForAll), map.capacity.length);
-  const byGauge = groupBy([...busiest, ...all].sort(comparePeaks), ({ gauge }) => gauge);
+  const byGauge = Map.groupBy([...busiest, ...all].sort(comparePeaks), ({ gauge }) => gauge);
   const peaks = map.capacity.map((_, gauge) => {
     const line = byGauge.get(gauge)?.[0];
     return line ? { utilization: line.utilization, damage: phraseFaults(explainTrigger(system, line.model, line)) } : null;

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { formatCount, formatRatio, listed, pluralOf, roundTo } from '../../../base/units.ts';
 import type { Coalition, Coalitions, SystemOverview } from './system-overview.ts';
 
@@ -7,7 +6,7 @@ export function coalitionLists({
   coalitions = [],
 }: Pick<SystemOverview, 'coalitions'>): { readonly title: string; readonly items: readonly string[] }[] {
   return Array.from(
-    groupBy(coalitions, ({ deployment }) => deployment),
+    Map.groupBy(coalitions, ({ deployment }) => deployment),
     ([name, kinds]) => ({ title: `How few can halt or fork \`${name}\``, items: kinds.map(kindSentence) }),
   );
 }
@@ -17,7 +16,7 @@ export function sumUpCoalitions(coalitions: readonly Coalitions[]): string[] {
   const known = coalitions.filter(({ halt, fork }) => (halt.count ?? fork.count) !== null);
   const keyOf = ({ deployment, total, covered, halt, fork }: Coalitions): string =>
     [deployment, total, shareText(covered), writeCount(halt), writeCount(fork)].join(' ');
-  return Array.from(groupBy(known, keyOf).values(), (same) => {
+  return Array.from(Map.groupBy(known, keyOf).values(), (same) => {
     const { deployment, total, covered, halt, fork, kind } = same.at(-1)!;
     const kinds = same.map((each) => (total === 1 ? each.kind : pluralOf(each.kind)));
     const rest = covered < 1 - 1e-9 ? ` with ${shareText(covered)} of the votes` : '';

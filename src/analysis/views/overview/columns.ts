@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { counted, pluralOf } from '../../../base/units.ts';
 import { linksAmong } from '../../../language/model/cut-links.ts';
 import { sharedNoun, zoneNoun, zonesOfBudget } from '../../../language/model/domains.ts';
@@ -87,7 +86,7 @@ export function columnsOf(system: System, { components }: ServiceGraph): ColumnP
   const planned = new Set(crashes.flatMap(({ budget }) => targetsOf(system, budget) ?? []));
   const unplanned = nodes.filter((node) => !planned.has(node));
   const some = nodes.filter((node) => planned.has(node));
-  const groups = groupBy(some, (node) => system.groups[system.nodes[node]?.group ?? -1]);
+  const groups = Map.groupBy(some, (node) => system.groups[system.nodes[node]?.group ?? -1]);
   const lead = [...groups].some(([group, { length }]) => length > 3 && length !== group?.size) ? 'one of' : 'a node of';
   const title = unplanned.length === 0 ? 'any one node' : `${lead} ${groupsAndNodes(system, some)}`;
   for (const { model, budget } of some.length === 0 ? [] : crashes) {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { ifDecided } from '../../../base/work.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
 import type { YearlyDowntime } from '../../engine/index.ts';
@@ -30,7 +29,7 @@ export function yearlyOverview(
 
 /** Zones share an entry, except where the outage of one is enough to stop the row. */
 function merged(causes: readonly YearlyCause[]): YearlyOverview['causes'] {
-  return [...groupBy(causes, ({ generalText }) => generalText)]
+  return [...Map.groupBy(causes, ({ generalText }) => generalText)]
     .map(([text, same]) => {
       const first = same[0] as YearlyCause;
       return { kind: first.kind, text: same.length === 1 ? first.text : text, time: same.reduce((sum, { time }) => sum + time, 0) };

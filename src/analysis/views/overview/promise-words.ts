@@ -3,7 +3,6 @@
 import { alignColumns } from '../../../base/columns.ts';
 import { fateOf } from '../../../base/gap-fates.ts';
 import { identifyGap } from '../../../base/gap-names.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { isOpenPromise, markSigns } from '../../../base/mark.ts';
 import {
   doubtedByRun,
@@ -95,14 +94,14 @@ export function listWeakPoints({ coalitions, singlePoints }: Pick<FirstScreen, '
 const maxRows = 30;
 
 export function listShownRows({ table, reasons }: Reasoned): ShownRow[] {
-  const bySubject = [...groupBy(table.rows, ({ subject }) => subject).values()];
+  const bySubject = [...Map.groupBy(table.rows, ({ subject }) => subject).values()];
   const keyOf = (rows: readonly PromiseRow[]): string => {
     const isSound = rows.every(({ cells }) => cells.every((cell) => cell === null || cell.mark === 'holds'));
     const family = isSound && table.rows.length > maxRows ? '' : rows[0]!.subject.replace(/\d+/g, '0');
     const looks = rows.map((row) => [row.kind, row.detail, describeFigures(row), row.cells.map((cell) => cell && signOf(cell))]);
     return JSON.stringify([family, looks]);
   };
-  return [...groupBy(bySubject, keyOf).values()].flatMap((same) => mergeRows(same, reasons));
+  return [...Map.groupBy(bySubject, keyOf).values()].flatMap((same) => mergeRows(same, reasons));
 }
 
 /** @param same the rows of subjects that differ only in their names and reasons. */

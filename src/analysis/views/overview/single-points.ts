@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { ifDecided } from '../../../base/work.ts';
 import { type Engine, witnessOf } from '../../engine/index.ts';
 import { listOwners } from '../../needs/goal-owners.ts';
@@ -15,7 +14,7 @@ export function listSinglePoints(engine: Engine, isWanted: (subject: string) => 
   if (!unplanned) return [];
   const isBelow = new Set(graph.components.flatMap(({ needs, prefers }) => componentsIn(graph, [...needs, ...prefers])));
   const top = listOwners(system).filter(({ index, name }) => !isBelow.has(index) && isWanted(name));
-  const byNode = groupBy(top, ({ index }) => ifDecided(() => findStopper(engine, index, unplanned)));
+  const byNode = Map.groupBy(top, ({ index }) => ifDecided(() => findStopper(engine, index, unplanned)));
   return [...byNode].flatMap(([node, owners]) => (node === null ? [] : { node, stopped: owners.map(({ name }) => name) }));
 }
 

@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { type OutcomeName, outcomeNames } from '../../../base/outcomes.ts';
 import { isDomain } from '../../../language/model/domains.ts';
 import { networkOf } from '../../../language/model/network/carriers.ts';
@@ -145,7 +144,7 @@ function describeCallers(system: System): Pick<WhatIfMap, 'callers'> {
   const lines = listCallers(system).flatMap((caller): MapCalls[] => {
     const { workload, callee } = caller;
     if (workload === null || callee === null || reachesAllMembers(system, caller)) return [];
-    const alike = [...groupBy(caller.calls, ({ targets }) => `${targets}`).values()];
+    const alike = [...Map.groupBy(caller.calls, ({ targets }) => `${targets}`).values()];
     return alike.map((calls) => ({ workload, callee, clients: calls.map(({ from }) => from), targets: calls[0]!.targets }));
   });
   if (lines.length === 0) return {};

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { printableLine } from '../../../base/printable.ts';
 import { contains, sameSpan } from '../../../base/source.ts';
 import { isSelected } from '../../../language/model/alternative.ts';
@@ -29,7 +28,9 @@ export function compare(terminal: Terminal, paths: readonly string[], options: A
     throw new UsageError(
       options.system ? `unknown system \`${options.system}\`${suggestion(options.system, names)}` : 'there is no system to compare',
     );
-  const varied = [...groupBy(new Set(options.set), (setting) => setting.split('=')[0]?.trim())].filter(([, values]) => values.length > 1);
+  const varied = [...Map.groupBy(new Set(options.set), (setting) => setting.split('=')[0]?.trim())].filter(
+    ([, values]) => values.length > 1,
+  );
   const wanted = systems.flatMap(({ uri, code }) => {
     let combinations: string[][] = [[]];
     for (const [, values] of varied.filter(([name]) => code.constants.some((constant) => constant.name === name))) {

@@ -1,6 +1,5 @@
 // Chooses and positions the labels for the arrows of a violation's diagram.
 
-import { groupBy } from '../../../base/group-by.ts';
 import type { CauseView, RunView } from '../../../output/editor-api/view-model.ts';
 import { at } from '../space-time/messages-in-view.ts';
 
@@ -19,13 +18,15 @@ export interface ArrowGroup {
 export function arrowGroupsOf(run: RunView, { sides }: CauseView): readonly ArrowGroup[] {
   const { messages, messageTypes, texts } = run;
   return sides.flatMap(({ messages: rows, value }, side) => {
-    const letters = [...groupBy(rows, (row) => `${at(messages.from, row)} ${at(messages.to, row)} ${at(messages.sentMs, row)}`).values()];
+    const letters = [
+      ...Map.groupBy(rows, (row) => `${at(messages.from, row)} ${at(messages.to, row)} ${at(messages.sentMs, row)}`).values(),
+    ];
     const named = letters.map((letter) => ({
       rows: letter,
       text: [...new Set(letter.map((row) => messageTypes[at(messages.type, row)] ?? ''))].join(', '),
       value: value !== '' && letter.some((row) => texts[at(messages.text, row)]?.includes(value)) ? value : '',
     }));
-    const byReceiver = [...groupBy(named, ({ rows: [row = 0], text }) => `${text} ${at(messages.to, row)}`).values()];
+    const byReceiver = [...Map.groupBy(named, ({ rows: [row = 0], text }) => `${text} ${at(messages.to, row)}`).values()];
     return byReceiver.map((same) => ({
       rows: same.flatMap((each) => each.rows),
       text: same[0]?.text ?? '',

@@ -1,6 +1,6 @@
 // The run before an edit, which shows behind the new one.
 
-import { uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import type { Origin } from '../../../output/editor-api/panel-messages.ts';
 import type { RunView } from '../../../output/editor-api/view-model.ts';
 import { h } from '../shared/dom.ts';

@@ -1,6 +1,5 @@
 // Draws the space–time diagram on a canvas, with time running to the right, a lane per node and an arrow per message.
 
-import { groupBy } from '../../../base/group-by.ts';
 import { outcome, type RunView } from '../../../output/editor-api/view-model.ts';
 import { momentText } from '../shared/moment-text.ts';
 import { seriesStyle, type Theme } from '../shared/theme.ts';
@@ -79,7 +78,7 @@ export function segmentsOf({ run, lanes, view, width }: Drawing, rows: readonly 
 
 export function drawArrows(drawing: Drawing, segments: readonly Segment[]): void {
   const { context, theme, run, seriesOf } = drawing;
-  const byStyle = groupBy(segments, (segment) => {
+  const byStyle = Map.groupBy(segments, (segment) => {
     const series = seriesOf.get(at(run.messages.type, segment.row)) ?? 0;
     const inFlight = at(run.messages.outcome, segment.row) === outcome.inFlight;
     return series * 2 + (inFlight ? 1 : 0);

@@ -2,7 +2,6 @@
 
 import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
 import { unpackInfinities } from '../../../base/explanation/infinities.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { Box } from '../../../output/diagram/diagram.ts';
 import type { PlayedRun, TopologyView } from '../../../output/editor-api/view-model.ts';
 
@@ -53,7 +52,7 @@ export class Account {
       boxes.findLast((box) => box.nodes.includes(nodes[0] ?? -1)) ??
       findNamed([this.explanation?.subject.name]) ??
       boxes[0];
-    return new Map([...groupBy(this.facts, findBox)].map(([box, facts]) => [box, facts.map(({ number }) => number)]));
+    return new Map([...Map.groupBy(this.facts, findBox)].map(([box, facts]) => [box, facts.map(({ number }) => number)]));
   }
 
   numbersOf(...kinds: readonly Fact['kind'][]): number[] {

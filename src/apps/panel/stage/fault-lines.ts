@@ -1,6 +1,5 @@
 // The faults that a click can add to a run, as lines of its scenario.
 
-import { groupBy } from '../../../base/group-by.ts';
 import type { Box } from '../../../output/diagram/diagram.ts';
 import type { TopologyView } from '../../../output/editor-api/view-model.ts';
 import type { Faults } from './faults.ts';
@@ -53,7 +52,7 @@ export function offerFaults(target: Target, timeMs: number, { nodes, zones }: To
 
 /** Whole groups go by their names. */
 function writeNodes(chosen: readonly number[], all: TopologyView['nodes']): string {
-  const sets = [...groupBy(chosen, (node) => all[node]?.group)].map(([group, own]) => {
+  const sets = [...Map.groupBy(chosen, (node) => all[node]?.group)].map(([group, own]) => {
     const isWhole = own.length > 1 && own.length === all.filter((node) => node.group === group).length;
     return isWhole ? group : `{${own.map((node) => all[node]?.name).join(', ')}}`;
   });

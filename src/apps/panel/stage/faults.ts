@@ -1,6 +1,5 @@
 // What the faults that are active at some time do to nodes and links.
 
-import { groupBy } from '../../../base/group-by.ts';
 import type { Votes } from '../../../output/diagram/diagram.ts';
 import type { BandKind, BandView, LinkView, RunView, TopologyView } from '../../../output/editor-api/view-model.ts';
 import { findParts } from './parts.ts';
@@ -45,7 +44,7 @@ export class Faults {
       for (const node of own.flatMap((band) => band.nodes)) this.worst.set(node, condition);
     }
     this.sideOfNode = numberSides(bands, topology.nodes.length);
-    const sides = [...groupBy([...this.sideOfNode.keys()], (node) => this.sideOfNode[node]).values()];
+    const sides = [...Map.groupBy([...this.sideOfNode.keys()], (node) => this.sideOfNode[node]).values()];
     this.sides = sides.length > 1 ? sides : [];
     this.ofLinks = bands.flatMap((band) => {
       const { reach } = band;

@@ -1,6 +1,5 @@
 // Finds the messages that are on their way at some time.
 
-import { groupBy } from '../../../base/group-by.ts';
 import { type FlightTable, lossType, type Scene } from '../../../output/editor-api/scene.ts';
 import { countUpTo } from './sorted.ts';
 
@@ -44,7 +43,7 @@ export class Flights {
       latest = Math.max(latest, this.endOf(row));
       return latest;
     });
-    const byType = [...groupBy(type, (each) => each)].filter(([each]) => each !== lossType);
+    const byType = [...Map.groupBy(type, (each) => each)].filter(([each]) => each !== lossType);
     this.types = byType.sort((a, b) => b[1].length - a[1].length).map(([each]) => each);
   }
 

@@ -1,6 +1,5 @@
 // The first label whose values are nodes, which pictures draw as arrows.
 
-import { groupBy } from '../../../base/group-by.ts';
 import type { PlayedRun } from '../../../output/editor-api/view-model.ts';
 import { bandsAt } from './faults.ts';
 import { countUpTo } from './sorted.ts';
@@ -26,7 +25,7 @@ export function findPointers({ scene: { shown }, topology, bands, durationMs }: 
     return indices.get(typeof value === 'object' ? value.items[0] : value) ?? -1;
   };
   const rows = [...shown.line.keys()].filter((row) => shown.lines[shown.line[row] as number] === line);
-  const byNode = groupBy(rows, (row) => shown.node[row]);
+  const byNode = Map.groupBy(rows, (row) => shown.node[row]);
   const histories = topology.nodes.map((_, node) => {
     const own = byNode.get(node) ?? [];
     return { times: own.map((row) => shown.time[row] as number), targets: own.map(readTarget) };

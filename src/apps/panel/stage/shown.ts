@@ -1,7 +1,6 @@
 // What the protocols show of their members at some time: labels, leaders and decisions.
 
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { ValueTree } from '../../../base/value-tree.ts';
 import type { ShownLine, ShownTable } from '../../../output/editor-api/scene.ts';
 import type { PlayedRun } from '../../../output/editor-api/view-model.ts';
@@ -86,7 +85,7 @@ export class Shown {
   /** In order of their start. A crash ends one, and what a Byzantine member claims is none. */
   listReigns({ bands, durationMs }: Pick<PlayedRun, 'bands' | 'durationMs'>): Reign[] {
     const { line, node, index, time, fullAt = Infinity } = this.table;
-    const byMember = groupBy(this.listRows('leader'), (row) => `${line[row]} ${node[row]}`);
+    const byMember = Map.groupBy(this.listRows('leader'), (row) => `${line[row]} ${node[row]}`);
     const crashes = bands.filter(({ kind }) => kind === 'crash' || kind === 'outage' || kind === 'byzantine');
     const toReigns = (row: number, at: number, rows: readonly number[]): Reign[] => {
       if (index[row] !== 1) return [];
@@ -108,7 +107,7 @@ export class Shown {
       const position = firstDisagreement(logs.map(([, log]) => log));
       if (position === Infinity) continue;
       const decided = logs.filter(([, log]) => position < log.length);
-      const camps = [...groupBy(decided, ([, log]) => log[position] as number)]
+      const camps = [...Map.groupBy(decided, ([, log]) => log[position] as number)]
         .sort((a, b) => a[0] - b[0])
         .map(([value, members]) => ({ value: this.table.values[value] as ValueTree, nodes: members.map(([node]) => node) }));
       return { line, position, camps };

@@ -1,7 +1,6 @@
 // How one item spreads over the nodes.
 
 import type { Arrivals } from '../../../base/explanation/arrivals.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { PlayedRun } from '../../../output/editor-api/view-model.ts';
 import { explainRun } from './account.ts';
 
@@ -60,7 +59,7 @@ function findShownWave({ scene, bands, topology, durationMs }: PlayedRun): Wave 
   if (!table || line < 0) return null;
   const timeOf = (row = 0): number => (table.time[row] as number) / 1e6;
   const rows = [...table.line.keys()].filter((row) => table.line[row] === line);
-  const items = [...groupBy(rows, (row) => table.value[row]).values()];
+  const items = [...Map.groupBy(rows, (row) => table.value[row]).values()];
   const longestMs = items.reduce((most, own) => Math.max(most, timeOf(own.at(-1)) - timeOf(own[0])), 0);
   const isEarly = ([first]: readonly number[]): number => Number(timeOf(first) < (bands[0]?.fromMs ?? 0));
   const finished = items.filter(([first]) => timeOf(first) + 1.5 * longestMs <= durationMs);

@@ -3,7 +3,6 @@
 import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
 import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Breach } from '../../../base/explanation/violation-facts.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { phraseWrite } from '../../../words/violations.ts';
 import type { Violation } from '../result.ts';
 import { EventKind } from '../trace/trace.ts';
@@ -67,7 +66,7 @@ function explainOneNode(evidence: Evidence): Fact[] {
 
 /** Nothing if the values are too varied. */
 function explainMembers(evidence: Evidence): Fact[] {
-  const groups = groupBy(evidence.memberValues(), ({ values }) => JSON.stringify(listValues(evidence, [...values])));
+  const groups = Map.groupBy(evidence.memberValues(), ({ values }) => JSON.stringify(listValues(evidence, [...values])));
   const states = [...groups.values()].flatMap((alike) => explainState(evidence, alike));
   return states.length > 3 ? [] : states;
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import type { CallHandle, Program } from '../../../compiler/program.ts';
 import type { Data } from '../../../compiler/runtime/data.ts';
 import type { ScenarioCall } from '../../../language/model/scenario.ts';
@@ -11,7 +10,7 @@ import type { Calls } from './calls.ts';
  * nanosecond.
  */
 export function loggedCalls(calls: Calls): ScenarioCall[] {
-  return [...groupBy(calls.attempts ?? [], ({ call }) => call)].map(([call, attempts]) => {
+  return [...Map.groupBy(calls.attempts ?? [], ({ call }) => call)].map(([call, attempts]) => {
     const nodes = attempts.map(({ target }) => target);
     const { host, client, call: asked } = call.caller;
     return {

@@ -1,5 +1,5 @@
-import { uniqueBy } from '../../../base/group-by.ts';
 import type { Random } from '../../../base/random.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { hasPart } from '../../../compiler/layout.ts';
 import type { CallHandle, Payload, Program } from '../../../compiler/program.ts';
 import { Signed } from '../../../compiler/runtime/values.ts';

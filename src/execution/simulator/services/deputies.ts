@@ -1,6 +1,5 @@
 /* One answer on each side of the network shows that a key is served. So in a large deployment, a few servers call for the others. */
 
-import { groupBy } from '../../../base/group-by.ts';
 import type { NodeStates } from './node-states.ts';
 import type { Probe } from './probes.ts';
 
@@ -45,7 +44,7 @@ export class Deputies {
 
   private regroup(sides: NodeStates['sides']): void {
     const sets = (sides ?? []).map((side) => new Set(side));
-    const groups = groupBy(this.ranked, ({ client }) => sets.flatMap((side, at) => (side.has(client) ? at : [])).join());
+    const groups = Map.groupBy(this.ranked, ({ client }) => sets.flatMap((side, at) => (side.has(client) ? at : [])).join());
     this.groups = [...groups].map(([key, members]) => ({ members, isWorking: key !== '' }));
     this.sides = sides;
     for (const probe of this.ranked) probe.spared = [];

@@ -15,7 +15,7 @@ import { always } from '../../../analysis/services/what-if-map.ts';
 import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
 import type { DownState } from '../../../base/explanation/service-facts.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import type { ProbeAnswers } from './probe-answers.ts';
 import { placeOnSide } from './side-facts.ts';
 import type { Situation } from './situations.ts';

@@ -3,7 +3,6 @@
 
 import type { Fact } from '../../../base/explanation/explanation.ts';
 import type { FaultKind } from '../../../base/explanation/trigger.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { CallRecord, RowFilter, Rows } from '../clients/call-record.ts';
@@ -46,7 +45,7 @@ function listFaultsThatMatter(operation: ObservedOperation, harmed: Rows): Injec
   const leastWait = harmed.reduce((least, row) => Math.min(least, record.isGood(row) ? record.waitOf(row) : Infinity), Infinity);
   const shareOfHarmed = (some: Rows): number => record.sum(some.filter((row) => record.waitOf(row) >= leastWait)) / record.sum(some);
   const isWorseDuring = (period: Period): boolean => {
-    const parts = groupBy(ended, overlaps(record, period));
+    const parts = Map.groupBy(ended, overlaps(record, period));
     return parts.size === 2 && shareOfHarmed(parts.get(true)!) > tellingFactor * shareOfHarmed(parts.get(false)!);
   };
   // A harm can outlast its fault.
@@ -106,7 +105,7 @@ export function blameCalls(run: ObservedRun, operation: ObservedOperation, calls
 }
 
 function blameTargets(run: ObservedRun, { record, findLastTarget }: ObservedOperation, failed: Rows): Blame | null {
-  const hit = groupBy(failed, (row) => faultAt(run, findLastTarget(row), record.startOf(row)));
+  const hit = Map.groupBy(failed, (row) => faultAt(run, findLastTarget(row), record.startOf(row)));
   const faults = run.faults.filter((fault) => (hit.get(fault)?.length ?? -1) >= tellingShare * failed.length);
   if (faults.length === 0) return null;
   const calls = faults.flatMap((fault) => hit.get(fault) ?? []);

@@ -1,11 +1,10 @@
 // What the results of one scenario say together. Every table reads them through this file.
 
-import { groupBy } from '../../../base/group-by.ts';
 import type { LoadSearchReport, ScenarioResult } from '../result.ts';
 
 /** One result for each variant. A failure under another schedule makes that of the scenario's own runs fail too. */
 export function joinSchedules(results: readonly ScenarioResult[]): ScenarioResult[] {
-  return [...groupBy(results, ({ scenario, variant }) => `${scenario} ${variant}`).values()].map((same) => {
+  return [...Map.groupBy(results, ({ scenario, variant }) => `${scenario} ${variant}`).values()].map((same) => {
     const own = same.find(({ schedule }) => !schedule);
     const other = same.find(({ schedule, passed }) => schedule && !passed);
     return own && other ? addFailure(own, other) : same[0]!;

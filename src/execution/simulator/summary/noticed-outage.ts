@@ -2,7 +2,6 @@
 // has harmed don't set the standard for the others.
 
 import { lastWhere } from '../../../base/bisect.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import type { TimedCall } from '../verdicts/downtime.ts';
 import { statistic } from '../verdicts/statistic.ts';
@@ -29,7 +28,7 @@ function listUndisturbed(answered: readonly TimedCall[], wait: Period, faults: r
   const countChanges = (time: number): number => lastWhere(0, changes.length, (count) => (changes[count - 1] as number) <= time);
   const isUndisturbed = ({ invokedAt, answeredAt }: TimedCall): boolean =>
     (answeredAt <= wait.from || invokedAt >= wait.to) && countChanges(invokedAt) === countChanges(answeredAt);
-  return [...groupBy(answered.filter(isUndisturbed), ({ invokedAt }) => countChanges(invokedAt)).values()];
+  return [...Map.groupBy(answered.filter(isUndisturbed), ({ invokedAt }) => countChanges(invokedAt)).values()];
 }
 
 /** The calls as if each had been made when the last fault before its answer ended. */

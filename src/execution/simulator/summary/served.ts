@@ -1,6 +1,5 @@
 /* How the callers of each zone were served over time. It is plain data of a bounded size, so a picture needs no trace. Times are in ns. */
 
-import { groupBy } from '../../../base/group-by.ts';
 import { addSteps, countSteps, createSteps, findStep, type Served, type ServedRow, type Step } from '../../../base/served-rows.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import { type Callers, callersText, isAmong } from '../../../language/model/callers.ts';
@@ -92,11 +91,11 @@ function listParts({ nodes, zones }: System, called: Called): Part[] {
     called.lines.find(({ goal, callers }) => goal && isAmong(source, callers))?.goal;
   const findChoice = (source: CallSource): string =>
     callersText(called.lines.find(({ callers }) => callers && isAmong(source, callers))?.callers);
-  const byZone = [...groupBy(sources, findZone)].sort(([a], [b]) => a - b);
+  const byZone = [...Map.groupBy(sources, findZone)].sort(([a], [b]) => a - b);
   const isByWorkload = byZone.length === 1 && sources.some(({ workload }) => workload !== sources[0]?.workload);
   const findGroup = (source: CallSource): string => findChoice(source) || (isByWorkload ? (source.workload ?? '') : '');
   return byZone.flatMap(([index, own]) => {
-    const groups = [...groupBy(own, findGroup)];
+    const groups = [...Map.groupBy(own, findGroup)];
     const zone = zones[index]?.name;
     return groups.map(([group, members]): Part => {
       const label = { ...(zone !== undefined && { zone }), ...(groups.length > 1 && group !== '' && { group }) };

@@ -1,7 +1,6 @@
 /* How the callers of each zone fared. A figure for all callers hides a zone that is slow or cut off. Times are in ns. */
 
 import type { ZoneCalls } from '../../../base/explanation/run-facts.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { System } from '../../../language/model/system.ts';
 import { type CallRecord, type CallSource, sumEnded } from '../clients/call-record.ts';
 import { statistic } from '../verdicts/statistic.ts';
@@ -33,7 +32,7 @@ export function summarizeZones(allZones: readonly ZoneCalls[] = []): Pick<RunSum
 
 /** The zones of each operation or service whose zones differ, the worst first. Failures rank them only if those differ. */
 function chooseUnevenZones(all: readonly ZoneCalls[]): ZoneCalls[] {
-  const ranked = [...groupBy(all, ({ name }) => name).values()].flatMap((rows) => {
+  const ranked = [...Map.groupBy(all, ({ name }) => name).values()].flatMap((rows) => {
     const shares = rows.map(({ calls, failed }) => failed / calls);
     const medians = rows.flatMap(({ median }) => median ?? []);
     const [fastest, slowest] = [Math.min(...medians), Math.max(...medians)];

@@ -3,7 +3,6 @@ import { componentAt, type ServiceGraph } from '../../../analysis/services/graph
 import type { Hop } from '../../../analysis/services/traffic/hops.ts';
 import { nameHop } from '../../../analysis/services/traffic/jam-facts.ts';
 import type { Fact } from '../../../base/explanation/explanation.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { Requests } from './requests.ts';
 
 /** If the last fact is a jam whose workers spend most of their time waiting for one need, adds that. */
@@ -20,7 +19,7 @@ export function addHeldWorkers(
   );
   const busy = pools.reduce((sum, { held }) => sum + held.busy, 0);
   const waits = pools.flatMap(({ held }) => Array.from(held.waits, ([hop, time]) => ({ awaited: nameHop(graph, hop), time })));
-  const byNeed = [...groupBy(waits, ({ awaited }) => awaited.join()).values()];
+  const byNeed = [...Map.groupBy(waits, ({ awaited }) => awaited.join()).values()];
   const awaited = byNeed.find((same) => 2 * same.reduce((sum, { time }) => sum + time, 0) > busy)?.[0]?.awaited;
   if (!awaited?.length) return facts;
   const nodes = pools.map(({ node }) => node).sort((a, b) => a - b);

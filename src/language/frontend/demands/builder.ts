@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { isTotal, readNumber, splitUnit } from '../../../base/table.ts';
 import { counted } from '../../../base/units.ts';
 import type { Unread } from '../../../base/unread.ts';
@@ -87,7 +86,7 @@ export class DemandBuilder {
     const { names, from, to } = this.table;
     const endsOf = (row: number): [string, string] => [names[from[row] as number] as string, names[to[row] as number] as string];
     const lastTimes = new PairTable(names.length, from.length);
-    const rows = [...groupBy(from.keys(), (row) => this.times[row]).values()];
+    const rows = [...Map.groupBy(from.keys(), (row) => this.times[row]).values()];
     const isRepeat = (row: number): boolean => {
       const pair = [from[row] as number, to[row] as number] as const;
       const isRepeated = lastTimes.get(...pair) === this.times[row];

@@ -1,6 +1,5 @@
 import type { AstNode } from 'langium';
 import type { Finding, Fix } from '../../../base/finding.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
 import type { ParsedFile } from '../parser.ts';
 import { nameSpanOf, spanOf } from '../syntax.ts';
@@ -26,7 +25,7 @@ export function withoutCascadingErrors(
 function onceForEachName(findings: readonly Finding[], missing: ReadonlySet<Finding>, parsed: ParsedFile): Finding[] {
   const places = parsed.ast.declarations.map(spanOf);
   const unknown = findings.filter((finding) => missing.has(finding));
-  const byName = groupBy(
+  const byName = Map.groupBy(
     unknown,
     ({ span }) => `${places.findIndex((place) => contains(place, span))} ${parsed.text.slice(span.start, span.end)}`,
   );

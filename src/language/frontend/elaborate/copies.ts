@@ -1,5 +1,5 @@
-import { uniqueBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { backupAttributes, rebuildAttributes, standbyAttributes } from '../../model/builtins/services.ts';
 import type { Store } from '../../model/service.ts';
 import { isSameStore, type StoreFault } from '../../model/service.ts';

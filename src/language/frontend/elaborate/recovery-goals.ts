@@ -1,6 +1,5 @@
 import type { TextEdit } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { spanNear } from '../../../base/source.ts';
 import type * as ast from '../generated/ast.ts';
 import { spanOf, textOf } from '../syntax.ts';
@@ -32,7 +31,7 @@ export function reportRecoveryLines(goals: readonly ast.Goal[], service: ast.Ser
     text: '',
   });
   const lines = goals.flatMap((line) => readRecoveryLine(line) ?? []);
-  for (const [named, same] of groupBy(lines, ({ line }) => listNames(line))) {
+  for (const [named, same] of Map.groupBy(lines, ({ line }) => listNames(line))) {
     const [first, ...others] = same as [RecoveryLine, ...RecoveryLine[]];
     const isNamed = ({ faults }: ast.FaultModelUse): boolean => first.line.models.some((use) => use.faults === faults);
     const extended = stated.filter(({ models }) => named === '' || models.some(isNamed));

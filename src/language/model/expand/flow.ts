@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
 import type { LoadDoubt, Pool } from '../../../base/traffic.ts';
 import { capacityOfNode, poolNeed } from '../capacity.ts';
@@ -88,7 +87,7 @@ export class Flow {
     const shared = services.length + deployments.length + groups.length;
     const owners = [...new Set(dependencies.flatMap(({ node }) => node ?? []))];
     this.ownVertices = new Map(owners.map((node, at) => [node, shared + at]));
-    this.blocks = groupBy(dependencies.keys(), (at) => {
+    this.blocks = Map.groupBy(dependencies.keys(), (at) => {
       const { of, node } = dependencies[at] as Dependencies;
       return node === undefined ? this.ownerOf(of) : this.groupOf(node);
     });
@@ -274,7 +273,7 @@ export class Flow {
       this.uses.set(need, { rate: productOf(raisedTo(stated, inflow.rate), inUse), given, doubt: undefined, isStated });
     }
     if (written?.kind === 'deployment') this.send(this.ownerOf(written), { ...inflow, rate });
-    const groups = groupBy(nodes, (node) => this.groupOf(node));
+    const groups = Map.groupBy(nodes, (node) => this.groupOf(node));
     const weightOf = (some: readonly number[]): number => some.reduce((sum, node) => sum + (capacityOfNode(this.system, node) || 1), 0);
     for (const [group, own] of groups) {
       const isSplit = groups.size > 1 && isReached(inflow);

@@ -1,6 +1,6 @@
-import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import type { Load, PartedLoad } from '../../../base/traffic.ts';
 import { anyRate, pinParts } from '../../../base/traffic.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { capacityOfNode, servingNeed } from '../capacity.ts';
 import type { Need, NodesNeed } from '../service.ts';
 import type { System } from '../system.ts';
@@ -119,7 +119,7 @@ function multiplesOf(unit: number, from: number, to: number): number[] {
 /** The parts that hold weigh at least `needed`. The searches under partitions take weights only on nodes, so a few are spelled out. */
 function weighing(needed: number, of: readonly Need[], weights: readonly number[]): Need {
   if (needed <= 0) return { kind: 'atleast', count: 0, of: [] };
-  const classes = [...groupBy(of.keys(), (at) => weights[at] as number)].filter(([weight]) => weight > 0);
+  const classes = [...Map.groupBy(of.keys(), (at) => weights[at] as number)].filter(([weight]) => weight > 0);
   const [[weight, own] = [1, []], ...others] = classes;
   const atLeast = (count: number): Need => ({ kind: 'atleast', count, of: own.map((at) => of[at] as Need) });
   if (others.length === 0) return atLeast(Math.ceil(needed / weight));

@@ -1,6 +1,6 @@
 import type { Fix } from '../../../base/finding.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { durationLiteral, formatCount, formatDuration, formatRate } from '../../../base/units.ts';
 import { Attributes, allRead, checked } from '../attributes.ts';
 import type { Bounds } from '../bounds.ts';

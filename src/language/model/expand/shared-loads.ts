@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
 import { hottestShare, type Load, type LoadDoubt, type Pool, unluckyShare } from '../../../base/traffic.ts';
 import { capacityOfNode } from '../capacity.ts';
@@ -127,7 +126,7 @@ class SharedLoads {
       const beside = [...new Set(nodes.flatMap((node) => this.poolsOn.get(node) ?? []))];
       const rateOf = (need: PoolNeed): Rate =>
         productOf(this.useOf(need).rate, constantRate(shareOf(need.pool) * (need.pool.work?.weight ?? 1)));
-      const byParts = [...groupBy(beside, ({ pool }) => pool.parts)];
+      const byParts = [...Map.groupBy(beside, ({ pool }) => pool.parts)];
       return {
         shared: sumOf(beside.filter(({ pool }) => pool.routing === 'any').map(rateOf)),
         pinned: sumOf(beside.filter(({ pool }) => pool.routing !== 'any' && pool.routing !== 'parts').map(rateOf)),

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { formatRatio, listed } from '../../../base/units.ts';
 import type { ExpandContext } from './context.ts';
 
@@ -12,7 +11,7 @@ export class ZoneShares {
     private readonly written: readonly (number | null)[],
     parents: readonly number[],
   ) {
-    this.children = groupBy([...parents.keys()], (zone) => parents[zone] as number);
+    this.children = Map.groupBy([...parents.keys()], (zone) => parents[zone] as number);
   }
 
   reportExcess(context: ExpandContext): void {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import type { Network } from '../system.ts';
 import type { LinkId } from './link-id.ts';
 import { endsOf, filterLinks, listParallel } from './link-id.ts';
@@ -17,7 +16,7 @@ export function findCopy(network: Network, link: LinkId): number | null {
 
 /** Covers exactly these links, with few pairs of sets. */
 export function groupLinks(network: Network, links: readonly LinkId[]): LinkEnds[] {
-  const byPair = (some: readonly LinkId[]): Map<string, LinkId[]> => groupBy(some, (link) => `${endsOf(link)}`);
+  const byPair = (some: readonly LinkId[]): Map<string, LinkId[]> => Map.groupBy(some, (link) => `${endsOf(link)}`);
   const all = byPair(network.copy ? filterLinks(network, () => true) : links);
   const single = [...byPair(links)].flatMap(([pair, own]) => {
     const [a, b] = own[0]!;
@@ -25,7 +24,10 @@ export function groupLinks(network: Network, links: readonly LinkId[]): LinkEnds
     return copies.map((copy) => ({ a, b, copy }));
   });
   const ascending = single.sort((one, other) => one.a - other.a || one.b - other.b);
-  const stars = [...groupBy(ascending, ({ a, copy }) => `${a} ${copy}`).values()].map((own) => ({ ...own[0]!, to: own.map(({ b }) => b) }));
-  const blocks = [...groupBy(stars, ({ to, copy }) => `${to} ${copy}`).values()];
+  const stars = [...Map.groupBy(ascending, ({ a, copy }) => `${a} ${copy}`).values()].map((own) => ({
+    ...own[0]!,
+    to: own.map(({ b }) => b),
+  }));
+  const blocks = [...Map.groupBy(stars, ({ to, copy }) => `${to} ${copy}`).values()];
   return blocks.map((own) => ({ from: own.map(({ a }) => a), to: own[0]!.to, copy: own[0]!.copy }));
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { groupByZone, spreadNodes, type ZonesAround } from '../placement.ts';
 import type { Sharding } from './sharding.ts';
 
@@ -23,14 +22,14 @@ export interface Candidate {
 /** The tree of all zones around the nodes. A node that lies beside a zone is a domain of its own. */
 export function zoneTree(nodes: readonly number[], around: ZonesAround, depth: number = 0): Domain {
   if (nodes.every((node) => around(node).length <= depth)) return { nodes, parts: [] };
-  const groups = groupBy(nodes, (node) => around(node)[depth] ?? -1 - node);
+  const groups = Map.groupBy(nodes, (node) => around(node)[depth] ?? -1 - node);
   return { nodes, parts: [...groups.values()].map((group) => zoneTree(group, around, depth + 1)) };
 }
 
 /** The zones of one level as racks. A node in no zone is a rack of its own. */
 function racks(nodes: readonly number[], around: ZonesAround, level: number): Domain {
   const rackOf = (node: number): number => (level === 0 ? around(node) : around(node).slice(0, level)).at(-1) ?? -1 - node;
-  const groups = [...groupBy(nodes, rackOf).values()];
+  const groups = [...Map.groupBy(nodes, rackOf).values()];
   return { nodes, parts: groups.length === nodes.length ? [] : groups.map((group) => ({ nodes: group, parts: [] })) };
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { ifDecided, type Work } from '../../../base/work.ts';
 import { marked } from '../../node-marks.ts';
 import type { Link } from '../edge-connectivity.ts';
@@ -110,7 +109,7 @@ function listColumns(
     .filter(([from, to]) => !graph.out[from]!.includes(to) && allows?.([from, to]) !== false)
     .map((link) => ({ link, length: lengthOf(link), rows: [...demands.keys()].filter((row) => meets(demands[row]!, link)) }))
     .sort((a, b) => a.length - b.length || 0);
-  const alike = [...groupBy(columns, ({ rows }) => rows.join()).values()];
+  const alike = [...Map.groupBy(columns, ({ rows }) => rows.join()).values()];
   return alike.flatMap((same) => same.slice(0, Math.max(0, ...same[0]!.rows.map((row) => demands[row]!.count))));
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { Heap } from '../../../base/heap.ts';
 import { mark } from '../../node-marks.ts';
 import type { Link } from '../edge-connectivity.ts';
@@ -27,7 +26,7 @@ export function augmentAgainstOne(graph: Graph, members: readonly number[], canF
   const center = findCutNode(addLinks(graph, opposite), isMember, canFail);
   if (center === undefined) return opposite;
   const labels = labelParts(graph, mark([center], graph.nodeCount));
-  return joinBranches([...groupBy(leaves, (leaf) => labels[leaf]).values()]);
+  return joinBranches([...Map.groupBy(leaves, (leaf) => labels[leaf]).values()]);
 }
 
 function findCutNode(graph: Graph, isMember: Uint8Array, canFail: CanFail): number | undefined {
@@ -50,9 +49,9 @@ function findLeaves(graph: Graph, isMember: Uint8Array, canFail: CanFail): numbe
   const roots = listLeavesBelow(new LowPoints(graph, isMember), isMember, canFail);
   const forest = new LowPoints(graph, isMember, undefined, roots);
   const rootOf = (node: number): number => forest.root[node]!;
-  const leaves = groupBy(listLeavesBelow(forest, isMember, canFail), rootOf);
+  const leaves = Map.groupBy(listLeavesBelow(forest, isMember, canFail), rootOf);
   const members = forest.order.filter((node) => isMember[node]);
-  return [...groupBy(members, rootOf)].map(([root, all]) => (leaves.has(root) ? [root, ...leaves.get(root)!] : all));
+  return [...Map.groupBy(members, rootOf)].map(([root, all]) => (leaves.has(root) ? [root, ...leaves.get(root)!] : all));
 }
 
 function listLeavesBelow(forest: LowPoints, isMember: Uint8Array, canFail: CanFail): number[] {

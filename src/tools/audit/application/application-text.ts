@@ -1,8 +1,8 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
 import { commentText } from '../../../base/source-text.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { PRODUCTS_PATH } from '../../../language/frontend/library.ts';
 import { Identifiers } from '../../../platforms/import/identifiers.ts';
 import { asDeployed } from '../catalogue.ts';
@@ -153,7 +153,7 @@ function serviceLines(
 ): readonly string[] {
   const parts = [...needed.keys()];
   const indices = new Map(parts.map((part, index) => [part, index]));
-  const outgoing = groupBy(edges, ({ from }) => from);
+  const outgoing = Map.groupBy(edges, ({ from }) => from);
   // The entry points come first. A ring through them puts them into one service.
   const targetsOf = (index: number): number[] => [
     ...(index < entries.length ? [(index + 1) % entries.length] : []),

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import type { Edge, Part, Topology } from './topology.ts';
 import { isAuxiliary } from './topology.ts';
 
@@ -18,7 +17,7 @@ export interface Application {
 }
 
 export function applicationsOf({ parts, unit }: Topology, edges: readonly Edge[]): readonly Application[] {
-  const outgoing = groupBy(edges, ({ from }) => from);
+  const outgoing = Map.groupBy(edges, ({ from }) => from);
   const said = (part: Part): string | undefined => part.annotation('dsys-entry')?.value;
   const possible = parts.filter((part) => said(part) === 'true' || (said(part) !== 'false' && !isAuxiliary(part)));
   const called = new Set(edges.filter(({ from }) => !isAuxiliary(from)).map(({ to }) => to));
@@ -34,7 +33,7 @@ export function applicationsOf({ parts, unit }: Topology, edges: readonly Edge[]
   const callers = possible.filter((part) => unit === 'container' || (outgoing.has(part) && !part.isStore));
   const roots = callers.filter((part) => !called.has(part));
   const all = [exposed, roots, callers].find(({ length }) => length > 0) ?? [];
-  return [...groupBy(all, (part) => part.application ?? part.name)].flatMap(([name, entries]) => {
+  return [...Map.groupBy(all, (part) => part.application ?? part.name)].flatMap(([name, entries]) => {
     const needed = new Map<Part, Edge | null>(entries.map((entry) => [entry, null]));
     for (const part of needed.keys()) {
       for (const edge of outgoing.get(part) ?? []) if (!edge.isOptional && !needed.has(edge.to)) needed.set(edge.to, edge);

@@ -1,5 +1,4 @@
 import type { Finding } from '../../../base/finding.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
 import { counted, listed } from '../../../base/units.ts';
 import type { Judge } from '../judge.ts';
@@ -97,7 +96,7 @@ function findingsOf({ name, unit, entries, needed, singlePoints }: CheckedApplic
   const bound = others.filter(({ holdsPort }) => holdsPort);
   const mark = unit === 'pod' ? 'annotation' : 'label';
   const help = [
-    ...[...groupBy(stores, adviceFor)].map(([advice, same]) =>
+    ...[...Map.groupBy(stores, adviceFor)].map(([advice, same]) =>
       advice
         ? `For ${namesOf(same)}: ${advice}`
         : `Set up replication and failover for ${namesOf(same)}; more ${unit}s alone don't share data.`,
@@ -164,7 +163,7 @@ function premisesOf({ name, entries, areEntriesGuessed, needed, singlePoints }: 
 }
 
 function unknownStatements(unknown: readonly UnknownName[]): readonly AuditStatement[] {
-  return [...groupBy(unknown, ({ kind }) => kind)].map(([kind, same]): AuditStatement => {
+  return [...Map.groupBy(unknown, ({ kind }) => kind)].map(([kind, same]): AuditStatement => {
     const names = [...new Set(same.map(({ name }) => name))];
     const users = [...new Set(same.flatMap(({ user }) => user ?? []))].map(({ name }) => name);
     const { at } = same[0] as UnknownName;

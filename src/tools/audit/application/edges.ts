@@ -1,5 +1,5 @@
-import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { endpointOf } from '../locations.ts';
 import { addressesIn } from './addresses.ts';
 import type { ObservedCall } from './observed.ts';
@@ -26,8 +26,8 @@ const none: Dependencies = { edges: [], unknown: [] };
 export function dependenciesOf(topology: Topology, calls: readonly ObservedCall[]): Dependencies {
   const { parts, stated } = topology;
   const observed = observedEdges(parts, calls);
-  const others = groupBy([...stated, ...observed.edges], ({ from }) => from);
-  const byName = groupBy(parts, ({ name }) => name);
+  const others = Map.groupBy([...stated, ...observed.edges], ({ from }) => from);
+  const byName = Map.groupBy(parts, ({ name }) => name);
   const exposedSources = new Set(parts.flatMap((part) => (part.exposure ? part.settings() : [])).flatMap(({ source }) => source ?? []));
   const all = parts.map((from): Dependencies => {
     const [needed, preferred, ignored] = ['dsys-needs', 'dsys-prefers', 'dsys-ignores'].map((key) =>
@@ -75,7 +75,7 @@ function addressedEdges(from: Part, { resolve }: Topology, exposedSources: Reado
       .filter(({ targets, setting }) => !from.exposure && targets?.includes(from) && exposedSources.has(setting.source))
       .map(({ setting }) => setting.source),
   );
-  const lines = groupBy(found, ({ line }) => line);
+  const lines = Map.groupBy(found, ({ line }) => line);
   const edges = found.flatMap(({ setting, line, targets = [], isListed, isTelemetry }) => {
     if (targets.includes(from)) return [];
     const alternatives = new Set(isListed ? lines.get(line)?.flatMap((each) => each.targets ?? []) : targets);
@@ -97,8 +97,8 @@ function addressedEdges(from: Part, { resolve }: Topology, exposedSources: Reado
 function observedEdges(parts: readonly Part[], calls: readonly ObservedCall[]): Dependencies {
   if (calls.length === 0) return none;
   const plain = (name: string = ''): string => name.toLowerCase().replace(/[^a-z0-9]/g, '');
-  const byName = groupBy(parts, ({ name }) => plain(name));
-  const byTraceName = groupBy(parts, (part) => part.settings().find(({ key }) => /^(OTEL|JAEGER)_SERVICE_NAME$/.test(key))?.value);
+  const byName = Map.groupBy(parts, ({ name }) => plain(name));
+  const byTraceName = Map.groupBy(parts, (part) => part.settings().find(({ key }) => /^(OTEL|JAEGER)_SERVICE_NAME$/.test(key))?.value);
   const find = (name: string): Part | undefined => {
     const same = byTraceName.get(name) ?? byName.get(plain(name)) ?? byName.get(plain(name.split('.')[0]));
     return same?.length === 1 ? same[0] : undefined;

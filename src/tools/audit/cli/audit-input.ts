@@ -5,8 +5,8 @@ import { collectData, displayPath, readData, repositoryPath } from '../../../app
 import type { RepositoryOptions } from '../../../apps/cli/options.ts';
 import { trackedButIgnored } from '../../../apps/cli/tracked-files.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
 import { shellWord } from '../../../base/shell-word.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { searchedFolder } from '../../../language/project/find-files.ts';
 import type { Sources } from '../../../output/report/sources.ts';
 import { ConflictError } from '../input.ts';

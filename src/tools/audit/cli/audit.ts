@@ -7,10 +7,10 @@ import { Output } from '../../../apps/cli/output.ts';
 import type { Terminal } from '../../../apps/cli/terminal.ts';
 import type { Finding, Severity } from '../../../base/finding.ts';
 import { type GapId, gapId } from '../../../base/gap-names.ts';
-import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import { printableLine } from '../../../base/printable.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Statement } from '../../../base/statement.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { counted, enumerated, listed } from '../../../base/units.ts';
 import { isSpecification } from '../../../language/frontend/library.ts';
 import { nodeLibrary } from '../../../language/frontend/node-library.ts';
@@ -106,12 +106,12 @@ export async function audit(terminal: Terminal, given: readonly string[], option
     hasPlan,
     options.verbose || options.format !== 'text',
   );
-  const findingsIn = groupBy(findings, ({ span }) => span.uri);
+  const findingsIn = Map.groupBy(findings, ({ span }) => span.uri);
   const isTerse = options.format === 'text' && !options.verbose && !options.quiet;
   const leadsWithAnswers = isTerse && !models && audits.some(({ applications }) => applications.length > 0);
   const brief = (each: Statement): Statement =>
     leadsWithAnswers && each.kind === 'accepted' ? { ...each, isDetail: true } : withFewUnread(each);
-  const statementsIn = groupBy(
+  const statementsIn = Map.groupBy(
     [...(isBrief ? statements.map(brief) : statements), ...edges, ...gaps, ...skipped].map((each) => ({
       ...each,
       span: origins.locate(each.span),
@@ -124,8 +124,8 @@ export async function audit(terminal: Terminal, given: readonly string[], option
   const isRepository = paths.some((path) => path !== '-' && searchedFolder(path) !== null);
   const calls = found.flatMap((each) => each.edges);
   const keyOf = ({ uri, start }: Span): string => `${uri} ${start}`;
-  const callsAt = groupBy(calls, ({ to }) => keyOf(origins.locate(to.at)));
-  const callsTo = groupBy(calls, ({ to }) => to.name);
+  const callsAt = Map.groupBy(calls, ({ to }) => keyOf(origins.locate(to.at)));
+  const callsTo = Map.groupBy(calls, ({ to }) => to.name);
   const countCallers = ({ span, deployment = '' }: Finding): number => (callsTo.get(deployment) ?? callsAt.get(keyOf(span)) ?? []).length;
   const renderText = (report: Report, text: TextOptions): string => {
     const answers = leadsWithAnswers ? answersText(found, unrendered, options, places, text.style) : undefined;
@@ -193,7 +193,7 @@ function answersText(
   );
   const findings = findingsOf(audits).toSorted((a, b) => Number(local.has(a.span)) - Number(local.has(b.span)));
   const isMixed = audits.filter(({ clusters }) => clusters.length > 0).length + Math.min(1, local.size) > 1;
-  const groups = groupBy([...findings, ...unrendered], ({ code, severity }) => (code === singlePointsCode ? 'answer' : severity));
+  const groups = Map.groupBy([...findings, ...unrendered], ({ code, severity }) => (code === singlePointsCode ? 'answer' : severity));
   const shown = (group: Severity | 'answer'): readonly Finding[] => (groups.get(group) ?? []).map((each) => escalated(each, options));
   const clear = audits.flatMap(({ name, applications }) =>
     applications

@@ -4,7 +4,6 @@ import { installed } from '../../../apps/api/installation.ts';
 import { formatted, tooLarge } from '../../../apps/cli/imported-text.ts';
 import type { ImportOptions } from '../../../apps/cli/options.ts';
 import type { Terminal } from '../../../apps/cli/terminal.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { printableLine } from '../../../base/printable.ts';
 import { maxFileLength } from '../../../language/frontend/limits.ts';
 import { nodeLibrary } from '../../../language/frontend/node-library.ts';
@@ -79,7 +78,7 @@ export async function terraformText(terminal: Terminal, paths: readonly string[]
   ];
   if (refused.length > 0) throw new UsageError(refused.join('\ndsys: '));
   if (files.length === 0) throw new UsageError(`found nothing of Terraform; pass ${terraformFormats}`);
-  const [repeated] = [...groupBy(facts(), ({ address }) => address)].find(([, same]) => same.length > 1) ?? [];
+  const [repeated] = [...Map.groupBy(facts(), ({ address }) => address)].find(([, same]) => same.length > 1) ?? [];
   if (repeated) throw new UsageError(`several files have \`${repeated}\`; import one environment at a time`);
   const invalid = errors.map(({ uri, line, message }) => `\`${displayPath(uri)}\`, which has an error in line ${line}: ${message}`);
   for (const gap of [...input.gaps, ...invalid]) terminal.complain(`dsys: left out ${printableLine(gap)}\n`);

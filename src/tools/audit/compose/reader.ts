@@ -1,6 +1,6 @@
 import type { AuditGapName } from '../../../base/gap-names.ts';
-import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { enumerated, listed } from '../../../base/units.ts';
 import { checkTopology } from '../application/check.ts';
 import { callsByAddress } from '../facts.ts';
@@ -36,7 +36,7 @@ export const composeReader: Reader = {
         return [];
       }
     };
-    const all = [...groupBy(files, ({ uri, isNamed }) => isNamed || uriNear(uri, '.')).values()].flatMap((same) =>
+    const all = [...Map.groupBy(files, ({ uri, isNamed }) => isNamed || uriNear(uri, '.')).values()].flatMap((same) =>
       projectsIn(same, load, options),
     );
     // Projects that build on each other are both judged, so that a cycle can't make all of them disappear.

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import type { AddressSetting, Edge, Part, Topology } from '../application/topology.ts';
 import type { CatalogueEntry } from '../catalogue.ts';
 import { entryNamed, officialServerOf } from '../catalogue.ts';
@@ -22,7 +21,7 @@ export function composeTopology({ name, prefix, services }: ComposeProject): Top
       .filter(([, how]) => child(how, 'condition')?.text === 'service_completed_successfully')
       .map(([job]) => job),
   );
-  const groups = groupBy(
+  const groups = Map.groupBy(
     services.filter((each) => !jobs.has(each.name)),
     (each) =>
       labelOf(each, 'dsys-service')?.text ??
@@ -32,7 +31,7 @@ export function composeTopology({ name, prefix, services }: ComposeProject): Top
     const part = partOf(group, name);
     return group.map((service) => ({ service, part }));
   });
-  const hosts = groupBy(
+  const hosts = Map.groupBy(
     homes.flatMap(({ service, part }) => hostsOf(service, prefix).map((host) => ({ host, part }))),
     ({ host }) => host.toLowerCase(),
   );

@@ -1,4 +1,4 @@
-import { uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { inBoth, type Versions } from '../../../base/versions.ts';
 import { type Effect, type LocalChange, paired } from '../../../pipeline/diff/change.ts';
 import type { CheckedApplication } from '../application/check.ts';

@@ -1,6 +1,6 @@
 /* Compares Kubernetes objects field by field. A change is clearly worse, covered by the audit, known to be harmless, or "not compared". */
 
-import { groupBy, uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { counted, listed } from '../../../base/units.ts';
 import { inBoth, type Versions } from '../../../base/versions.ts';
 import { type LocalChange, paired, type Uncompared } from '../../../pipeline/diff/change.ts';
@@ -39,7 +39,7 @@ function objectsIn(files: readonly (InputFile & { readonly path: string })[]): K
   // Each file is read alone, because the audit keeps only one of the objects that share a name.
   const all = files.flatMap((file) => objectsOf([file]).resources.map((resource) => ({ resource, id: idOf(resource), path: file.path })));
   const manifests = manifestsOf(uniqueBy(all, ({ id }) => id).map(({ resource }) => resource));
-  const workloads = groupBy(manifests.workloads, ({ resource }) => idOf(resource));
+  const workloads = Map.groupBy(manifests.workloads, ({ resource }) => idOf(resource));
   // What a listing says about running pods and machines is left to the audit.
   return all
     .filter(({ resource }) => !ownerOf(resource) && resource.kind !== 'Node' && !resource.get('spec', 'nodeName'))

@@ -1,6 +1,5 @@
 /* Compares Terraform's resources attribute by attribute, as objects.ts does for Kubernetes. */
 
-import { groupBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
 import { inBoth, type Versions } from '../../../base/versions.ts';
 import { type LocalChange, paired, type Uncompared } from '../../../pipeline/diff/change.ts';
@@ -29,7 +28,7 @@ export function resourceChanges(
   // Several plans can have the same address, so it takes the path to identify a resource.
   const idOf = (address: unknown, { uri }: { readonly uri: string }, side: Side): string => `${address} ${paths[side].get(uri)}`;
   const idAt = (span: Span, side: Side): string => idOf(plans[side].find(({ uri }) => uri === span.uri)?.addressAt(span.start), span, side);
-  const reported = groupBy(audited, ({ span }) => span && idAt(span, 'now'));
+  const reported = Map.groupBy(audited, ({ span }) => span && idAt(span, 'now'));
   const reportedAsGone = new Set(gone.map(({ cluster }) => idAt(cluster.at, 'old')));
   const all = inBoth(plans, (own) => own.flatMap(({ resources }) => resources));
   const { pairs, deleted, added } = paired(all, [

@@ -19,9 +19,9 @@ import type { UriMapper } from '../../../../language-server/host/uris.ts';
 import { DebouncedQueue } from '../../../../language-server/state/debounced-queue.ts';
 import type { Finding } from '../../../base/finding.ts';
 import { gapId } from '../../../base/gap-names.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
 import { LineIndex } from '../../../base/source.ts';
 import type { Statement } from '../../../base/statement.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import {
   hasWorkload,
   isManifest,

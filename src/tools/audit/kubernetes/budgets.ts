@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
 import { type Clause, clause } from '../statements.ts';
 import { below, canMeet, type Field, type Labels, type Resource } from './documents.ts';
@@ -96,7 +95,7 @@ export class Budgets {
     for (const budget of written) this.register(budget);
     // In a listing, the operator's budget is there as an object.
     const isMade = (workload: Workload): boolean => this.of(workload).some(({ resource }) => ownerOf(resource) !== null);
-    const scopes = groupBy(
+    const scopes = Map.groupBy(
       workloads.filter((workload) => workload.operated?.budget && !isMade(workload)),
       ({ resource, operated }) => `${resource.namespace ?? 'default'} ${operated?.budget?.scope}`,
     );
@@ -123,7 +122,7 @@ export class Budgets {
     const same = all.filter(({ workload }) => (workload.resource.namespace ?? 'default') === (namespace ?? 'default'));
     const chosen = same.length > 0 && new Set(all.map(({ workload }) => workload.resource.namespace ?? '')).size > 1 ? same : all;
     return new Map(
-      [...groupBy(chosen, ({ workload }) => workload)].map(([workload, own]) => [workload, own.flatMap(({ positions }) => positions)]),
+      [...Map.groupBy(chosen, ({ workload }) => workload)].map(([workload, own]) => [workload, own.flatMap(({ positions }) => positions)]),
     );
   }
 
@@ -137,7 +136,7 @@ export class Budgets {
 /** Running pods can have labels of their own, such as the role of a primary. */
 function labelledPods(workload: Workload): readonly LabelledPods[] {
   const positions = Array.from({ length: workload.replicas }, (_, position) => position);
-  const byPod = groupBy(positions, (position) => workload.pods?.[position]?.pod);
+  const byPod = Map.groupBy(positions, (position) => workload.pods?.[position]?.pod);
   if (byPod.size === 0) return [{ workload, labels: workload.labels, positions }];
   return [...byPod].map(([pod, own]) => ({
     workload,

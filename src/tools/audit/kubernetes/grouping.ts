@@ -1,5 +1,4 @@
 import { DisjointSets } from '../../../base/disjoint-sets.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { Budgets } from './budgets.ts';
 import type { Candidate } from './configuration.ts';
 import { mainImageOf } from './recognize.ts';
@@ -27,7 +26,7 @@ export function grouped(candidates: readonly Candidate[], budgets: Budgets, sche
       else sets.join(index, first);
     }
   }
-  const groups = groupBy(candidates.keys(), (index) => sets.find(index));
+  const groups = Map.groupBy(candidates.keys(), (index) => sets.find(index));
   return [...groups.values()].map((indices) => indices.map((index) => candidates[index] as Candidate));
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { counted } from '../../../base/units.ts';
 import { ConflictError, InputError, type InputFile } from '../input.ts';
@@ -69,7 +68,7 @@ export function rivalsAmong<Item>(items: readonly Item[], filesOf: (item: Item) 
       .resources.filter(isJudged)
       .map((each) => ({ item, id: idOf(each) })),
   );
-  return [...groupBy(all, ({ id }) => id).values()].flatMap((same) => (same.length > 1 ? same.map(({ item }) => item) : []));
+  return [...Map.groupBy(all, ({ id }) => id).values()].flatMap((same) => (same.length > 1 ? same.map(({ item }) => item) : []));
 }
 
 function isListed(resource: Resource): boolean {

@@ -1,5 +1,4 @@
 import operators from '../../../../library/operators.json' with { type: 'json' };
-import { groupBy } from '../../../base/group-by.ts';
 import { type AuditStatement, type Clause, clause, uncheckedAt } from '../statements.ts';
 import { Cursor, type Reads } from './cursor.ts';
 import { below, canMeet, type Field, type Labels, labelsOf, type Path, type Resource } from './documents.ts';
@@ -132,7 +131,7 @@ export interface Topic {
 }
 
 const entries = operators as unknown as readonly OperatorEntry[];
-const entriesByKind = groupBy(entries, ({ kind }) => kind);
+const entriesByKind = Map.groupBy(entries, ({ kind }) => kind);
 
 export const releasedBudgetLabels: ReadonlyMap<string, string> = new Map(
   entries.flatMap(({ operator, releasesBudgets = [] }) => releasesBudgets.map((label) => [label, operator] as const)),
@@ -160,7 +159,7 @@ export function operatedParts(inventory: Inventory): OperatedParts {
     if (!entry) return [];
     return [{ entry, cursor: new Cursor(resource, parentOf(resource, entry, inventory, reads), reads) }];
   });
-  const children = groupBy(found, ({ cursor }) => cursor.parent);
+  const children = Map.groupBy(found, ({ cursor }) => cursor.parent);
   const made = found.flatMap(({ entry, cursor }) => {
     cursor.fields(entry.ignores);
     return (entry.sets ?? [])
@@ -185,7 +184,7 @@ export function operatedParts(inventory: Inventory): OperatedParts {
         return uncheckedAt(cursor.resource.at('metadata', 'name'), gap);
       }),
   );
-  const workloads = [...groupBy(made, ({ item }) => item.resource).values()].flatMap((same) => withUnread(same, reads));
+  const workloads = [...Map.groupBy(made, ({ item }) => item.resource).values()].flatMap((same) => withUnread(same, reads));
   return { workloads, topics, statements, read: new Set([...running, ...parents]) };
 }
 

@@ -1,5 +1,4 @@
 import type { Finding } from '../../../base/finding.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { counted, listed } from '../../../base/units.ts';
 import { copiesOf, withRacks } from '../catalogue.ts';
 import type { Proviso } from '../cluster.ts';
@@ -175,7 +174,7 @@ export class Placement {
   /** Reports racks that are too few, or that aren't in different zones. */
   private racks(): readonly Finding[] {
     const { cluster, judge, scheduler } = this;
-    const racks = groupBy(indicesOf(cluster), (index) => cluster.members[index]?.rack);
+    const racks = Map.groupBy(indicesOf(cluster), (index) => cluster.members[index]?.rack);
     if (racks.size < 2 || cluster.product === null) return [];
     const common = {
       code: 'DS6001',

@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { below, canMeet, type Labels, type Resource } from './documents.ts';
 import { LabelIndex } from './selector.ts';
 import { kindOfKey } from './spread.ts';
@@ -58,9 +57,9 @@ export function withPods(controlled: readonly Workload[], operated: readonly Wor
     const zone = node && getOrInsert(zones, node, () => Object.entries(node.labels).find(([key]) => kindOfKey(key) === 'zone')?.[1]);
     return { pod, machine, zone, isReady: machine !== undefined && isHealthy(pod) && (!node || isReady(node)) };
   };
-  const podsOf = groupBy(pods, (pod) => homes.get(pod));
+  const podsOf = Map.groupBy(pods, (pod) => homes.get(pod));
   const rest = podsOf.get(undefined) ?? [];
-  const unlisted = groupBy(
+  const unlisted = Map.groupBy(
     rest.filter((pod) => owners.get(pod)),
     (pod) => `${pod.namespace} ${owners.get(pod)?.kind} ${owners.get(pod)?.name}`,
   );

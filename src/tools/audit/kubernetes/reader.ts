@@ -1,7 +1,7 @@
 import type { Finding } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy, uniqueBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { listed } from '../../../base/units.ts';
 import { checkTopology } from '../application/check.ts';
 import type { Edge, Part } from '../application/topology.ts';
@@ -100,7 +100,7 @@ function readingOf(manifests: Manifests, home: Span, judge: Judge, options: Read
 
 /** The clusters that every caller can do without, in the user's own words. */
 function optionalClusters(edges: readonly Edge[], entries: ReadonlySet<Part>): ReadonlySet<Cluster> {
-  const incoming = groupBy(
+  const incoming = Map.groupBy(
     edges.filter(({ from, to }) => !isAuxiliary(from) && !entries.has(to)),
     ({ to }) => to,
   );
@@ -108,11 +108,11 @@ function optionalClusters(edges: readonly Edge[], entries: ReadonlySet<Part>): R
 }
 
 function needsOf(edges: readonly Edge[], singlePoints: readonly Part[]): ReadonlyMap<Cluster, Cluster['needs']> {
-  const incoming = groupBy(edges, ({ to }) => to);
+  const incoming = Map.groupBy(edges, ({ to }) => to);
   const stopped = new Set(singlePoints);
   for (const part of stopped) for (const { from } of incoming.get(part) ?? []) stopped.add(from);
   return new Map(
-    [...groupBy(edges, ({ from }) => from)].flatMap(([{ clusters }, own]) => {
+    [...Map.groupBy(edges, ({ from }) => from)].flatMap(([{ clusters }, own]) => {
       const needs = { names: own.map(({ to }) => to.name), hasSinglePoint: own.some(({ to }) => stopped.has(to)) };
       return clusters.map((cluster) => [cluster, needs] as const);
     }),
@@ -121,10 +121,10 @@ function needsOf(edges: readonly Edge[], singlePoints: readonly Part[]): Readonl
 
 /** Pods that both hold data and vote are in two services, but each mistake in their manifest is reported once. */
 function withoutRepeats(checked: readonly Checked[]): readonly Finding[] {
-  return [...groupBy(checked, ({ service }) => service.workloads[0]?.resource).values()].flatMap((same) => {
+  return [...Map.groupBy(checked, ({ service }) => service.workloads[0]?.resource).values()].flatMap((same) => {
     const all = same.flatMap(({ findings }) => findings);
     if (same.length === 1) return all;
-    const groups = groupBy(all, ({ code, span }) => `${code} ${span.uri} ${span.start}`);
+    const groups = Map.groupBy(all, ({ code, span }) => `${code} ${span.uri} ${span.start}`);
     return [...groups.values()].map((equal) => equal.find(({ severity }) => severity === 'error') ?? (equal.at(-1) as Finding));
   });
 }
@@ -280,7 +280,7 @@ function summaryOf(
       others.filter(({ cluster }) => cluster.members.length > 1),
       (names) => `whether one pod is enough for ${names}; dsys only looked for the loss of all pods at once`,
     ),
-    ...[...groupBy(singles, ({ service }) => service.workloads[0]?.kind.replace('Node', 'Pod'))].flatMap(([kind, same]) =>
+    ...[...Map.groupBy(singles, ({ service }) => service.workloads[0]?.kind.replace('Node', 'Pod'))].flatMap(([kind, same]) =>
       together(
         `single-pod ${kind}`,
         same,
@@ -288,7 +288,7 @@ function summaryOf(
           `whether you can do without ${kind} ${names}, ${same.length === 1 ? 'which' : 'each of which'} stops when its only pod is lost`,
       ),
     ),
-    ...[...groupBy(unchecked, ({ kind }) => kind)].map(([kind, same]) => {
+    ...[...Map.groupBy(unchecked, ({ kind }) => kind)].map(([kind, same]) => {
       const names = same.map(({ name }) => name);
       const values = same
         .filter(({ get }) => get('spec', 'values') !== undefined)

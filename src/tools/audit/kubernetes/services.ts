@@ -1,4 +1,4 @@
-import { groupBy, uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { enumerated, listed as quoted } from '../../../base/units.ts';
 import { type CatalogueEntry, entryNamed, type SettingSource, stopsText, withRacks } from '../catalogue.ts';
 import type { Cluster, Member, ReplicaSet, Setting, Settings } from '../reader.ts';
@@ -52,7 +52,7 @@ const help: NonNullable<Cluster['help']> = {
 /** The services of groups of workloads. A name that occurs in several namespaces gets its namespace in front. */
 export function servicesOf(groups: readonly (readonly Candidate[])[], topics: readonly Topic[]): readonly Service[] {
   const namespaceOf = (group: readonly Candidate[]): string => group[0]?.workload.resource.namespace ?? 'default';
-  const byName = groupBy(groups, nameOf);
+  const byName = Map.groupBy(groups, nameOf);
   const shared = new Set([...byName].flatMap(([name, same]) => (new Set(same.map(namespaceOf)).size > 1 ? [name] : [])));
   return groups.flatMap((group) => {
     const name = shared.has(nameOf(group)) ? `${namespaceOf(group)}/${nameOf(group)}` : nameOf(group);

@@ -1,5 +1,5 @@
 import type { Finding } from '../../../base/finding.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { counted } from '../../../base/units.ts';
 import { type CatalogueEntry, officialServerOf, stopsText } from '../catalogue.ts';
 import type { Member } from '../cluster.ts';

@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { once } from '../../../base/once.ts';
 import type { Edge, Part, Topology } from '../application/topology.ts';
 import { addressSettingsOf } from './address-settings.ts';
@@ -21,7 +20,7 @@ const applicationLabels = ['app.kubernetes.io/part-of', 'application', 'app.kube
 const operatorSuffix = /-(rw|ro|r|primary|client|svc|headless|kafka-bootstrap|kafka-brokers|es-http)$/;
 
 export function topologyOf({ services, workloads, inventory }: Manifests): Topology {
-  const groups = groupBy(services, (service) => service.whole ?? service);
+  const groups = Map.groupBy(services, (service) => service.whole ?? service);
   const homes = new Map(
     [...groups.values()].flatMap((group) => group.flatMap((service) => service.workloads.map((each) => [each, group] as const))),
   );
@@ -52,7 +51,7 @@ export function topologyOf({ services, workloads, inventory }: Manifests): Topol
   const parts = new Map([...groups.values()].map((group) => [group, partOf(group, doors.get(group), hasNamespaces, inventory)]));
   const partsOf = (found: readonly Service[][]): readonly Part[] => found.map((group) => parts.get(group) as Part);
   const namespaces = new Map([...parts].map(([[service], part]) => [part, service?.workloads[0]?.resource.namespace ?? null]));
-  const operated = groupBy(homes.keys(), (workload) => workload.operated?.cluster);
+  const operated = Map.groupBy(homes.keys(), (workload) => workload.operated?.cluster);
   const resolve = (host: string, home: string | null, aliases: readonly Resource[] = []): readonly Part[] | undefined => {
     const words = host.replace(/\.svc(\..*)?$/, '').split('.');
     // The name of a StatefulSet's pod comes before that of its Service.

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Clause } from '../statements.ts';
@@ -96,8 +95,8 @@ export class Inventory {
   private readonly names: ReadonlyMap<string, readonly Resource[]>;
 
   constructor(readonly all: readonly Resource[]) {
-    this.kinds = groupBy(all, ({ kind }) => kind);
-    this.names = groupBy(all, ({ kind, name }) => `${kind} ${name}`);
+    this.kinds = Map.groupBy(all, ({ kind }) => kind);
+    this.names = Map.groupBy(all, ({ kind, name }) => `${kind} ${name}`);
   }
 
   ofKind(kind: string): readonly Resource[] {

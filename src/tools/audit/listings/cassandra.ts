@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { counted } from '../../../base/units.ts';
 import type { Cluster } from '../cluster.ts';
 import type { InputFile, Reading } from '../reader.ts';
@@ -30,7 +29,7 @@ export const cassandraListing: Listing = {
     const last = nodes.at(-1);
     if (!last) throw errorAt(linesOf(file)[0] as Line, 'no node has joined the ring');
     if (copiesIn(nodes) === 'fraction') throw errorAt(last.line, "the nodes' shares don't add up to whole copies; is the output cut off?");
-    const datacenters = [...groupBy(nodes, ({ datacenter }) => datacenter)];
+    const datacenters = [...Map.groupBy(nodes, ({ datacenter }) => datacenter)];
     // SimpleStrategy ignores data centers and racks, so a data center then holds a fraction of a copy.
     const isSimple = datacenters.some(([, own]) => copiesIn(own) === 'fraction');
     const readings = isSimple
@@ -57,7 +56,7 @@ function copiesIn(nodes: readonly RingNode[]): number | 'unknown' | 'fraction' {
 
 /** Whether a rack holds more than one copy although there are enough racks, which rules out `NetworkTopologyStrategy`. */
 function hasCrowdedRack(nodes: readonly RingNode[]): boolean {
-  const racks = [...groupBy(nodes, ({ rack }) => rack).values()];
+  const racks = [...Map.groupBy(nodes, ({ rack }) => rack).values()];
   const isSettled = nodes.every(({ mode }) => mode === 'N');
   return isSettled && racks.length >= Number(copiesIn(nodes)) && racks.some((own) => shareOf(own) > 100 + roundingOf(own));
 }

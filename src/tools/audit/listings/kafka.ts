@@ -1,4 +1,4 @@
-import { uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { counted, listed } from '../../../base/units.ts';
 import type { Cluster, Member, ReplicaSet, Settings } from '../cluster.ts';
 import { type AuditStatement, assumedAt, clause, statementAt, uncheckedAt } from '../statements.ts';

@@ -1,5 +1,4 @@
 import type { Finding } from '../../../base/finding.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { listed } from '../../../base/units.ts';
 import type { Cluster } from '../cluster.ts';
 import { type AuditStatement, clause, uncheckedAt } from '../statements.ts';
@@ -52,7 +51,7 @@ export function signerGaps(clusters: readonly Cluster[]): readonly AuditStatemen
 }
 
 function readingSameFiles(signers: readonly Signer[]): readonly (readonly Signer[])[] {
-  const byFiles = groupBy(
+  const byFiles = Map.groupBy(
     signers.filter(({ files }) => files !== undefined),
     ({ files }) => files,
   );

@@ -1,4 +1,4 @@
-import { uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { Call, SourceFacts } from '../facts.ts';
 import type { SourceInventory } from './inventory.ts';

@@ -1,8 +1,8 @@
 import { type Finding, type Fix, fixedFinding, type Severities } from '../../../base/finding.ts';
 import { type GapId, gapId } from '../../../base/gap-names.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
 import { distinct, type Statement } from '../../../base/statement.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { listed } from '../../../base/units.ts';
 import type { CheckedFile } from '../../../language/frontend/check-file.ts';
 import { expand } from '../../../language/model/expand/expand.ts';

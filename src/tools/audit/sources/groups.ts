@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { counted } from '../../../base/units.ts';
 import { expand } from '../../../language/model/expand/expand.ts';
 import type { NodeGroup, System } from '../../../language/model/system.ts';
@@ -100,7 +99,7 @@ function placementDifferences(
     return [{ kind: 'zones', deployed: namesOf(system, allowed), modeled: namesOf(system, [...new Set(used)]), ...places }];
   const count = sum(rooms.map((room) => room.count));
   const fullest = (zones: readonly number[]): number =>
-    Math.max(...[...groupBy(zones, (zone) => zone).values()].map(({ length }) => length));
+    Math.max(...[...Map.groupBy(zones, (zone) => zone).values()].map(({ length }) => length));
   const deployed = Math.max(
     ...allowed.map((first) =>
       fullest(rooms.flatMap((room) => filled(room, [...allowed.filter((zone) => zone !== first), first].reverse()))),

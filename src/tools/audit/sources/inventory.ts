@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import type { Call, SourceFacts } from '../facts.ts';
 
 /** Before apply, only the identifier and the region of a database's endpoint are known. */
@@ -12,10 +11,10 @@ export class SourceInventory {
   private readonly byIdentifier: ReadonlyMap<string | undefined, readonly SourceFacts[]>;
 
   constructor(readonly all: readonly SourceFacts[]) {
-    this.byName = groupBy(all, ({ address }) => withoutNamespace(address));
+    this.byName = Map.groupBy(all, ({ address }) => withoutNamespace(address));
     this.byEndpoint = new Map(all.flatMap((facts) => (facts.endpoints ?? []).map((host) => [host, facts])));
     this.hidden = all.filter(({ hidesResources }) => hidesResources);
-    this.byIdentifier = groupBy(all, ({ identifier }) => identifier);
+    this.byIdentifier = Map.groupBy(all, ({ identifier }) => identifier);
   }
 
   /** An address without a namespace matches in any, and a manifest without one can be applied to any. */

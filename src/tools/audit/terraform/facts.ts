@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { type AllowedPlacement, productFactsOf, type SourceFacts } from '../facts.ts';
 import { InputError } from '../input.ts';
 import { type Deployment, dbInstanceOrReplica, deployments } from './aws.ts';
@@ -64,7 +63,7 @@ function placementOf(resource: Resource, { instances }: Deployment): AllowedPlac
   const isNamed = named.length === zones.length;
   // AWS keeps instances with different numbers apart. Nothing is known about the others.
   const isSpread = zones.every((zone) => typeof zone === 'number');
-  const most = isSpread ? Math.max(...[...groupBy(zones, (zone) => zone).values()].map(({ length }) => length)) : zones.length;
+  const most = isSpread ? Math.max(...[...Map.groupBy(zones, (zone) => zone).values()].map(({ length }) => length)) : zones.length;
   return {
     at: resource.at(['region', 'availability_zone', 'arn'].find((key) => resource.known(key) !== undefined)),
     members: isNamed ? named.map((zone) => ({ zone })) : undefined,

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
 import type { InputFile } from '../input.ts';
 import { findObjects, type ObjectOutline } from '../object-outlines.ts';
@@ -54,7 +53,7 @@ export class ShownPlan implements Plan {
       ...objectsIn(valueAt(module, ['child_modules'])).flatMap(resourcesIn),
     ];
     this.resources = resourcesIn(valueAt(root.planned_values ?? root.values, ['root_module']));
-    this.byType = groupBy(this.resources, ({ type }) => type);
+    this.byType = Map.groupBy(this.resources, ({ type }) => type);
   }
 
   addressAt(offset: number): unknown {

@@ -1,5 +1,4 @@
 import type { Finding } from '../../../base/finding.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { listed } from '../../../base/units.ts';
 import { availabilityOf } from '../availability.ts';
 import { stopsOf } from '../catalogue.ts';
@@ -216,7 +215,7 @@ function checked(resource: Resource, deployment: Deployment, judge: Judge): Read
 
 /** The indices of the instances in each zone. */
 function zonesOf({ instances }: Deployment): ReadonlyMap<string | number | undefined, readonly number[]> {
-  return groupBy(instances.keys(), (index) => instances[index]?.zone);
+  return Map.groupBy(instances.keys(), (index) => instances[index]?.zone);
 }
 
 /** Whether it survives the loss of each zone, even if all instances without a known zone are in it. */

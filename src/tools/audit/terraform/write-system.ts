@@ -1,5 +1,4 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { commentText, stringLiteral } from '../../../base/source-text.ts';
 import { counted } from '../../../base/units.ts';
 import { Identifiers } from '../../../platforms/import/identifiers.ts';
@@ -35,7 +34,7 @@ export function writeResources(all: readonly SourceFacts[], clusters: readonly C
   const names = new Identifiers();
   const known = all.flatMap((facts) => (facts.instances?.count ? { facts, instances: facts.instances } : []));
   if (known.length === 0) return null;
-  const byRegion = groupBy(known, ({ instances }) => instances.placement.region);
+  const byRegion = Map.groupBy(known, ({ instances }) => instances.placement.region);
   const regions = new Map([...byRegion].map(([region, own]) => [region, regionOf(region, own, names)]));
   const stores = known.map(({ facts, instances }): Store => {
     const title = facts.address.replace(/\b(module|aws_\w+)\./g, '');

@@ -2,7 +2,7 @@
  * Searches that start in the middle of a run. The first steps come from a scenario, from the panel, or from the search for the previous
  * waypoint. They are replayed and checked, and the states at their end replace the initial states.
  */
-import { uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { CannotExplore } from '../environment/cannot-explore.ts';
 import { failureKey, failuresIn } from '../nodes/host.ts';
 import type { SearchLimits } from '../search/bfs.ts';

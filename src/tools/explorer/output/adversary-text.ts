@@ -1,5 +1,4 @@
 /* Turns the forged messages of a counterexample into an `adversary`, so that the simulator can repeat the run. */
-import { groupBy } from '../../../base/group-by.ts';
 import type { CallHandle, Host, Instance, Payload, Program } from '../../../compiler/program.ts';
 import type { AdversaryCode } from '../../../language/model/code.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
@@ -42,7 +41,7 @@ export function byzantineNodesIn(cache: StepCache, path: Counterexample['path'],
 
 /** The adversaries as source text. They send their messages as early as they can, and the scenario decides when those arrive. */
 export function adversariesText(byzantineNodes: readonly ByzantineNode[], cache: StepCache): string {
-  return [...groupBy(byzantineNodes, ({ name }) => name)].map(([name, nodes]) => adversaryText(name, nodes, cache)).join('\n\n');
+  return [...Map.groupBy(byzantineNodes, ({ name }) => name)].map(([name, nodes]) => adversaryText(name, nodes, cache)).join('\n\n');
 }
 
 /** Several nodes follow the same adversary if they read each other's signatures. */
@@ -84,7 +83,7 @@ function adversaryText(name: string, nodes: readonly ByzantineNode[], { messages
     ...new Set(cases.map(({ counter }) => `var ${counter} = 0`)),
     ...nodes.flatMap(({ variables }) => variables),
     ...handler('start', starts),
-    ...[...groupBy(cases, ({ head }) => head)].flatMap(([head, same]) =>
+    ...[...Map.groupBy(cases, ({ head }) => head)].flatMap(([head, same]) =>
       handler(head, [`${same[0]?.counter} += 1`, ...same.flatMap(({ lines }) => lines)]),
     ),
   ];

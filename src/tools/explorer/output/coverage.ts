@@ -1,4 +1,4 @@
-import { uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import type { Handler } from '../../../language/model/code.ts';
 import type { ExplorationRules } from '../../../language/model/exploration-rules.ts';
 import type { Deployment } from '../../../language/model/system.ts';

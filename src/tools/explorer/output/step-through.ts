@@ -2,7 +2,6 @@
  * Lets a user step through the runs of an exploration in the panel. No state is kept between requests: each one names the path so far,
  * which is replayed from an initial state.
  */
-import { groupBy } from '../../../base/group-by.ts';
 import { counted, formatDuration } from '../../../base/units.ts';
 import type { Instance, Program } from '../../../compiler/program.ts';
 import { nameFor } from '../../../execution/simulator/shrink/shrink.ts';
@@ -300,7 +299,10 @@ class Walk {
   private effectsOf(outcome: number): readonly string[] {
     const { cache, calls } = this.model;
     const effects: string[] = [];
-    for (const [name, sent] of groupBy(cache.outcomes.emitted[outcome] as Int32Array, (message) => cache.messages.typeOf(message).name)) {
+    for (const [name, sent] of Map.groupBy(
+      cache.outcomes.emitted[outcome] as Int32Array,
+      (message) => cache.messages.typeOf(message).name,
+    )) {
       const nodes = sent.map((message) => cache.messages.receiverNode(message));
       effects.push(
         `sends ${name} to ${nodes.length > 2 ? counted(nodes.length, 'node') : nodes.map((node) => this.nameOf(node)).join(' and ')}`,

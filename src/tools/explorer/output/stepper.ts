@@ -1,4 +1,4 @@
-import { uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { Fairness } from '../liveness/fairness.ts';
 import type { StepFailure } from '../nodes/host.ts';
 import { SuccessorGenerator, type SuccessorSink } from '../transitions/successors.ts';

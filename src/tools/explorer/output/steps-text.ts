@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { counted, formatDuration } from '../../../base/units.ts';
 import type { Program } from '../../../compiler/program.ts';
 import { faultEventText } from '../environment/network-faults.ts';
@@ -23,7 +22,7 @@ export function timedTexts(explored: Pick<ExplorationResult, 'cache' | 'calls' |
 /** Names the slow nodes of a run, each with its first late message. */
 export function slowTexts(cache: StepCache, late: readonly number[] = []): readonly string[] {
   const { messages } = cache;
-  return [...groupBy(late, (message) => messages.sender[message] as number)].map(([from, [message = 0]]) => {
+  return [...Map.groupBy(late, (message) => messages.sender[message] as number)].map(([from, [message = 0]]) => {
     const to = messages.receiverNode(message);
     const relay = messages.wayOf(message).relays.length > 0 ? ' or a relay' : '';
     const due = formatDuration(messages.onTime[message] as number);

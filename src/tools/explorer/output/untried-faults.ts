@@ -1,5 +1,5 @@
 import { type OpenItem, openItem } from '../../../base/gap-names.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { enumerated } from '../../../base/units.ts';
 import { canRelay, hasRelays } from '../../../execution/simulator/network/relays.ts';
 import { listDuctedLinks } from '../../../language/model/cut-links.ts';

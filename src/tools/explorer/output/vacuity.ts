@@ -4,8 +4,8 @@
  */
 
 import { type OpenItem, openItem } from '../../../base/gap-names.ts';
-import { uniqueBy } from '../../../base/group-by.ts';
 import { isLibraryUri } from '../../../base/source.ts';
+import { uniqueBy } from '../../../base/unique-by.ts';
 import { enumerated, formatDuration, listed } from '../../../base/units.ts';
 import { limitsUnder } from '../../../execution/simulator/verdicts/product-limits.ts';
 import { isRefusable } from '../../../language/model/answers.ts';

@@ -2,7 +2,6 @@
  * What Byzantine nodes can do with signatures, in the manner of a Dolev-Yao attacker. They share their keys and everything that is sent to
  * one of them, so they can sign as any Byzantine node and repeat the honest signatures that they have seen. They can't forge any other.
  */
-import { groupBy } from '../../../base/group-by.ts';
 import type { Program } from '../../../compiler/program.ts';
 import { Signed } from '../../../compiler/runtime/values.ts';
 import { typeText } from '../../../language/model/text/type-text.ts';
@@ -128,8 +127,8 @@ export class SignedValues {
   private certificates(type: Type, content: Type): readonly (readonly Signed[])[] {
     const all = this.of(type) as readonly Signed[];
     const groups = [
-      ...groupBy(all, ({ value }) => this.program.canonical(value, content)).values(),
-      [...groupBy(all, ({ signer }) => signer).values()].map(([first]) => first as Signed),
+      ...Map.groupBy(all, ({ value }) => this.program.canonical(value, content)).values(),
+      [...Map.groupBy(all, ({ signer }) => signer).values()].map(([first]) => first as Signed),
     ];
     const windows = groups.flatMap((group) =>
       group.flatMap((_, dropped) => group.map((_, first) => [...group, ...group].slice(first, first + group.length - dropped))),

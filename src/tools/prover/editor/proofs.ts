@@ -3,7 +3,6 @@ import { host } from '#host';
 import { toRange } from '../../../../language-server/host/convert.ts';
 import { refuse } from '../../../../language-server/host/refuse.ts';
 import type { Session } from '../../../../language-server/runs/session.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import type { Span } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
 import { proveCommand } from '../../../output/editor-api/messages.ts';
@@ -21,7 +20,7 @@ export function describeProof({ workspace }: Pick<Session, 'workspace'>, checked
   const proved = provedOf(workspace, checked, deployment);
   if (!proved) return [];
   const { invariants, under, unproved, withheld } = proved;
-  const refusals = [...groupBy(withheld, ({ why }) => why)].map(([why, same]) => {
+  const refusals = [...Map.groupBy(withheld, ({ why }) => why)].map(([why, same]) => {
     const names = same.flatMap(({ faultModel }) => faultModel ?? []);
     return `The library's proof of ${listed(invariants)} doesn't apply${names.length > 0 ? ` under ${listed(names)}` : ''}: ${why}.`;
   });

@@ -1,6 +1,5 @@
 /** Jepsen's checkers for queues. They count the elements that go in and come out, and ignore their order. */
 
-import { groupBy } from '../../../base/group-by.ts';
 import { counted, listed } from '../../../base/units.ts';
 import type { RecordedCall } from '../calls.ts';
 import { type Datum, fullText, isList, isSameName } from '../datum.ts';
@@ -34,12 +33,12 @@ export const totalQueue: JepsenModel = { ...queue, name: 'total-queue', judge: (
 
 function judgeQueue(calls: readonly RecordedCall[], delivery: 'at-most-once' | 'at-least-once'): Judgement {
   const { enqueue, dequeue, drain } = byOperation(calls, ['enqueue', 'dequeue', 'drain']);
-  const enqueued = groupBy(enqueue.filter(mayHaveEffect), (call) => fullText(argumentOf(call)));
+  const enqueued = Map.groupBy(enqueue.filter(mayHaveEffect), (call) => fullText(argumentOf(call)));
   const deliveries = [
     ...dequeue.filter((call) => isAnswered(call) && resultOf(call) !== null).map((call) => ({ call, element: resultOf(call) })),
     ...drain.filter(isAnswered).flatMap((call) => drained(call).map((element) => ({ call, element }))),
   ].sort((a, b) => acknowledgedAt(a.call) - acknowledgedAt(b.call));
-  const delivered = groupBy(deliveries, ({ element }) => fullText(element));
+  const delivered = Map.groupBy(deliveries, ({ element }) => fullText(element));
   for (const [text, each] of delivered) {
     const sources = enqueued.get(text) ?? [];
     for (const [at, { call }] of each.entries()) {

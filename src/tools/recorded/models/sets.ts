@@ -1,6 +1,5 @@
 /** Jepsen's checkers for a set that only grows. Their time is linear in the size of the history. */
 
-import { groupBy } from '../../../base/group-by.ts';
 import { counted, listed } from '../../../base/units.ts';
 import type { RecordedCall } from '../calls.ts';
 import { fullText, isList } from '../datum.ts';
@@ -50,7 +49,7 @@ function judgeSet(calls: readonly RecordedCall[], counting: 'final' | 'all'): Ju
   const final = reads.at(-1);
   if (!final) return undecided(calls, 'the set was never read');
   const elements = new Map<string, Element>();
-  for (const [text, adds] of groupBy(add, (call) => fullText(argumentOf(call)))) {
+  for (const [text, adds] of Map.groupBy(add, (call) => fullText(argumentOf(call)))) {
     const [proof = null] = adds.filter(isAnswered).sort((a, b) => acknowledgedAt(a) - acknowledgedAt(b));
     elements.set(text, { text, adds, proof, shownBy: null, shownLater: 0 });
   }

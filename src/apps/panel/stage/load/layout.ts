@@ -1,6 +1,5 @@
 // Where the nodes and links of the load picture are, and how wide.
 
-import { groupBy } from '../../../../base/group-by.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import { along, boundsOf, type Curve, distance, type Point, type Size, straight } from '../geometry.ts';
 import { isGeographic } from '../network/geography.ts';
@@ -59,7 +58,7 @@ export class LoadLayout {
 /** If links only join one group to the next, as in a data center, each group is a row. */
 export function arrangeInTiers(topology: TopologyView): Shape | null {
   const { nodes, links } = topology;
-  const groups = [...groupBy([...nodes.keys()], (node) => nodes[node]!.group).values()];
+  const groups = [...Map.groupBy([...nodes.keys()], (node) => nodes[node]!.group).values()];
   const widest = Math.max(...groups.map(({ length }) => length));
   const points: Point[] = [];
   for (const [y, members] of groups.entries()) {

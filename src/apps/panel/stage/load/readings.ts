@@ -1,7 +1,7 @@
 // The load of every link at one moment, computed as the checks do.
 
-import { groupBy, uniqueBy } from '../../../../base/group-by.ts';
 import { nodeLabel } from '../../../../base/node-label.ts';
+import { uniqueBy } from '../../../../base/unique-by.ts';
 import { formatShare } from '../../../../base/units.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import { type Arcs, arcsOf } from '../../../../theory/paths/arcs.ts';
@@ -43,7 +43,7 @@ export class Meter {
   ) {
     this.network = unpackNetwork(map.network);
     this.arcs = arcsOf(this.network, topology.nodes.length);
-    this.links = [...groupBy([...this.arcs.to.keys()], (arc) => `${this.arcs.linkOf(arc)}`).values()];
+    this.links = [...Map.groupBy([...this.arcs.to.keys()], (arc) => `${this.arcs.linkOf(arc)}`).values()];
     this.usual = this.measure(new Faults([], topology));
   }
 

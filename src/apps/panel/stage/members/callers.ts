@@ -1,7 +1,6 @@
 // The callers that stand outside the members, and what the words or the run say about them.
 
 import { findFact } from '../../../../base/explanation/explanation.ts';
-import { groupBy } from '../../../../base/group-by.ts';
 import { nodeLabel } from '../../../../base/node-label.ts';
 import { countSteps, type ServedRow } from '../../../../base/served-rows.ts';
 import { counted, formatCount } from '../../../../base/units.ts';
@@ -49,13 +48,13 @@ export function listCallers(film: Film): Caller[] {
 function listParties({ topology: { nodes }, account, run: { summary } }: Film): Party[] {
   const all = summary?.seed === undefined ? (summary?.served?.rows ?? []) : [];
   const ofSubject = all.filter(({ name }) => name === account.explanation?.subject.name);
-  const byPlace = groupBy(ofSubject.length > 0 ? ofSubject : all, ({ zone, callers, name }) => zone ?? (callers.join() || name));
+  const byPlace = Map.groupBy(ofSubject.length > 0 ? ofSubject : all, ({ zone, callers, name }) => zone ?? (callers.join() || name));
   const measured = Array.from(byPlace.values(), (rows) => ({ nodes: [...new Set(rows.flatMap(({ callers }) => callers))], rows }));
   if (measured.length > 0) return measured;
   const callers = [...nodes.keys()].filter((node) => nodes[node]?.isCaller);
   if (callers.length === nodes.length) return [];
   // A caller that the words name stands alone.
-  const groups = groupBy(callers, (node) => (account.named.has(node) ? `node ${node}` : `${nodes[node]?.group} ${nodes[node]?.zone}`));
+  const groups = Map.groupBy(callers, (node) => (account.named.has(node) ? `node ${node}` : `${nodes[node]?.group} ${nodes[node]?.zone}`));
   return Array.from(groups.values(), (own) => ({ nodes: own, rows: [] }));
 }
 

@@ -1,6 +1,5 @@
 // A column for each group, as wide as its weight, so that the bar above the columns is their sum.
 
-import { groupBy } from '../../../../base/group-by.ts';
 import type { Box, Size } from '../geometry.ts';
 import { squarify, sumWeights } from './treemap.ts';
 
@@ -65,12 +64,12 @@ export function layOutColumns(members: readonly Member[], options: ColumnOptions
 
 function listStacks(members: readonly Member[], { named, width, measureTitle }: ColumnOptions): Stack[] {
   const total = sumWeights(members);
-  const whole = Array.from(groupBy(members, ({ side, rank, group }) => `${side} ${rank} ${group}`).values(), toStack);
+  const whole = Array.from(Map.groupBy(members, ({ side, rank, group }) => `${side} ${rank} ${group}`).values(), toStack);
   const kept = whole.filter(({ group }) => named.has(group ?? '')).sort((a, b) => b.weight - a.weight);
   const isWide = (stack: Stack): boolean => stack.group !== null && (stack.weight / total) * width >= measureTitle(stack) + columnGap;
   const own = new Set([...kept.slice(0, maxNamedColumns), ...whole.filter(isWide)]);
   const narrow = whole.flatMap((stack) => (own.has(stack) ? [] : stack.members));
-  const merged = Array.from(groupBy(narrow, ({ side, rank }) => `${side} ${rank}`).values(), toStack);
+  const merged = Array.from(Map.groupBy(narrow, ({ side, rank }) => `${side} ${rank}`).values(), toStack);
   return [...own, ...merged].sort(
     (a, b) => a.side - b.side || a.rank - b.rank || Number(a.group === null) - Number(b.group === null) || b.weight - a.weight,
   );

@@ -1,7 +1,7 @@
 // The messages of Byzantine nodes that led to each side of a fork.
 
 import type { VNode } from 'preact';
-import { uniqueBy } from '../../../../base/group-by.ts';
+import { uniqueBy } from '../../../../base/unique-by.ts';
 import { pathOf } from '../geometry.ts';
 import { lookOfCamp } from '../icons.tsx';
 import { classes } from '../page.ts';

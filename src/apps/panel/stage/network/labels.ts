@@ -1,6 +1,5 @@
 // Places the texts of a network: first the nodes that the words name, then tallies and the numbers of facts, then the rest.
 
-import { groupBy } from '../../../../base/group-by.ts';
 import { nodeLabel } from '../../../../base/node-label.ts';
 import type { LinkView, TopologyView } from '../../../../output/editor-api/view-model.ts';
 import type { NumberedFact } from '../account.ts';
@@ -85,7 +84,7 @@ export class NetworkLabels {
     const others = film.account.facts.filter(({ number }) => !counting.has(number));
     const located = others.map((fact) => [fact.number, findNodes(film, fact)] as const).filter(([, own]) => own.length > 0);
     this.nodesOfFacts = new Map([...counting, ...located].map(([number, own]) => [number, new Set(own)]));
-    this.marks = [...groupBy(located, ([, own]) => own[0] ?? 0)].flatMap(([node, facts]) =>
+    this.marks = [...Map.groupBy(located, ([, own]) => own[0] ?? 0)].flatMap(([node, facts]) =>
       this.placeMarks(
         node,
         facts.map(([number]) => number),
@@ -221,7 +220,7 @@ function measureLabel({ name, text }: Label): number {
 /** Where links cross a lot, their labels would too, so each link only has its tooltip. */
 function chooseLinkLabels(topology: TopologyView): { readonly usual: string; readonly others: readonly LinkView[] } {
   const { links } = topology;
-  const usual = [...groupBy(links, ({ label }) => label)].sort((a, b) => b[1].length - a[1].length)[0]?.[0] ?? '';
+  const usual = [...Map.groupBy(links, ({ label }) => label)].sort((a, b) => b[1].length - a[1].length)[0]?.[0] ?? '';
   const others = links.filter(({ label }) => label !== usual);
   return others.length > (isDense(topology) ? 0 : maxLinkLabels) ? { usual: '', others: [] } : { usual, others };
 }

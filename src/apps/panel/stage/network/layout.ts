@@ -1,6 +1,5 @@
 // Fits the shape of a network into the panel: the places and sizes of nodes, and the curves of links. No result moves them.
 
-import { groupBy } from '../../../../base/group-by.ts';
 import { nodeLabel } from '../../../../base/node-label.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import { between, boundsOf, type Curve, distance, type Point, type Size, straight } from '../geometry.ts';
@@ -62,7 +61,7 @@ export class NetworkLayout {
     this.innerTexts = nodes.map(({ group }, node) => ((radii.get(group) as number) <= this.radius ? (texts[node] as string) : ''));
     const indexed = [...longest.keys()].filter((group) => longest.get(group)?.startsWith('['));
     this.indexedGroup = indexed.length === 1 ? indexed.find((group) => (radii.get(group) as number) <= this.radius) : undefined;
-    const zones = groupBy((this.hasArcs && shape.ring) || [], (node) => nodes[node]?.zone ?? -1);
+    const zones = Map.groupBy((this.hasArcs && shape.ring) || [], (node) => nodes[node]?.zone ?? -1);
     this.arcs = [...zones].flatMap(([zone, members]) => (zone >= 0 ? { zone, nodes: members } : []));
   }
 

@@ -1,7 +1,6 @@
 // What lies behind the nodes of a network: zones, links, and the cuts through them.
 
 import type { VNode } from 'preact';
-import { groupBy } from '../../../../base/group-by.ts';
 import type { LinkView, TopologyView } from '../../../../output/editor-api/view-model.ts';
 import { anchorX } from '../captions.ts';
 import type { Faults } from '../faults.ts';
@@ -56,7 +55,7 @@ export function drawLinks(
     const usual = link.isSinglePoint ? 'single-point' : 'whole';
     return faults.stateOfLink(link.from, link.to, link.copy) ?? (faults.carries(link) ? usual : 'idle');
   };
-  const byState = groupBy(links, lookOf);
+  const byState = Map.groupBy(links, lookOf);
   const cut = byState.get('cut') ?? [];
   const isFaint = topology.complete || isDense(topology) || (links.length > maxSingleLinks && !layout.input.shape.isMap);
   const pathOfLink = (link: LinkView): string =>

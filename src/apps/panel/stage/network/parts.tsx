@@ -1,7 +1,6 @@
 // The parts of a split network, their tallies, and the links that a fix or an edit adds.
 
 import type { VNode } from 'preact';
-import { groupBy } from '../../../../base/group-by.ts';
 import type { LinkView, TopologyView } from '../../../../output/editor-api/view-model.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import type { Faults } from '../faults.ts';
@@ -77,7 +76,7 @@ export function drawNewLinks({ isPredicted, topology }: Film, links: readonly Li
 /** The values that more than half of a plate's nodes have. */
 export function listSharedLabels({ standing: { nodes }, shared }: Plate, { shown }: Moment): (Label & { readonly isOfAll: boolean })[] {
   const labels = shared.length === 0 ? [] : nodes.flatMap((node) => shown.labelsOf(node)).filter(({ name }) => shared.includes(name));
-  return [...groupBy(labels, ({ name, text }) => `${name} ${text}`).values()]
+  return [...Map.groupBy(labels, ({ name, text }) => `${name} ${text}`).values()]
     .filter(({ length }) => length > nodes.length / 2)
     .map((same) => ({ ...(same[0] as Label), isOfAll: same.length === nodes.length }))
     .sort((a, b) => shared.indexOf(a.name) - shared.indexOf(b.name));

@@ -1,6 +1,5 @@
 // Names and orders the callers of one run or several.
 
-import { groupBy } from '../../../../base/group-by.ts';
 import { counted } from '../../../../base/units.ts';
 import { addSteps, countSteps, type Served, type ServedRow } from '../../../../output/editor-api/call-counts.ts';
 
@@ -28,8 +27,8 @@ export function identifyRow({ name, zone, group, others }: ServedRow): string {
 /** In the order of the file. */
 export function listCallers(runs: readonly ServedRun[]): Caller[] {
   const aligned = alignRows(runs.map(({ served }) => served.rows));
-  const firsts = [...groupBy(aligned.flat(), identifyRow)].map(([key, same]) => ({ key, row: same[0] as ServedRow }));
-  const byName = groupBy(firsts, ({ row }) => row.name);
+  const firsts = [...Map.groupBy(aligned.flat(), identifyRow)].map(([key, same]) => ({ key, row: same[0] as ServedRow }));
+  const byName = Map.groupBy(firsts, ({ row }) => row.name);
   return firsts.map(({ key, row }): Caller => {
     const rows = aligned.map((own) => own.find((each) => identifyRow(each) === key));
     if (row.name === '') return { key, title: counted(row.others ?? 0, 'other'), note: '', rows };
@@ -52,7 +51,7 @@ function alignRows(all: readonly (readonly ServedRow[])[]): (readonly ServedRow[
   const isApart = (row: ServedRow): boolean =>
     row.others === undefined && all.every((rows) => !hasMerged(rows, row) || rows.some((each) => identifyRow(each) === identifyRow(row)));
   return all.map((rows) => {
-    const merged = groupBy(
+    const merged = Map.groupBy(
       rows.filter((row) => !isApart(row)),
       ({ name }) => name,
     );
@@ -108,6 +107,6 @@ export function sortByHarm(callers: readonly Caller[], subject: string | undefin
       b.lateShare - a.lateShare ||
       b.slowest - a.slowest,
   );
-  const byName = [...groupBy(rated, ({ name }) => name)].sort(([a], [b]) => Number(b === subject) - Number(a === subject));
+  const byName = [...Map.groupBy(rated, ({ name }) => name)].sort(([a], [b]) => Number(b === subject) - Number(a === subject));
   return byName.flatMap(([, own]) => own.map(({ caller }) => caller));
 }

@@ -2,7 +2,6 @@
 
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { groupBy } from '../../../../base/group-by.ts';
 import { nodeLabel } from '../../../../base/node-label.ts';
 import { describePeriod, groupBands } from '../../../../output/editor-api/band-words.ts';
 import type { FaultPeriod, ServedRow, Served as Summary } from '../../../../output/editor-api/call-counts.ts';
@@ -34,7 +33,7 @@ function buildScene(film: Film, choose: Choose): ServedScene {
   const runs = [{ served }];
   const subject = findSubject(film, served);
   const rows = sortByHarm(listCallers(runs), subject).flatMap((caller) => caller.rows[0] ?? []);
-  const facts = groupBy(film.account.facts, (fact) => findRow(film, fact, rows));
+  const facts = Map.groupBy(film.account.facts, (fact) => findRow(film, fact, rows));
   return {
     runs,
     subject,

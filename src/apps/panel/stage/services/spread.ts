@@ -1,6 +1,5 @@
 // Spreads layers over the panel, and joins their boxes with smooth arrows. In here, layers run from left to right.
 
-import { groupBy } from '../../../../base/group-by.ts';
 import type { Route } from '../components/arrows.tsx';
 import { type Box, coordinates, type Point, type Size } from '../geometry.ts';
 import type { Graph, Layers } from './elk.ts';
@@ -103,7 +102,7 @@ function findHeight(lane: readonly Point[], { from, to }: Layer): number {
 function assignPorts(ways: readonly Way[], boxes: readonly Box[]): void {
   for (const side of [0, 1] as const) {
     const nextHeight = ({ heights }: Way): number => heights.at(side === 0 ? 1 : -2) as number;
-    for (const [index, own] of groupBy(ways, ({ ends }) => ends[side])) {
+    for (const [index, own] of Map.groupBy(ways, ({ ends }) => ends[side])) {
       const box = boxes[index] as Box;
       const pitch = Math.min(12, (box.height - 10) / own.length);
       for (const [at, { heights }] of own.toSorted((a, b) => nextHeight(a) - nextHeight(b)).entries())

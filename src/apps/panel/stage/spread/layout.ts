@@ -1,7 +1,6 @@
 // A dot plot (Wilkinson, 1999) with a band for each group. Dots shrink until the bands fit. At the least size they overlap upwards
 // instead, so that crowds become bars while stragglers stay dots.
 
-import { groupBy } from '../../../../base/group-by.ts';
 import type { Point, Size } from '../geometry.ts';
 import type { Band, Member, Plot } from './plot.ts';
 
@@ -130,7 +129,7 @@ function pile(band: Band, dot: number, { goalMs, startMs }: Plot, { xOf, right, 
   const missing = band.members.slice(heard.length).sort((a, b) => Number(Boolean(a.fault)) - Number(Boolean(b.fault)));
   const columns = Math.floor((width - 2 - right - neverGap) / dot);
   const byX = [
-    ...groupBy(heard, ({ timeMs }) => base + (Math.ceil((xOf(timeMs) - base) / dot) - 0.5) * dot),
+    ...Map.groupBy(heard, ({ timeMs }) => base + (Math.ceil((xOf(timeMs) - base) / dot) - 0.5) * dot),
     ...Array.from({ length: Math.min(columns, missing.length) }, (_, column) => {
       return [right + neverGap + (column + 0.5) * dot, missing.filter((_, at) => at % columns === column)] as const;
     }),

@@ -4,7 +4,6 @@ import type { Arrivals } from '../../../../base/explanation/arrivals.ts';
 import { findFact } from '../../../../base/explanation/explanation.ts';
 import { type Hop, type HopPart, hopParts, sumHops } from '../../../../base/explanation/hops.ts';
 import type { Limit } from '../../../../base/explanation/run-facts.ts';
-import { groupBy } from '../../../../base/group-by.ts';
 import { nodeLabel } from '../../../../base/node-label.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import type { Footage } from '../figure/footage.ts';
@@ -129,8 +128,8 @@ function listMembers({ topology, run }: Footage, { members, heardMs, timesMs, mi
 
 /** The groups if there are several, and otherwise the zones. */
 function listBands(members: readonly Member[], { nodes, zones }: TopologyView, uplinks: ReadonlyMap<string, number>): Band[] {
-  const groups = groupBy(members, ({ node }) => nodes[node]?.group ?? '');
-  const byZone = groupBy(members, ({ node }) => nodes[node]?.zone ?? -1);
+  const groups = Map.groupBy(members, ({ node }) => nodes[node]?.group ?? '');
+  const byZone = Map.groupBy(members, ({ node }) => nodes[node]?.zone ?? -1);
   const all: Band[] =
     groups.size > 1 || byZone.size === 1
       ? Array.from(groups, ([name, own]) => ({ name, members: own, uplink: uplinks.get(name) }))

@@ -1,6 +1,5 @@
 // The paths of a spread. Their length depends on the pixels, and not on the number of nodes.
 
-import { groupBy } from '../../../../base/group-by.ts';
 import { countUpTo } from '../sorted.ts';
 import type { Layout, Stack } from './layout.ts';
 import type { Curve, Plot } from './plot.ts';
@@ -68,12 +67,12 @@ export function traceDots(
   });
   const join = (own: typeof parts): [number, string][] =>
     Array.from(
-      groupBy(own, ({ strip }) => strip),
+      Map.groupBy(own, ({ strip }) => strip),
       ([strip, same]) => [strip, same.map(({ path }) => path).join('')],
     );
   return new Map(
     Array.from(
-      groupBy(parts, ({ look }) => look),
+      Map.groupBy(parts, ({ look }) => look),
       ([look, own]) => [look, join(own)],
     ),
   );

@@ -1,6 +1,6 @@
 // The lanes of the timeline: whatever the facts or the failed expectations of a run count.
 
-import { groupBy, uniqueBy } from '../../../../base/group-by.ts';
+import { uniqueBy } from '../../../../base/unique-by.ts';
 import { formatCount, formatTime } from '../../../../base/units.ts';
 import { isOut } from '../../../../output/diagram/story.ts';
 import type { CallCounts, Strip } from '../../../../output/editor-api/call-counts.ts';
@@ -150,7 +150,10 @@ function chooseUsual(all: readonly Lane[]): Lane[] {
 export function listCalls(film: Film): LaneOf<'calls'>[] {
   const { summary, scene } = film.run;
   const rows = summary?.seed === undefined ? (summary?.served?.rows ?? []) : [];
-  const summed = [...groupBy(rows, ({ name }) => name)].map(([name, own]) => ({ name, steps: addSteps(own.map(({ steps }) => steps)) }));
+  const summed = [...Map.groupBy(rows, ({ name }) => name)].map(([name, own]) => ({
+    name,
+    steps: addSteps(own.map(({ steps }) => steps)),
+  }));
   const others = [...scene.requests, ...listStrips(film).filter(({ shows }) => shows === 'calls')].map(({ name, answered, failed }) => ({
     name,
     steps: answered.map((count, at): Step => [count, 0, failed[at] ?? 0]),

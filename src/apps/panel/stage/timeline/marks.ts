@@ -1,6 +1,6 @@
 // The moments of a run that the timeline names.
 
-import { uniqueBy } from '../../../../base/group-by.ts';
+import { uniqueBy } from '../../../../base/unique-by.ts';
 import { isOut } from '../../../../output/diagram/story.ts';
 import { describePeriod, groupBands } from '../../../../output/editor-api/band-words.ts';
 import type { Film } from '../film.ts';

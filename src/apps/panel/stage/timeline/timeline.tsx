@@ -2,7 +2,6 @@
 
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { groupBy } from '../../../../base/group-by.ts';
 import { groupBands } from '../../../../output/editor-api/band-words.ts';
 import type { Film } from '../film.ts';
 import { countUpTo } from '../sorted.ts';
@@ -146,7 +145,7 @@ function findFocus({ wave, run, violationMs }: Film, lanes: readonly Lane[], mar
 function drawBands({ film, xOf, height }: Track): VNode[] {
   const bands = groupBands(film.run.bands).flatMap((same) => same.slice(0, 1));
   return Array.from(
-    groupBy(bands.slice(0, maxBands), ({ kind }) => kind),
+    Map.groupBy(bands.slice(0, maxBands), ({ kind }) => kind),
     ([kind, own]) => {
       const draw = (bottom: number): string =>
         own.map(({ fromMs, toMs }) => `M${xOf(fromMs)} 0H${xOf(toMs)}V${bottom}H${xOf(fromMs)}Z`).join('');

@@ -1,7 +1,6 @@
 // The pool of workers that a run fills, and what it does at some time.
 
 import { findFact } from '../../../../base/explanation/explanation.ts';
-import { groupBy } from '../../../../base/group-by.ts';
 import type { PoolCaller, PoolNeed, WorkerPool } from '../../../../output/editor-api/scene.ts';
 import type { Footage, Rank } from '../figure/footage.ts';
 
@@ -42,7 +41,7 @@ function sumPool(pool: WorkerPool): Pool {
   const taken = addSeries(pool.callers.flatMap(({ held }) => held));
   const most = Math.max(...taken);
   const sumPeak = (series: readonly number[]): number => sum(series.filter((_, bin) => (taken[bin] as number) >= fullShare * most));
-  const byName = groupBy(
+  const byName = Map.groupBy(
     pool.callers.flatMap((caller) => caller.needs),
     ({ name }) => name,
   );

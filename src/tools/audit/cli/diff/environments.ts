@@ -1,4 +1,4 @@
-import { groupBy, uniqueBy } from '../../../../base/group-by.ts';
+import { uniqueBy } from '../../../../base/unique-by.ts';
 import { inBoth, sides, type Versions } from '../../../../base/versions.ts';
 import type { Library } from '../../../../language/frontend/library.ts';
 import { paired } from '../../../../pipeline/diff/change.ts';
@@ -77,6 +77,6 @@ function variantsOf(files: Files, depth: number = 1): readonly Files[] {
 }
 
 function split<Item>(items: Versions<readonly Item[]>, keyOf: (item: Item) => string): readonly Versions<readonly Item[]>[] {
-  const groups = inBoth(items, (own) => groupBy(own, keyOf));
+  const groups = inBoth(items, (own) => Map.groupBy(own, keyOf));
   return [...new Set([...groups.old.keys(), ...groups.now.keys()])].map((key) => inBoth(groups, (own) => own.get(key) ?? []));
 }

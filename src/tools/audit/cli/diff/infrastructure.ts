@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../../../../apps/api/exit-code.ts';
 import type { Version } from '../../../../apps/cli/diff/versions.ts';
-import { groupBy, uniqueBy } from '../../../../base/group-by.ts';
 import { shellWord } from '../../../../base/shell-word.ts';
+import { uniqueBy } from '../../../../base/unique-by.ts';
 import { listed } from '../../../../base/units.ts';
 import { inBoth, sides, type Versions } from '../../../../base/versions.ts';
 import type { Library } from '../../../../language/frontend/library.ts';
@@ -133,7 +133,7 @@ function refuseUnknown({ old, now }: Versions<Version>, unknown: Versions<readon
 
 function unrenderedTexts(changes: readonly UnrenderedChange[], args: readonly string[]): readonly Uncompared[] {
   const advice = ` (run \`dsys diff --render ${args.map(shellWord).join(' ')}\`)`;
-  return [...groupBy(changes, ({ gaps }) => reasonOf(gaps.now) ?? reasonOf(gaps.old))].map(([reason, same]) => {
+  return [...Map.groupBy(changes, ({ gaps }) => reasonOf(gaps.now) ?? reasonOf(gaps.old))].map(([reason, same]) => {
     const paths = [...new Set(same.flatMap(({ edited }) => edited.map(({ path }) => path)))];
     const lead = `what Helm or Kustomize makes of ${listed(same.map(({ name }) => name))}${reason ? '' : advice}`;
     return {

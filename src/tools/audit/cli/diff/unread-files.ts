@@ -1,5 +1,5 @@
 import type { Version } from '../../../../apps/cli/diff/versions.ts';
-import { groupBy, uniqueBy } from '../../../../base/group-by.ts';
+import { uniqueBy } from '../../../../base/unique-by.ts';
 import { inBoth, type Versions } from '../../../../base/versions.ts';
 import type { Uncompared } from '../../../../pipeline/diff/change.ts';
 import type { DataFile } from '../../diff/audits.ts';
@@ -44,7 +44,7 @@ export interface UnrenderedChange {
 export function unrenderedChanges(bundles: Versions<readonly ComparedBundle[]>): readonly UnrenderedChange[] {
   const all = [...bundles.old, ...bundles.now];
   const manifests = new Set(all.flatMap(({ files }) => files.map(({ path }) => path)));
-  const byName = inBoth(bundles, (own) => groupBy(own, ({ name }) => name));
+  const byName = inBoth(bundles, (own) => Map.groupBy(own, ({ name }) => name));
   return uniqueBy(all.filter(({ gap }) => gap).reverse(), ({ name }) => name).flatMap(({ name, gap, unapplied }) => {
     const own = inBoth(byName, (each) => each.get(name) ?? []);
     const gaps = inBoth(own, (same) => same.find((each) => each.gap)?.gap);

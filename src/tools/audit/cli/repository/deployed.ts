@@ -1,5 +1,4 @@
 import { dirname } from 'node:path';
-import { groupBy } from '../../../../base/group-by.ts';
 import type { InputFile } from '../../input.ts';
 import { changesManifests, type Delivery, deliveryKey, hasOnlyPaths } from '../../kubernetes/delivery.ts';
 import { objectsOf } from '../../kubernetes/objects.ts';
@@ -44,7 +43,7 @@ export function findDeployed(paths: readonly string[], named: ReadonlySet<string
   const gaps = [...changers].map(
     (of): Bundle => ({ name: deliveryKey(of.resource), files: [], inputs: [], gap: { of, uri: of.resource.uri } }),
   );
-  const byObject = [...groupBy(steps, ({ delivery }) => deliveryKey(delivery.resource)).values()];
+  const byObject = [...Map.groupBy(steps, ({ delivery }) => deliveryKey(delivery.resource)).values()];
   return {
     loose: withheld(loose, waiting),
     groups: [
@@ -69,7 +68,7 @@ function groupsOf(roots: readonly Root[], loose: ReadonlySet<string>, { nameOf }
     return own && !loose.has(path) ? [{ name, cluster: '', bundle: own }, ...delivered] : delivered;
   });
   // The address of a cluster may be confidential, so it is no part of a name.
-  return [...groupBy(all, ({ name, cluster }) => cluster || `/${name}`).values()].map((same) => {
+  return [...Map.groupBy(all, ({ name, cluster }) => cluster || `/${name}`).values()].map((same) => {
     const [{ name, cluster, bundle }] = same as [(typeof all)[number]];
     return { name: cluster ? bundle.name : name, bundles: [...new Set(same.map((each) => each.bundle))] };
   });

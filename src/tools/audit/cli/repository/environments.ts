@@ -1,7 +1,6 @@
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Finding } from '../../../../base/finding.ts';
-import { groupBy } from '../../../../base/group-by.ts';
 import type { Statement } from '../../../../base/statement.ts';
 import { listed } from '../../../../base/units.ts';
 import type { Library } from '../../../../language/frontend/library.ts';
@@ -85,14 +84,15 @@ function variantsOf(files: readonly InputFile[]): readonly AuditEnvironment[] {
   const folderOf = ({ uri }: InputFile): readonly string[] => uri.split('/').slice(0, -1);
   const deepest = files.reduce((most, file) => Math.max(most, folderOf(file).length), 0);
   const levels = Array.from({ length: deepest }, (_, depth) =>
-    groupBy(files, (file) =>
+    Map.groupBy(files, (file) =>
       folderOf(file)
         .slice(0, depth + 1)
         .join('/'),
     ),
   );
   const groups =
-    levels.find(({ size }) => size > 1) ?? groupBy(files, (file) => (composeReader.detects(file) ? folderOf(file).join('/') : file.uri));
+    levels.find(({ size }) => size > 1) ??
+    Map.groupBy(files, (file) => (composeReader.detects(file) ? folderOf(file).join('/') : file.uri));
   return [...groups].map(([uri, own]) => ({ name: relative('.', fileURLToPath(uri)) || '.', files: own }));
 }
 
@@ -101,7 +101,7 @@ export function statementsOfAll(audits: readonly EnvironmentAudit[]): readonly S
   const speaking = audits.filter(({ statements, findings }) => statements.length + findings.length > 0);
   if (speaking.length < 2) return speaking.flatMap(({ statements }) => statements);
   const all = speaking.flatMap(({ name, statements }) => statements.map((statement) => ({ name, statement })));
-  return [...groupBy(all, ({ name, statement }) => (name === null ? statement : `${statement.kind} ${statement.text}`)).values()].map(
+  return [...Map.groupBy(all, ({ name, statement }) => (name === null ? statement : `${statement.kind} ${statement.text}`)).values()].map(
     (same) => {
       const { statement } = same[0] as (typeof all)[number];
       const names = [...new Set(same.flatMap(({ name }) => name ?? []))];

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts';
 import { counted } from '../../../../base/units.ts';
 import type { Audit } from '../../audit.ts';
 import type { AuditInput } from '../audit-input.ts';
@@ -24,6 +23,6 @@ export function ledgerOf(input: AuditInput, audits: readonly Audit[]): ReadonlyM
 }
 
 export function ledgerText(ledger: ReadonlyMap<string, InputState>): string {
-  const byState = groupBy(ledger.values(), (state) => state);
+  const byState = Map.groupBy(ledger.values(), (state) => state);
   return `Of ${counted(ledger.size, 'input file')}: ${states.map((state) => `${byState.get(state)?.length ?? 0} ${state}`).join(', ')}.`;
 }

@@ -1,8 +1,8 @@
 import { severitiesFor } from '../../../../apps/api/configuration.ts';
 import { collectFiles, readImported, readNamed } from '../../../../apps/api/files.ts';
 import type { Finding } from '../../../../base/finding.ts';
-import { uniqueBy } from '../../../../base/group-by.ts';
 import { distinct, type Statement } from '../../../../base/statement.ts';
+import { uniqueBy } from '../../../../base/unique-by.ts';
 import type { CheckedFile } from '../../../../language/frontend/check-file.ts';
 import type { Library } from '../../../../language/frontend/library.ts';
 import { Workspace } from '../../../../language/frontend/workspace.ts';

@@ -6,7 +6,6 @@ import { acceptedUnread } from '../../../../apps/api/configuration.ts';
 import { UsageError } from '../../../../apps/api/exit-code.ts';
 import { displayPath } from '../../../../apps/api/files.ts';
 import { gapId } from '../../../../base/gap-names.ts';
-import { groupBy } from '../../../../base/group-by.ts';
 import type { Sentence, Statement } from '../../../../base/statement.ts';
 import { counted, listed } from '../../../../base/units.ts';
 import { readableNames } from '../../terraform/source/folders.ts';
@@ -53,13 +52,13 @@ export function skippedStatements(
     ...(kind === 'not-checked' && { lacksVerdict: true }),
   });
   const names = (uris: readonly string[]): string => listed(uris.map(displayPath), listsAll ? uris.length : 3);
-  const byRule = [...groupBy(irrelevant.keys(), (uri) => irrelevant.get(uri))].map(([folder, uris]) =>
+  const byRule = [...Map.groupBy(irrelevant.keys(), (uri) => irrelevant.get(uri))].map(([folder, uris]) =>
     say('assumed', `the ${counted(uris.length, 'file')} below \`${folder}/\` can be ignored: ${names(uris)}; name a file to audit it`),
   );
-  const byFormat = [...groupBy(unread.keys(), (uri) => unread.get(uri) as UnreadFormat)].flatMap(([format, all]) => {
+  const byFormat = [...Map.groupBy(unread.keys(), (uri) => unread.get(uri) as UnreadFormat)].flatMap(([format, all]) => {
     if (isBehindPlan(format) && hasPlan) return say('assumed', `the plans and states in the input are up to date with ${names(all)}`);
     const advice = format.next ? `; ${format.next}` : '';
-    return [...groupBy(all, reasonForUnread)].map(([reason, uris]) =>
+    return [...Map.groupBy(all, reasonForUnread)].map(([reason, uris]) =>
       acceptedFor(
         {
           ...say('not-checked', `${names(uris)}, because dsys doesn't read ${format.name}${reason ? '' : advice}`),

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { uniqueBy } from '../../../../base/group-by.ts';
+import { uniqueBy } from '../../../../base/unique-by.ts';
 import { repositoryOf } from '../../../../language/project/find-files.ts';
 import type { InputFile } from '../../input.ts';
 import { Modules } from '../../terraform/source/modules.ts';

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts';
 import { listed } from '../../../../base/units.ts';
 import type { SourceFacts } from '../../facts.ts';
 import type { Judge } from '../../judge.ts';
@@ -85,7 +84,7 @@ function hiddenStatements(hidden: readonly HiddenPart[], root: Root, modules: Mo
   const isExplained = ({ reason, address }: HiddenPart): boolean =>
     reason === 'file' && address === '' && root.module.unread.every((uri) => modules.errors.some((error) => error.uri === uri));
   const open = hidden.filter((part) => !isExplained(part));
-  return [...groupBy(open, reasonOf)].map(([reason, parts]) => {
+  return [...Map.groupBy(open, reasonOf)].map(([reason, parts]) => {
     const first = parts[0] as HiddenPart;
     const names = first.address === '' ? 'some resources' : listed(parts.map(({ address }) => address));
     // `dsys diff` looks for the first subject in the files, to tell a deleted gap from a closed one.

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts';
 import type { InputFile } from '../../input.ts';
 import { folderOf, variableFileNames } from './folders.ts';
 import { blocksOf, type Module, type Modules } from './modules.ts';
@@ -26,7 +25,7 @@ export function rootsOf(files: readonly InputFile[], modules: Modules): readonly
     for (const each of reach.get(module) ?? []) covered.add(each);
   }
   const innermostFirst = roots.filter(declaresResources).toSorted((a, b) => b.folder.length - a.folder.length);
-  const variableFiles = groupBy(
+  const variableFiles = Map.groupBy(
     files.filter(({ uri }) => variableFileNames.test(uri)),
     ({ uri }) => innermostFirst.find(({ folder }) => uri.startsWith(folder)),
   );

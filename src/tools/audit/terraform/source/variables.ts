@@ -1,4 +1,4 @@
-import { uniqueBy } from '../../../../base/group-by.ts';
+import { uniqueBy } from '../../../../base/unique-by.ts';
 import { fileNameOf, InputError } from '../../input.ts';
 import type { Attribute, Expression } from '../hcl/syntax.ts';
 import { Unknown } from '../hcl/values.ts';

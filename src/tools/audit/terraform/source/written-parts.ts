@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts';
 import { availabilityOf, comparedPathsOf, passesOn } from '../../availability.ts';
 import type { Block } from '../hcl/syntax.ts';
 import { Configuration } from './configuration.ts';
@@ -24,7 +23,7 @@ const repeating = ['count', 'for_each'];
 export function writtenPartsOf(root: Root, modules: Modules, untraceable: string): readonly WrittenPart[] {
   const { resources, hidden } = new Configuration(root, modules);
   const withoutKeys = ({ address }: { readonly address: string }): string => address.replace(/\[("(\\.|[^"\\])*"|\d+)\]/g, '');
-  const instances = groupBy(resources, withoutKeys);
+  const instances = Map.groupBy(resources, withoutKeys);
   const unseen = hidden.filter(({ reason }) => reason !== 'file').map((part) => `${withoutKeys(part)}.`);
   const tracer = new Tracer(modules, possibleValues(root, modules), untraceable);
   const partOf = (address: string, block: Block, scope: TraceScope, paths?: readonly string[]): WrittenPart => {
