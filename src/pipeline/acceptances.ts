@@ -45,7 +45,7 @@ export function applyAcceptances(
     // Beside an error about its subject, it is more likely a failed attempt to accept that.
     if (findings.some((finding) => finding.deployment === deployment && withAcceptances(finding, acceptances).severity === 'error'))
       return false;
-    if (system.workloads.some(({ name, calls }) => name === deployment && calls.length > 0)) return true;
+    if (system.workloads.some(({ name }) => name === deployment)) return true;
     return ['stops', 'unsafe'].includes(outcome) && isLeftToRuns();
   };
   return [

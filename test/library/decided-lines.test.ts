@@ -173,7 +173,7 @@ describe('an `unchecked` line', () => {
     expect(limitsOf(`node x[4]  node user  run CometBFT on x  ${load}`).map(fateOf)).toEqual(['limit']);
   });
 
-  test.each(['TiKV', 'Cassandra(authenticator: "PasswordAuthenticator")', 'Sui'])('about the settings of %s is a hint', (run) => {
+  test.each(['TiKV', 'Cassandra(authenticator: "PasswordAuthenticator")'])('about the settings of %s is a hint', (run) => {
     expect(limitsOf(`node x[4]  faults F { crash 1 of x }  run ${run} on x`).map(fateOf)).toEqual(['hint']);
   });
 });

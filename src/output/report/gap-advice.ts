@@ -30,7 +30,7 @@ const additions: Partial<Record<GapName, (subjects: readonly string[]) => string
 };
 
 const obstacles: Readonly<Record<RunObstacle, string>> = {
-  budget: 'Its runs take more events than this command has. `dsys test` has twice as many as `dsys check`.',
+  budget: 'Its runs exceed their budget of events, which is largest in `dsys test`. Lower the `rate` of the workloads, or use fewer nodes.',
   unobserved: 'Nothing in a run shows it. Add a `workload` whose calls have no `limit`, or a property that a run puts to the test.',
   undecided: 'Its runs end before they decide it.',
   idle: 'In its runs, the faults had nothing to act on. Add a `workload`.',

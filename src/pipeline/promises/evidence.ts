@@ -12,7 +12,7 @@ import { type Case, isAccepted, isExpected } from '../scenario-goals.ts';
 import { judgedIn, seedsPerRun } from './plan.ts';
 import { countSeeds, type Played } from './play.ts';
 import { listCalls, listTimedUsers, longestOutage, owesService, type ServedLine } from './served-lines.ts';
-import { findLine, isWithdrawn } from './witnesses.ts';
+import { findLine, isWithdrawn, lacksCallers } from './witnesses.ts';
 
 /** These items ask about safety too, which a few runs can't confirm against an attacker. */
 const aboutSafety: readonly GapName[] = ['no-requirements', 'no-safety', 'untested-properties', 'uncovered-fault'];
@@ -50,7 +50,8 @@ export class Evidence {
   }
 
   private recordLines({ run }: Played, verdicts: readonly Verdict[]): void {
-    const isBrief = verdicts.some((verdict) => endsInBriefOutage(verdict, findLine(run, verdict)));
+    const ofOutages = verdicts.filter((verdict) => findLine(run, verdict)?.limit);
+    const isBrief = ofOutages.length > 0 && ofOutages.every((each) => isMet(each) || endsInBriefOutage(each, findLine(run, each)));
     const isExcused = (verdict: Verdict | undefined, line: ServedLine | undefined): boolean =>
       verdict?.measured?.[0]?.unit === 'duration' ? endsInBriefOutage(verdict, line) : isBrief && endsInOutage(verdict);
     for (const expectation of run.expanded.expectations) {
@@ -58,6 +59,7 @@ export class Evidence {
       if (!line && !judgedIn[run.kind].goals) continue;
       const keys = line ? [`${line.callee} downtime`, `${line.subject.name} served`] : this.listGoalKeys(expectation);
       const verdict = verdicts.find(({ kind, text }) => kind === 'expectation' && text === expectation.text);
+      if (verdict && lacksCallers(this.judged, run, verdict)) continue;
       for (const key of keys) (isMet(verdict) || isExcused(verdict, line) ? this.shown : this.undecided).add(key);
     }
   }

@@ -29,6 +29,9 @@ export const seedsPerRun: number = 5;
 /** A goal that allows a longer outage isn't waited for. */
 const longestWindow = 600 * second;
 
+/** The calls that still wait for a failed node at the end must be too few to matter to a goal. */
+const timeoutsPerWindow = 20;
+
 const probesPerLimit = 60;
 
 export interface GeneratedRun {
@@ -89,7 +92,9 @@ class RunPlanner {
       ...system.workloads.flatMap(({ calls }) => calls.map(({ timeout }) => findPatience(timeout))),
     ];
     const longest = Math.max(isSlow ? 2 * longestOutage : longestOutage, ...limits.filter((limit) => limit <= longestWindow));
-    this.window = Math.ceil((1.25 * longest) / second) * second;
+    const timeouts = system.workloads.flatMap(({ calls }) => calls.map(({ timeout }) => timeout ?? 0));
+    const forGoals = judged.code.measuredGoals ? Math.min(longestWindow, timeoutsPerWindow * Math.max(0, ...timeouts)) : 0;
+    this.window = Math.ceil(Math.max(1.25 * longest, forGoals) / second) * second;
     this.hasOwnProperties = running.some((deployment) => listOwnProperties(system, deployment).length > 0);
   }
 

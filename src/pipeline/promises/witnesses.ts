@@ -3,19 +3,21 @@
 import { Engine } from '../../analysis/engine/index.ts';
 import { acceptHead, orAccept } from '../../analysis/harms/accept-lines.ts';
 import { componentOf } from '../../analysis/needs/service-graph.ts';
+import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
 import { deploymentsBehind } from '../../analysis/rules/gaps/fault-coverage.ts';
 import type { Finding } from '../../base/finding.ts';
 import { isLibraryUri, type Span } from '../../base/source.ts';
 import { formatDuration } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
 import type { Deployment } from '../../language/model/system.ts';
+import { nodeNames } from '../../language/model/text/node-names.ts';
 import { onOneLine } from '../../words/grammar.ts';
 import { thorough } from '../api.ts';
 import { faultText } from '../replay/fault-text.ts';
 import { type Case, isAccepted, isExpected } from '../scenario-goals.ts';
 import { judgedIn } from './plan.ts';
 import type { Playable, Played } from './play.ts';
-import type { ServedLine } from './served-lines.ts';
+import { listCalls, type ServedLine } from './served-lines.ts';
 
 export interface Witness {
   readonly run: Playable;
@@ -29,9 +31,17 @@ export function findWitness(judged: Case, { run, results }: Played): Witness | n
 }
 
 function isPromised(judged: Case, run: Playable, verdict: Verdict): boolean {
+  if (lacksCallers(judged, run, verdict)) return false;
   if (verdict.kind === 'expectation') return judgedIn[run.kind].goals || findLine(run, verdict) !== undefined;
   const deployment = judged.system.deployments[verdict.deployment ?? -1];
   return judgedIn[run.kind].properties && deployment !== undefined && !isWithdrawn(judged, deployment, verdict);
+}
+
+/** A goal says nothing about a run whose faults leave nobody to make its calls. */
+export function lacksCallers(judged: Case, { faults }: Playable, { measured = [] }: Verdict): boolean {
+  if (!measured.some(({ value }) => value === null)) return false;
+  const hit = new Set(nodesHitBy(judged.system, faults));
+  return listCalls(judged).some(({ clients }) => clients.length > 0 && nodeNames(judged.system, clients).every((name) => hit.has(name)));
 }
 
 export function findLine({ lines }: Playable, { text }: Pick<Verdict, 'text'>): ServedLine | undefined {
@@ -78,7 +88,7 @@ function describeBroken({ code, system }: Case, { run, verdict }: Witness): Brok
 
 function describeUnserved(
   { workloads, traffic = [], services, deployments }: Case['system'],
-  { subject, limit: allowed }: ServedLine,
+  { subject, callee, limit: allowed }: ServedLine,
 ): Broken {
   const { kind, name } = subject;
   const limit = formatDuration(allowed ?? 0);
@@ -92,6 +102,7 @@ function describeUnserved(
       what,
       caller: name,
       outcome: 'stops',
+      ...(allowed !== null && callee !== null && { remedy: `Shorten that outage, allow it with \`requires downtime(${callee}) <= …\`` }),
       ...(endless && { remedy: "Give the call a `timeout`, so that a lost one doesn't block its client" }),
     };
   }

@@ -207,3 +207,18 @@ test('a quorum of nodes needs a rate only if it might be busy', async () => {
     workload users { call Site with (rate: ${rate}, timeout: 1s) } }`;
   expect([await markOf(quorum('10/s')), await markOf(quorum('100/s'))]).toEqual(['holds', 'open']);
 });
+
+describe('a goal for success', () => {
+  test('says nothing about a run that stops its only caller', async () => {
+    const text = store('faults Any { crash 1 of nodes }  faults Zone { outage 1 of [a, b, c] }  requires success(Submit) >= 90%')
+      .replace('node server[3]', 'zone a, b, c  node server[3] in [a, b, c]')
+      .replace('node app', 'node app in a')
+      .replace('retries: 3', 'retries: 9');
+    expect(await markOf(text, 'test')).toBe('holds');
+  });
+
+  test('is decided although some calls always wait for a crashed target', async () => {
+    const text = store('faults One { crash 1 of server }  requires success(Submit) >= 90%', 'rate: 2/s, timeout: 15s, retries: 5');
+    expect(await markOf(text)).toBe('holds');
+  });
+});
