@@ -6,14 +6,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { nodeLibrary } from '../src/language/frontend/node-library.ts';
 import { Workspace } from '../src/language/frontend/workspace.ts';
-import { optimize } from '../src/pipeline/workers/v8-flags.ts';
 import { secondsOf } from './process.ts';
 import { percentile, report } from './report.ts';
 
 const root = join(import.meta.dirname, '../..');
 if (process.argv[2] === 'types') {
-  // As in every command.
-  optimize('command');
   const library = nodeLibrary(pathToFileURL(join(root, 'dist/cli/dsys.cjs')).href);
   const workspace = new Workspace({ readText: () => undefined, library });
   const files = library.list().map((path) => workspace.check(`dsys-library:/${path}.dsys`));

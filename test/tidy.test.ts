@@ -121,7 +121,6 @@ describe('imports point down the architecture', () => {
   it('nothing below the faces needs Node, but its threads, and files of campaigns, explorations and the library', () => {
     const allowed = [
       'src/pipeline/workers/threads-node.ts',
-      'src/pipeline/workers/v8-flags.ts',
       'src/tools/prover/workers/z3-instance.ts',
       'src/tools/prover/workers/z3.ts',
       'src/base/append-only-file.ts',

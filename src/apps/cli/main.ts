@@ -3,7 +3,6 @@
  * that `dsys --version` does not wait for the language.
  */
 import { CommanderError } from 'commander';
-import { optimize } from '../../pipeline/workers/v8-flags.ts';
 import { ExitCode, Stopped, UsageError } from '../api/exit-code.ts';
 import { toolVersion } from '../api/installation.ts';
 import { endWithParent } from './agent/end-with-parent.ts';
@@ -20,8 +19,6 @@ export async function main(): Promise<void> {
     const program = commandLine(terminal, first);
     // Completion is loaded only if no other command was named.
     if (!program.commands.some((command) => command.name() === first)) (await import('./completion.ts')).addCompletion(program);
-    // Commands that simulate start a worker at once, which needs the default flags.
-    if (!['run', 'test', 'explore'].includes(first ?? '')) optimize('command');
     await program.parseAsync(process.argv);
   } catch (error) {
     process.exitCode = await report(terminal, error);

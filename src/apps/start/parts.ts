@@ -1,10 +1,6 @@
 // A browser evaluates this file too, so it may only import on demand.
 import { tools } from './tools.ts';
 
-/** For `start.ts`, which is bundled separately. Its own copy wouldn't know which V8 flags the command has set. */
-export const restoreFlags = (): void =>
-  (require('../../pipeline/workers/v8-flags.ts') as typeof import('../../pipeline/workers/v8-flags.ts')).optimize('own');
-
 /** The programs in the bundle. Each evaluates only the modules that it imports. */
 export const parts: Readonly<Record<'cli' | 'server' | 'worker' | 'analysis' | 'api' | 'web', () => Promise<unknown>>> = {
   cli: async () => (await import('../cli/main.ts')).main(),

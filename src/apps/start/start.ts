@@ -27,10 +27,7 @@ export async function start(part: Part, name: string): Promise<void> {
   // cache.
   const script = scriptOf(path, (spare) => cache.read(spare) ?? (part === 'analysis' ? cacheOf('cli').read(spare) : undefined));
   loaded = exportsOf(script, path);
-  process.once('exit', () => {
-    loaded?.restoreFlags();
-    cache.save(script);
-  });
+  process.once('exit', () => cache.save(script));
   // All output has been written by then. Exiting explicitly skips Node's slow release of its memory.
   if (part === 'cli') process.once('beforeExit', () => process.exit());
   await loaded.parts[part]();

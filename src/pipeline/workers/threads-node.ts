@@ -1,7 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import type { Port, Serve, Thread, ThreadEvents } from './threads.ts';
-import { optimize } from './v8-flags.ts';
 
 export const processors: number = availableParallelism();
 
@@ -10,8 +9,6 @@ const dismissal = 'dismissed';
 
 /** Starts a worker thread that runs `file`, with a heap limit of `memoryMb`. */
 export function startThread<Message>(file: string | URL, start: unknown, memoryMb: number, events: ThreadEvents<Message>): Thread {
-  // With changed V8 flags, the thread would have to recompile all of Node's built-in modules.
-  optimize('own');
   const worker = new Worker(file, { workerData: start, resourceLimits: { maxOldGenerationSizeMb: memoryMb } });
   worker.on('message', events.onMessage);
   worker.on('error', (error: NodeJS.ErrnoException) => {
