@@ -160,7 +160,7 @@ describe('latency', () => {
 });
 
 test.each([
-  ['a quorum', 'workload a { call Shop with (rate: 1/s) }  service Shop { needs majority(db) }', 'how many nodes of `db`'],
+  ['a quorum', 'workload a { call Shop with (rate: 50/s) }  service Shop { needs majority(db) }', 'how many nodes of `db`'],
   ['no workload', 'service Shop { needs serving(db) }', 'no workload reaches `db`'],
   ['a stated rate', 'node api (capacity: 1000/s)  service Shop { needs serving(900/s, api), atleast(1, db) }', "`db` can't serve one call"],
   [
