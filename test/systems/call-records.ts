@@ -97,8 +97,12 @@ function listFaults(system: Ordinary): Faults[] {
 function countTurns(budget: Budget, groups: ReadonlyMap<string, number>): number {
   if (budget.kind === 'loss') return 2;
   if (budget.kind === 'outage') return zones.length;
-  // The last turn of a partition leaves every server alone, and the caller with one of them.
-  return budget.kind === 'partition' ? Math.max(...groups.values()) + 1 : groups.get(budget.group)!;
+  return budget.kind === 'partition' ? Math.max(...groups.values()) + Number(cutsStoreOff(groups)) : groups.get(budget.group)!;
+}
+
+/** Whether a partition gets one more turn, which parts the store from its service or its relays. */
+function cutsStoreOff(groups: ReadonlyMap<string, number>): boolean {
+  return groups.has('db') && groups.size > 1;
 }
 
 function spend(budget: Budget, groups: ReadonlyMap<string, number>, turn: number): Faults {
@@ -116,11 +120,8 @@ function spend(budget: Budget, groups: ReadonlyMap<string, number>, turn: number
     );
     return { actions: [`outage(${zones[turn % 3]}${length})`], hit: inZone };
   }
-  if (budget.kind === 'partition' && turn % countTurns(budget, groups) === countTurns(budget, groups) - 1) {
-    const hit = servers.flatMap(([group, size]) => choose(group, size));
-    const callers = ['app', ...(groups.has('relay') ? ['relay'] : []), hit.pop()].join(' + ');
-    return { actions: [`partition(${[callers, ...hit].join(', ')}${length})`], hit };
-  }
+  if (budget.kind === 'partition' && cutsStoreOff(groups) && (turn + 1) % countTurns(budget, groups) === 0)
+    return { actions: [`partition(db${length})`], hit: choose('db', groups.get('db')!) };
   if (budget.kind === 'partition') {
     const hit = servers.flatMap(([group, size]) => choose(group, Math.floor(size / 2)));
     return { actions: [`partition(${hit.join(' + ')}${length})`], hit };
