@@ -13,6 +13,7 @@ const commands: readonly (readonly [format: string, command: string])[] = [
   ['run', 'run store.dsys Forgets --shard 2/2 --campaign 2.campaign --coverage --schedule random --format json'],
   ['merge', 'merge 1.campaign 2.campaign --format json'],
   ['test', 'test store.dsys --format json'],
+  ['test', 'test faultless.dsys --format json'],
   ['explore', 'explore store.dsys --format json'],
   ['design', 'design design.dsys --from client --goal latency --effort 1 --format json'],
   ['audit', 'audit etcd.yaml --format json'],
