@@ -17,7 +17,7 @@ import type { Acceptance, SystemCode } from '../language/model/system-code.ts';
  * matches no finding, `risks` line or loss of a recovery gets a warning, unless it may be meant for a generated run.
  */
 export function applyAcceptances(
-  { acceptances }: SystemCode,
+  { acceptances, expectedFindings }: SystemCode,
   system: System,
   findings: readonly Finding[],
   recoveries: readonly RecoveryRow[],
@@ -41,10 +41,11 @@ export function applyAcceptances(
     (line) =>
       !risks.some((risk) => acceptanceOfRisk([line], risk).lines.length > 0) && !failures.some(({ name }) => acceptsOutagesOf(line, name)),
   );
+  const isStillError = (finding: Finding): boolean =>
+    withAcceptances(finding, acceptances).severity === 'error' && !expectedFindings.some(({ code }) => code === finding.code);
   const isForRuns = ({ outcome, deployment }: Acceptance): boolean => {
     // Beside an error about its subject, it is more likely a failed attempt to accept that.
-    if (findings.some((finding) => finding.deployment === deployment && withAcceptances(finding, acceptances).severity === 'error'))
-      return false;
+    if (findings.some((finding) => finding.deployment === deployment && isStillError(finding))) return false;
     if (system.workloads.some(({ name }) => name === deployment)) return true;
     return ['stops', 'unsafe'].includes(outcome) && isLeftToRuns();
   };
