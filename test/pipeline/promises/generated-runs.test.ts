@@ -222,3 +222,12 @@ describe('a goal for success', () => {
     expect(await markOf(text)).toBe('holds');
   });
 });
+
+test('the `accept` line of a witness gets no warning', async () => {
+  const cluster = (line: string) => `import AkkaSplitBrainResolver from "dsys/products"
+    import Heartbeat from "dsys/membership/heartbeat"
+    system S { node member[5]  faults F { crash 1 of member }  run Heartbeat on member  run AkkaSplitBrainResolver on member  ${line} }`;
+  expect((await judge(cluster(''))).errors).toMatchObject([{ code: 'DS5040', outcome: 'stops' }]);
+  const { mark, report } = await judge(cluster('accept stops of AkkaSplitBrainResolver because "It is slow."'));
+  expect([mark, report.findings.filter(({ code }) => code === 'DS2091')]).toEqual(['holds', []]);
+});
