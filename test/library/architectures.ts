@@ -102,7 +102,8 @@ export const architectures: readonly Architecture[] = [
     name: 'Elasticsearch',
     source: 'Elasticsearch, "Designing for resilience"',
     layout: `node db[6] in [a, b, c]  node master[3] in [a, b, c]
-      run Elasticsearch(awareness: true) as store on data: db, master: master  requires downtime(store) <= 90s`,
+      run Elasticsearch(awareness: true) as store on data: db, master: master`,
+    goal: 'rto: 90s',
     without: ['awareness: true', 'awareness: false'],
   },
   {
@@ -224,7 +225,8 @@ export const architectures: readonly Architecture[] = [
     name: 'OpenSearch with standby',
     source: 'OpenSearch Service, "Multi-AZ"',
     layout: `node db[6] in [a, b, c]  node manager[3] in [a, b, c]
-      run OpenSearch(number_of_replicas: 2, awareness: true) as store on data: db, cluster_manager: manager  requires downtime(store) <= 90s`,
+      run OpenSearch(number_of_replicas: 2, awareness: true) as store on data: db, cluster_manager: manager`,
+    goal: 'rto: 90s',
     without: ['manager[3] in [a, b, c]', 'manager[3] in [a, b]'],
   },
   {

@@ -70,7 +70,7 @@ describe('the downtime of a service in a run', () => {
   test.each([
     ['an unfinished outage', echo, 'at 5500ms crash(web)', 'unfinished'],
     ['a protocol without operations', 'protocol Log { requires liveness crashed < n }', '', 'no operation that a probe could call'],
-    ['unknown arguments', 'protocol Log { operation Do(flag: Bool)  on c: Do { reply } }', '', 'add a workload that calls it'],
+    ['unknown arguments', 'protocol Log { operation Do(flags: Set<Bool>)  on c: Do { reply } }', '', 'add a workload that calls it'],
     ['calls that always fail', 'protocol Log { operation Do(): Bool  on c: Do { reply false } }', '', 'never answered a probe of `Do`'],
   ])('%s leaves it unchecked', (_, protocol, faults, reason) => {
     expect(verdictOf(small(during(faults), protocol))?.notChecked).toContain(reason);
