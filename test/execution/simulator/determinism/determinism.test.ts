@@ -77,7 +77,8 @@ async function fromTheCommandLine(executable: string, paths: readonly string[], 
     maxBuffer: 256 * 2 ** 20,
   });
   const { stdout } = await run.catch((error: { readonly code?: unknown; readonly stdout: string }) => {
-    if (error.code !== 1) throw error;
+    // everything.dsys has open promises.
+    if (error.code !== 1 && error.code !== 3) throw error;
     return error;
   });
   return JSON.parse(stdout) as Report;
