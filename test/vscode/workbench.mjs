@@ -97,6 +97,11 @@ export class Workbench {
 
   /** Takes a quick fix at the cursor. `picture` names the picture of its menu. */
   async quickFix(title, picture) {
+    await (await this.offeredFix(title, picture)).click({ force: true });
+  }
+
+  /** Opens the menu of quick fixes, and returns one of its rows. */
+  async offeredFix(title, picture) {
     const { page } = this;
     const fix = page.locator('.action-widget .monaco-list-row', { hasText: title }).first();
     // A moment after a click, VS Code asks for fixes by itself, and gives up a menu that is still waiting.
@@ -109,7 +114,7 @@ export class Workbench {
       });
     }
     await this.picture(picture);
-    await fix.click({ force: true });
+    return fix;
   }
 
   /** Takes what a list offers first, once that is what was asked for: the list still shows other things while one types. */

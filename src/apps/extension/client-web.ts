@@ -49,6 +49,7 @@ export function createClient(context: vscode.ExtensionContext, options: Language
     ...options,
     documentSelector: [...(options.documentSelector ?? []), ...folderSchemes().map((scheme) => ({ scheme, language: 'dsys' }))],
     middleware: {
+      ...options.middleware,
       didOpen: async (document, next) => {
         await next(document);
         if (document.languageId !== manifestLanguage || document.isUntitled || !hasWorkload(document.getText())) return;

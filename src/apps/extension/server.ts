@@ -9,12 +9,14 @@ import {
   runProgressNotification,
   showDetailsCommand,
 } from '../../output/editor-api/messages.ts';
+import { MenuCommands } from './menu-commands.ts';
 
 /** The language server and the connection to it. */
 export class Server implements vscode.Disposable {
   private readonly client: BaseLanguageClient;
   private readonly stateChanged = new vscode.EventEmitter<State>();
   private readonly progressed = new vscode.EventEmitter<RunProgressParams>();
+  private readonly menuCommands = new MenuCommands();
   private started: Promise<void> | undefined;
 
   /** Fires with the new state when the server starts, runs or stops. */
@@ -35,6 +37,7 @@ export class Server implements vscode.Disposable {
       // Hovers also show the user's comments, so their links can run no other command.
       markdown: { isTrusted: { enabledCommands: [showDetailsCommand, lensCommands.showTopology] } },
       initializationOptions: { isExtension: true } satisfies InitializationOptions,
+      middleware: this.menuCommands.middleware,
     };
     this.client = createClient(context, clientOptions);
     this.client.onNotification(runProgressNotification, (params: RunProgressParams) => this.progressed.fire(params));
@@ -90,6 +93,7 @@ export class Server implements vscode.Disposable {
   dispose(): void {
     this.stateChanged.dispose();
     this.progressed.dispose();
+    this.menuCommands.dispose();
   }
 }
 
