@@ -60,12 +60,13 @@ function judgeFaults(system: Ordinary): Health[] {
   return found;
 }
 
+/** All turns have the same seed, and so the same leader. One of them hits it. */
 function judgeSeed(system: Ordinary, all: readonly Faults[], seed: number): Health[] {
   const longest = Math.max(0, ...system.budgets.map((budget) => ('lasts' in budget && budget.lasts) || 0));
   const end = faultTime + Math.max(longest, findLimit(system)) + findSlack(system) + 20;
   const scenarios = all.map(({ actions }, at) => {
     const lines = actions.map((action) => `at ${faultTime}s ${action}`).join('  ');
-    const options = `duration: ${end}s, seeds: 1, seed: ${seed + at}, probe_interval: 500ms`;
+    const options = `duration: ${end}s, seeds: 1, seed: ${seed}, probe_interval: 500ms`;
     return `scenario F${at} under Some (${options}) { ${lines}  expect success(users) >= 0% }`;
   });
   const withoutGoals = { ...system, downtime: null, successPercent: null };

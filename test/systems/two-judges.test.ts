@@ -50,7 +50,7 @@ test('a ✓ of `test` is a ✓ of `check`, unless its budget has run out, and a 
     if (tested.mark === 'breaks') expect((await judge(writeOrdinary(system, [scenario]), 'test')).mark).toBe('breaks');
     if (tested.mark !== 'holds') return;
     const { errors, open } = await judge(system.text);
-    expect([...errors, ...open.filter(({ obstacle }) => obstacle !== 'budget')]).toEqual([]);
+    expect([...errors, ...open.filter(({ obstacle }) => obstacle !== 'postponed')]).toEqual([]);
   });
   await fc.assert(law, casesOf(scaleToSample(500), 12));
 });

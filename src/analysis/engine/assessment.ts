@@ -274,7 +274,7 @@ export type Gap =
   /** A service uses a standby in place of its original without waiting for the promotion, which only works for reads. */
   | { readonly kind: 'unpromoted'; readonly origin: number }
   /** Timelines don't cover reroutes, needs that reach only some of each other, and faults in sequence, and only so many disasters and plans. */
-  | { readonly kind: 'recovery'; readonly limit: 'kinds' | 'combinations' | 'plans' }
+  | { readonly kind: 'recovery'; readonly limit: 'routes' | 'kinds' | 'combinations' | 'plans' }
   /** There are too many sets of Byzantine nodes to try, several dependencies may not fork at once, or no requirement decides the rest. */
   | { readonly kind: 'deception'; readonly origin: number; readonly isTooLarge: boolean; readonly hasRivalForks?: true }
   /** There are too many ways to lie to its services and nodes, or a misled service may be missed together with other faults. */
@@ -355,7 +355,7 @@ export type Survival =
 /** Whether more effort may close a gap. */
 export function isWorkLimit(gap: Gap): boolean {
   if (gap.kind === 'deception' || gap.kind === 'lies') return gap.isTooLarge;
-  if (gap.kind === 'recovery') return gap.limit !== 'kinds';
+  if (gap.kind === 'recovery') return gap.limit === 'combinations' || gap.limit === 'plans';
   return gap.kind === 'work-limit' || (gap.kind === 'sequence' && gap.result instanceof OutOfWork);
 }
 

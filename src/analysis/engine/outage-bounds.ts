@@ -49,8 +49,11 @@ export class OutageBounds {
     return this.failoverOf(service) <= limit && this.untimedBehind(service) === undefined;
   }
 
-  /** For the faults that timelines don't play, and for more disasters than they can. */
-  atOnce(service: number, model: FaultModel, limit: number): OutageVerdict {
+  /**
+   * For the faults that timelines don't play, and for more disasters than they can.
+   * @param leftOut which of these it is.
+   */
+  atOnce(service: number, model: FaultModel, limit: number, leftOut: Gap): OutageVerdict {
     const { system, survivals } = this.engine;
     const survival = survivals.of(service, model);
     if (survival.kind === 'violation') return missed({ kind: 'requirement', ...survival.violation }, Infinity);
@@ -60,7 +63,7 @@ export class OutageBounds {
       const breach = cut && lengthOf(system, model, cut) > limit ? cut : survivals.breachOf(service, this.lasting(model, limit));
       if (breach !== null) return missed({ kind: 'needs', breach }, lengthOf(system, model, breach));
       if (survival.kind === 'breach' && model.cuts) return open({ kind: 'cut-link' });
-      return this.recoveryWithin(service, model, limit);
+      return this.recoveryWithin(service, model, limit, leftOut);
     });
     return found instanceof OutOfWork ? open({ kind: 'work-limit', limit: found }) : found;
   }
@@ -85,7 +88,7 @@ export class OutageBounds {
   }
 
   /** No stop outlasts the limit, but a failover may, alone or after a stop. */
-  private recoveryWithin(service: number, model: FaultModel, limit: number): OutageVerdict {
+  private recoveryWithin(service: number, model: FaultModel, limit: number, leftOut: Gap): OutageVerdict {
     const { engine } = this;
     const origin = this.untimedBehind(service);
     if (origin !== undefined) return open({ kind: 'timeline', gap: { kind: 'failover-time', origin } });
@@ -98,7 +101,7 @@ export class OutageBounds {
     if (engine.survivals.breachOf(service, this.lasting(model, limit - recovery)) !== null) return open({ kind: 'slow-recovery' });
     const { stop, briefStop } = engine.assess(service, model);
     if (stop === null && briefStop === null) return holdsOn(model);
-    if (hasOtherWaits(engine)) return open({ kind: 'timeline', gap: { kind: 'recovery', limit: 'kinds' } });
+    if (hasOtherWaits(engine)) return open({ kind: 'timeline', gap: leftOut });
     const waiting = neededBy(engine.graph, service).find((part) => this.mayWaitLong(part, model, limit));
     return waiting === undefined ? holdsOn(model) : open({ kind: 'start-wait', component: waiting });
   }
@@ -175,4 +178,6 @@ export type OutageDoubt =
   | { readonly kind: 'work-limit'; readonly limit: OutOfWork }
   | { readonly kind: 'sequence'; readonly result: FoundSequence | OutOfWork }
   | { readonly kind: 'cut-link' | 'slow-recovery' | 'slow-failover' | 'slow-reroute' }
+  /** These deployments risk a long stop, which may follow the fault. */
+  | { readonly kind: 'long-recovery'; readonly deployments: readonly string[] }
   | { readonly kind: 'waiting-alternative' | 'start-wait'; readonly component: number };

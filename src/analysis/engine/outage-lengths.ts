@@ -53,7 +53,7 @@ export class OutageLengths {
     }
     if (leftOut !== null) {
       const ridesOut = stops && neededBy(engine.graph, component).some((part) => hasGrace(componentAt(engine.graph, part)));
-      return ridesOut ? open({ kind: 'timeline', gap: leftOut }) : bounds.atOnce(component, model, limit);
+      return ridesOut ? open({ kind: 'timeline', gap: leftOut }) : bounds.atOnce(component, model, limit, leftOut);
     }
     const gap = gapsOf(downtime).find(({ kind }) => ofTimelines.includes(kind));
     if (gap === undefined) return holdsOn(downtime);

@@ -24,7 +24,7 @@ import { isAtCapacity, isLayered } from '../services/traffic/pools.ts';
 import type { Moment } from '../services/traffic/queues.ts';
 import { isStorm, type Retries } from '../services/traffic/retries.ts';
 import { sumStatedRates } from '../services/traffic/senders.ts';
-import { findSuccess, isRefined, notableTimeouts } from '../services/traffic/timeouts.ts';
+import { findSuccess, isRefined, mostRequests, notableTimeouts } from '../services/traffic/timeouts.ts';
 import { bottleneckOf, countCalls, keyOfStation, type Visit, visitsOf } from '../services/traffic/visits.ts';
 import { findWorkerDoubts } from '../services/traffic/worker-doubts.ts';
 import type { LoadGap, LoadMiss, LoadRisk, LoadSample, LostRequests, Recovery, ServiceLoad } from './assessment.ts';
@@ -36,9 +36,6 @@ import { highest } from './recovery/goals.ts';
 
 /** Percentiles are computed for this many moments, those with the longest means. */
 const mostPercentiles = 6;
-
-/** A service that fails this share of its requests is down. */
-const mostRequests = 0.5;
 
 /** What starts an overload. It lasts for long enough that switches react, in ns. */
 const trigger = { factor: 20, heals: 600e9 };

@@ -1,5 +1,6 @@
 /* Which doubts of the calculation a run settles. The others lack a line, or would follow the same calculation in a run. */
 
+import type { LoadMetric } from '../../language/model/service-goal.ts';
 import type { Gap, LoadGap, OutageDoubt } from '../engine/index.ts';
 
 const gapKinds: readonly Gap['kind'][] = [
@@ -19,10 +20,15 @@ const loadKinds: readonly LoadGap['kind'][] = ['close', 'arrivals', 'absent-call
 
 export function canRunsDecide(gap: Gap): boolean {
   if (gap.kind === 'traffic') return gap.doubt === 'split' || gap.doubt === 'deadlock';
+  if (gap.kind === 'recovery') return gap.limit === 'routes';
   return gap.kind === 'load' || gapKinds.includes(gap.kind);
 }
 
-export function canRunsDecideLoad(gap: LoadGap): boolean {
+/** No run measures a `utilization` as a goal. As for callers without a goal, a time that the file doesn't state fails no request. */
+export function canRunsDecideLoad(measure: LoadMetric, gap: LoadGap): boolean {
+  if (measure === 'utilization') return false;
+  if (gap.kind === 'untimed') return measure === 'failures' && gap.parts.every(({ kind }) => kind !== 'link');
+  if (gap.kind === 'degraded') return measure === 'failures';
   return gap.kind === 'other' ? canRunsDecide(gap.gap) : loadKinds.includes(gap.kind);
 }
 

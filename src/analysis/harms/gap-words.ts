@@ -26,6 +26,7 @@ const loadDoubts = {
 } as const;
 
 const recoveryLimits = {
+  routes: "the calculation doesn't time the routes that these faults leave; a run can decide",
   kinds: "dsys doesn't time recoveries after these cuts or splits, overloads or faults in sequence",
   combinations: 'there are too many combinations of faults',
   plans: 'there are too many ways to combine its standbys and backups',

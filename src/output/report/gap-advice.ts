@@ -30,7 +30,8 @@ const additions: Partial<Record<GapName, (subjects: readonly string[]) => string
 };
 
 const obstacles: Readonly<Record<RunObstacle, string>> = {
-  budget: 'Its runs exceed their budget of events, which is largest in `dsys test`. Lower the `rate` of the workloads, or use fewer nodes.',
+  budget: 'Its runs would take minutes. Model fewer nodes, or scale the workloads down together with the capacity that serves them.',
+  postponed: 'Its runs take too long for a check. Run `dsys test`, which has the time for them.',
   unobserved: 'Nothing in a run shows it. Add a `workload` whose calls have no `limit`, or a property that a run puts to the test.',
   undecided: 'Its runs end before they decide it.',
   idle: 'In its runs, the faults had nothing to act on. Add a `workload`.',

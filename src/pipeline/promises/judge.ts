@@ -14,18 +14,22 @@ import { concernsModel } from './attribution.ts';
 import { elaborateRuns } from './elaborate.ts';
 import { Evidence } from './evidence.ts';
 import { planRuns } from './plan.ts';
-import { countSeeds, type Play, type Playable, type Played, RunPlayer } from './play.ts';
+import { countSeeds, type Play, type Playable, type Played, type RunBudget, RunPlayer } from './play.ts';
 import { findWitness, reportWitness } from './witnesses.ts';
 
 /** The events that the runs of one file may still take: for cells that are open, and for those that the calculation has decided. */
 interface RunBudgets {
-  readonly open: { events: number };
-  readonly decided: { events: number };
+  readonly command: RunOptions['command'];
+  readonly open: RunBudget;
+  readonly decided: RunBudget;
 }
 
-/** A million events take about a second. */
-function createBudgets(command: 'check' | 'test'): RunBudgets {
-  return command === 'check' ? { open: { events: 5e6 }, decided: { events: 0 } } : { open: { events: 10e6 }, decided: { events: 1.5e6 } };
+/** A million events take up to a second. Users of `test` would rather wait than get no answer. */
+const budgetedEvents = { check: { open: 5e6, decided: 0 }, test: { open: 150e6, decided: 1.5e6 } } as const;
+
+function createBudgets(command: RunOptions['command']): RunBudgets {
+  const { open, decided } = budgetedEvents[command];
+  return { command, open: { events: open, needsAllSeeds: true }, decided: { events: decided, needsAllSeeds: false } };
 }
 
 export interface RunOptions extends Pick<SystemSource, 'constants' | 'fileAs'> {
@@ -84,8 +88,10 @@ async function judgeSystem(source: SystemSource, checked: CheckedSystem, budgets
     const own = played.filter(({ run }) => run.model === model);
     return { model, runs: new Evidence(caseOf(model), own, planned.filter((run) => run.model === model).length) };
   });
-  const findObstacle = (gap: GapId): RunObstacle | null =>
-    evidence.flatMap(({ model, runs }) => (concernsModel(gap, model?.name ?? null) && runs.findObstacle(gap)) || [])[0] ?? null;
+  const findObstacle = (gap: GapId): RunObstacle | null => {
+    const [first] = evidence.flatMap(({ model, runs }) => (concernsModel(gap, model?.name ?? null) && runs.findObstacle(gap)) || []);
+    return first === 'budget' && budgets.command === 'check' ? 'postponed' : (first ?? null);
+  };
   return {
     findings: found,
     obstacles: new Map(gaps.map((gap) => [identifyGap(gap), findObstacle(gap)])),

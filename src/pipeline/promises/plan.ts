@@ -13,7 +13,8 @@ import { durationLiteral } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
 import { median } from '../../language/model/distributions.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
-import { listLoadGoals } from '../../language/model/service-goal.ts';
+import type { GoalOwner } from '../../language/model/service.ts';
+import { isLatency, listLoadGoals } from '../../language/model/service-goal.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { thorough } from '../api.ts';
@@ -117,11 +118,12 @@ class RunPlanner {
   listProbeOptions({ kind }: Unnamed): string[] {
     const { system, model } = this.judged;
     const owners = listOwners(system);
-    if (this.judged.code.measuredGoals !== undefined || owners.some(({ survives }) => survives)) return [];
+    const hasLatencyGoal = (owner: GoalOwner): boolean => listLoadGoals(owner).some(({ measure }) => isLatency(measure));
+    const isPrecise = this.judged.code.measuredGoals !== undefined || owners.some((each) => each.survives || hasLatencyGoal(each));
     const limits = owners.flatMap(({ index }) => findDemand(system, index, model?.name).limit ?? []);
     const hasProbes = listRunning(system).length > 0 && (!judgedIn[kind].properties || limits.length > 0);
     const strictest = Math.min(longestOutage, ...limits);
-    const wanted = owners.some((each) => listLoadGoals(each).length > 0) ? 0 : strictest / probesPerLimit;
+    const wanted = isPrecise ? 0 : strictest / probesPerLimit;
     const bearable = Math.max(0, ...listRunning(system).map((deployment) => estimateProbeWork(system, deployment)));
     const interval = Math.max(wanted, Math.min(bearable, second, strictest / leastProbesPerLimit));
     return hasProbes && interval > second / 10 ? [`probe_interval: ${durationLiteral(Math.round(interval))}`] : [];

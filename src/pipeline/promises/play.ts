@@ -19,6 +19,12 @@ export interface Played {
   readonly results: ScenarioResult[];
 }
 
+export interface RunBudget {
+  events: number;
+  /** Runs confirm nothing unless all of a fault model finish, so those that can't are given up early. Each seed can refute, however. */
+  readonly needsAllSeeds: boolean;
+}
+
 /** So many steps of handlers, or of invariants, take as long as one event. A request to a service takes as long as this many events. */
 const stepsPerEvent = 20;
 const invariantStepsPerEvent = 50;
@@ -46,22 +52,39 @@ export class RunPlayer {
   ) {}
 
   /** Every run gets its first seed before any gets more. It ends with the first one that `isHarmful`. */
-  async playAll(runs: readonly Playable[], budget: { events: number }, isHarmful: (played: Played) => boolean): Promise<Played[]> {
+  async playAll(runs: readonly Playable[], budget: RunBudget, isHarmful: (played: Played) => boolean): Promise<Played[]> {
     const all = runs.map((run): Played => ({ run, results: [] }));
+    const givenUp = new Set<Playable['model']>();
     for (const played of [...all, ...all]) {
-      const [first] = played.results;
-      const seeds = first ? seedsPerRun - 1 : 1;
-      const skipsProperties = first !== undefined && this.maySkipProperties(played.run, first);
-      const least = first ? seeds * this.costOf(played.run, first, skipsProperties) : this.costOfRequests(played.run);
-      if (budget.events <= least || this.isCancelled) continue;
-      const limits = limitTo(budget.events / seeds);
-      const result = await this.playSeeds(played.run, { seed: first ? 2 : 1, runs: seeds, limits, skipsProperties });
-      // One run that reaches a limit of its own must leave the rest of the budget to the others.
-      budget.events -= result ? seeds * this.costOf(played.run, result) : budget.events;
-      if (result?.stopped === 'no') played.results.push(result);
+      const { model } = played.run;
+      if (this.isCancelled || givenUp.has(model)) continue;
+      const isDone = await this.playNext(played, budget);
       if (isHarmful(played)) break;
+      const waiting = all.filter(({ run, results }) => run.model === model && results.length === 1);
+      const needed = waiting.reduce((sum, each) => sum + this.costOfNext(each), 0);
+      if (budget.needsAllSeeds && (!isDone || needed > budget.events)) givenUp.add(model);
     }
     return all;
+  }
+
+  /** Plays the first seed, or else the others. Returns whether the budget was enough. */
+  private async playNext(played: Played, budget: RunBudget): Promise<boolean> {
+    if (budget.events <= this.costOfNext(played)) return false;
+    const { run, results } = played;
+    const [first] = results;
+    const seeds = first ? seedsPerRun - 1 : 1;
+    const skipsProperties = first !== undefined && this.maySkipProperties(run, first);
+    const limits = limitTo(budget.events / (!first && budget.needsAllSeeds ? seedsPerRun : seeds));
+    const result = await this.playSeeds(run, { seed: first ? 2 : 1, runs: seeds, limits, skipsProperties });
+    // One run that reaches a limit of its own must leave the rest of the budget to the others.
+    budget.events -= result ? seeds * this.costOf(run, result) : budget.events;
+    if (result?.stopped !== 'no') return false;
+    results.push(result);
+    return true;
+  }
+
+  private costOfNext({ run, results: [first] }: Played): number {
+    return first ? (seedsPerRun - 1) * this.costOf(run, first, this.maySkipProperties(run, first)) : this.costOfRequests(run);
   }
 
   async playSeeds(

@@ -146,7 +146,7 @@ test('the runs of `check` end when its budget does, and leave their cells open',
       service Shop { needs serving(api)  requires p99(latency) <= 10.5us }
       workload users { call Shop with (rate: 50_000/s) }
     }`);
-  expect(open).toMatchObject([{ name: 'load-goal', obstacle: 'budget' }]);
+  expect(open).toMatchObject([{ name: 'load-goal', obstacle: 'postponed' }]);
   expect(requests).toEqual([]);
 });
 

@@ -79,6 +79,8 @@ function doubtText(engine: Engine, model: FaultModel | null, doubt: OutageDoubt)
       return 'a cut link can last for any time, and its effect is unknown';
     case 'slow-recovery':
       return 'the fault ends within the goal, but the recovery that follows it may take longer';
+    case 'long-recovery':
+      return `the fault ends within the goal, but ${riskedStopsOf} ${listed(doubt.deployments)} may follow it; raise the goal to their sum`;
     case 'waiting-alternative':
       return `a slow failover may have no alternative while ${nameOf(graph, doubt.component)} waits to start`;
     case 'start-wait':

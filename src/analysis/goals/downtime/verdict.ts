@@ -6,6 +6,7 @@ import type { Acceptance } from '../../../language/model/system-code.ts';
 import { type Assessment, type DeploymentRules, type Engine, type OutageDoubt, OutageLengths, type Overrun } from '../../engine/index.ts';
 import { acceptsOutagesOf } from '../../needs/external-failures.ts';
 import { componentOf } from '../../needs/service-graph.ts';
+import { maxBriefStop } from '../../rules/disruptions.ts';
 import type { Score } from '../../scorecard/scorecard.ts';
 import { neededBy } from '../../services/graph.ts';
 import { mayOutlast } from './fault-lengths.ts';
@@ -49,7 +50,10 @@ export class DowntimeGoals {
     const verdict = this.lengths.judge(assessment, limit);
     if (verdict.kind === 'holds') return verdict;
     if (verdict.kind === 'breaks') return breaksWith({ model, outage: verdict.harms[0] });
-    return leaveOpen({ kind: 'outage', model, doubt: verdict.gaps[0] });
+    const [doubt] = verdict.gaps;
+    // A few runs don't show how a stop of minutes adds to the fault before it.
+    const deployments = doubt.kind === 'slow-recovery' ? this.uncounted.riskyBehind(assessment.component, [model], maxBriefStop) : [];
+    return leaveOpen({ kind: 'outage', model, doubt: deployments.length > 0 ? { kind: 'long-recovery', deployments } : doubt });
   }
 
   /** For each fault model, whether a risked stop that outlasts the goal takes the service with it. DS3014 reports those. */

@@ -218,14 +218,14 @@ function addNodes(
   };
 }
 
-/** One reason is enough, and one that a line removes comes first. No run measures a `utilization` as a goal. */
+/** One reason is enough, and one that a line removes comes first. */
 function describeGaps(engine: Engine, { goal, cases }: LoadScore): GapItem[] {
   const open = cases.flatMap(({ faults, verdict }) => gapsOf(verdict).map((gap) => ({ faults, gap })));
-  const first = open.find(({ gap }) => !canRunsDecideLoad(gap)) ?? open[0];
+  const first = open.find(({ gap }) => !canRunsDecideLoad(goal.measure, gap)) ?? open[0];
   if (!first) return [];
   const { faults, gap } = first;
   const faultModels = [...new Set(open.map((each) => each.faults?.name ?? null))];
-  const id = leftToRuns({ ...gapId('load-goal', [goal.measure]), faultModels }, goal.measure !== 'utilization' && canRunsDecideLoad(gap));
+  const id = leftToRuns({ ...gapId('load-goal', [goal.measure]), faultModels }, canRunsDecideLoad(goal.measure, gap));
   const rest = `: ${loadGapText(engine, goal, faults, gap)}`;
   return [{ id, lead: `the ${goalName(goal.measure)} goal of`, rest, isLimit: gap.kind === 'other' && isWorkLimit(gap.gap) }];
 }

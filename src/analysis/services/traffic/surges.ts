@@ -10,6 +10,7 @@ import type { Station } from './hops.ts';
 import { findVariation, findWork, waitAtNode } from './node-waits.ts';
 import { busyUtilization, isAtCapacity, isOverloaded, statedPools } from './pools.ts';
 import type { Moment } from './queues.ts';
+import { mostRequests } from './timeouts.ts';
 import { splitRates, type Visit, visitsOf } from './visits.ts';
 
 /*
@@ -18,9 +19,6 @@ import { splitRates, type Visit, visitsOf } from './visits.ts';
  */
 
 const notableShare = 0.002;
-
-/** Other nodes count only once most requests wait for too long, which is also when a service times out. */
-const mostRequests = 0.5;
 
 const known = new WeakMemo<Moment, readonly Station[]>();
 

@@ -21,18 +21,21 @@ const justBelowCapacity = 0.95;
 /** Fewer timeouts are left to goals for latency. */
 export const notableTimeouts: number = 0.05;
 
+/** A service that fails this share of its requests is down. */
+export const mostRequests: number = 0.5;
+
 export function isTimingOut(graph: ServiceGraph, source: Source, hops: readonly Hop[]): boolean {
   const { timeout, clients } = source;
   if (isRefined(graph, hops)) {
     const factor = isAtCapacity(bottleneckOf(graph, hops)?.utilization ?? 0) ? justBelowCapacity : 1;
-    return findSuccess(graph, hops, source, factor) < 0.5;
+    return findSuccess(graph, hops, source, factor) < mostRequests;
   }
   if (timeout === null || hops.length === 0) return false;
   const utilization = bottleneckOf(graph, hops)?.utilization ?? 0;
   // An overload is a jam.
   if (utilization >= 1 || !mayTimeOut(graph, source, utilization, findDetours(graph, hops))) return false;
   const { delay } = latencyOf(graph, hops, clients);
-  return 2 * delay.mean > timeout && chanceBeyond(delay, timeout) > 0.5;
+  return 2 * delay.mean > timeout && chanceBeyond(delay, timeout) > mostRequests;
 }
 
 /** Whether requests can fail, or take longer than the graph says. */

@@ -21,7 +21,7 @@ import { controlMessageBytes } from '../../facts/transfers.ts';
 import { callingNodes } from '../../needs/needed-nodes.ts';
 import { serviceGraphOf } from '../../needs/service-graph.ts';
 import { maxBriefStop } from '../../rules/disruptions.ts';
-import { reaches } from '../../rules/gaps/fault-coverage.ts';
+import { deploymentsBehind, reaches } from '../../rules/gaps/fault-coverage.ts';
 import { type Gap, subjectOf } from './gap.ts';
 import { largest, linksBetween } from './surroundings.ts';
 
@@ -35,10 +35,14 @@ interface Path {
   readonly span: Span;
   readonly clients: readonly number[];
   readonly relays: readonly number[];
+  /** Of the deployments that may have to answer. */
+  readonly members: readonly number[];
   readonly links: readonly LinkAttributes[];
   /** How long an answer may take, in ns. */
   readonly patience: number;
 }
+
+type TimingBudget = Extract<Budget, { readonly side: unknown }>;
 
 interface Unread {
   readonly text: string;
@@ -66,14 +70,25 @@ const budgetReaders: Readonly<Record<BudgetKind, (system: System, path: Path, bu
     return { text: `${formatRatio(budget.probability)} message loss`, fate: 'runs' };
   },
 
-  timing(system, { kind, relays, links, patience }, budget) {
-    if (budget.kind !== 'timing' || !reaches(system, budget, new Set(relays))) return null;
-    if (budget.factor === 1 && !budget.pause) return null;
-    if (kind !== 'service') return { text: 'slow or paused relays', fate: 'runs' };
-    const delay = (budget.pause ?? 0) + leastHops * budget.factor * findSlowest(links);
-    return delay > patience ? { text: 'slow or paused relays', fate: 'limit' } : null;
-  },
+  timing: (system, path, budget) =>
+    budget.kind === 'timing' ? (readSlowRelays(system, path, budget) ?? readSlowMembers(system, path, budget)) : null,
 };
+
+function readSlowRelays(system: System, { kind, relays, links, patience }: Path, budget: TimingBudget): Unread | null {
+  if (!reaches(system, budget, new Set(relays))) return null;
+  if (budget.factor === 1 && !budget.pause) return null;
+  if (kind !== 'service') return { text: 'slow or paused relays', fate: 'runs' };
+  const delay = (budget.pause ?? 0) + leastHops * budget.factor * findSlowest(links);
+  return delay > patience ? { text: 'slow or paused relays', fate: 'limit' } : null;
+}
+
+/** A slow leader can meet every requirement, and keep its office, while all its answers come too late. */
+function readSlowMembers(system: System, { members, links, patience }: Path, budget: TimingBudget): Unread | null {
+  if (budget.factor === 1 || !reaches(system, budget, new Set(members))) return null;
+  // Without a direct link, a message crosses at least two.
+  const delay = leastHops * budget.factor * findSlowest(links) * (system.network.complete ? 1 : 2);
+  return delay > patience ? { text: 'slow members', fate: 'runs' } : null;
+}
 
 const linkReaders: Readonly<Record<keyof typeof channelAttributes, (system: System, path: Path) => Unread | null>> = {
   loss: settled,
@@ -147,6 +162,7 @@ function listPaths(system: System): Path[] {
         span,
         clients,
         relays: listRelays(system, members),
+        members: deploymentsBehind(system, deployments[deployment]!).flatMap((each) => each.members),
         links,
         patience: timeout ?? maxBriefStop,
       };
@@ -162,6 +178,7 @@ function listPaths(system: System): Path[] {
       span,
       clients,
       relays: listRelays(system, listServing(system)),
+      members: listRunning(system).flatMap(({ members }) => members),
       links,
       patience: timeout ?? maxBriefStop,
     };
@@ -176,6 +193,7 @@ function listPaths(system: System): Path[] {
       span,
       clients: [],
       relays: listRelays(system, members),
+      members: [],
       links: [],
       patience: maxBriefStop,
     };

@@ -1,5 +1,6 @@
 /* A service's goals for latency and `success` in a run. `check` calculates them for the long run, while the service is up. Times are in ns. */
 
+import { maxBriefStop } from '../../../analysis/rules/disruptions.ts';
 import { counted } from '../../../base/units.ts';
 import type { RequestMetric } from '../../../language/model/metric.ts';
 import { type RowFilter, sumEnded } from '../clients/call-record.ts';
@@ -41,7 +42,10 @@ export function measureLoadGoal(
   if (found.value === null) return { value: null, doubt: 'no call is left to judge' };
   const toHarm = (value: number): number => (metric.kind === 'latency' ? value : 1 - value);
   const [harm, allowed] = [toHarm(found.value), toHarm(limit)];
-  const paid = outages.filter(({ source }) => (source ? judgesSingleCallers(kernel, metric) : namesDowntime(kernel, metric)));
+  // Without a goal, the system promises that an outage ends within a minute.
+  const paid = outages.filter(({ source, from, to }) =>
+    source ? judgesSingleCallers(kernel, metric) : namesDowntime(kernel, metric) || to - from <= maxBriefStop,
+  );
   if (harm <= allowed && paid.length < outages.length) {
     const withOutages = measureAmong(calls, metric, leaveOut(paid)).value;
     if (withOutages !== null && toHarm(withOutages) > allowed) return { value: null, doubt: unjudgedOutage, hidesOutage: true };

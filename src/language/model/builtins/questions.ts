@@ -57,7 +57,7 @@ export const quorumQuestions = {
   can_disturb: {
     signature: 'can_disturb(nodes: Set<Node>): Bool',
     summary:
-      'Whether any fault can reach these nodes or a deployment that the protocol `uses`: a failure of any kind, slowness, a partition, a cut link or a lost message. If the members have `dependencies`, or the network has a topology, every fault model counts.',
+      'Whether any fault can reach these nodes or a deployment that the protocol `uses`: a failure of any kind, slowness, a partition, a cut link or a lost message. With `link` lines, so does any fault of a link or a relay. If the members have `dependencies`, every fault model counts.',
     example: 'risks stops "a failover takes 30s" for 30s when can_disturb(members)',
   },
   keeps_last: {
