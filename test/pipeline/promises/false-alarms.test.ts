@@ -57,8 +57,10 @@ describe('the number of nodes that a call of a quorum loads', () => {
   });
 });
 
-test('the probes of a generated run leave slow members time for their calls', async () => {
-  const text = `import Pbft from "dsys/consensus/pbft"
+test.each(['', 'requires success(store) >= 80%'])(
+  'the probes of a generated run leave slow members time for their calls %s',
+  async (goal) => {
+    const text = `import Pbft from "dsys/consensus/pbft"
   system S {
     node db[4] (cpu: 10ms)
     node app
@@ -66,7 +68,58 @@ test('the probes of a generated run leave slow members time for their calls', as
     run Pbft(patience: 2s) as store on db
     faults Some { pause 1 of db with (for: 1s) }
     workload users on app { call Submit(command: unique) to any(db) with (rate: 2/s, arrival: constant, timeout: 3s, retries: 4) }
-    requires downtime(store) <= 15s
+    requires downtime(store) <= 15s  ${goal}
   }`;
-  expect(await listOpen(text)).toEqual([]);
+    expect(await listOpen(text)).toEqual([]);
+  },
+);
+
+test('runs time a partition among relays', async () => {
+  const site = (goal: string) => `system S {
+    node web[2] (cpu: 20ms, forwards: false)
+    node app (forwards: false)
+    node relay[2] (forwards: true)
+    link web + app -- relay with (latency: 1ms)
+    faults Some { partition with (for: 20s) }
+    service Site { needs atleast(2, web)  requires downtime <= ${goal} }
+    workload users on app { call Site with (rate: 2/s, timeout: 2s) }
+  }`;
+  expect(await listOpen(site('2min'))).toEqual([]);
+  expect((await judge(site('15s'))).mark).toBe('breaks');
+});
+
+describe('a store without `cpu`, which fails over', () => {
+  const site = (goal: string) => `import Raft from "dsys/consensus/raft"
+  system S {
+    node db[3]
+    node web[2] (cpu: 5ms)
+    timing partially_synchronous(delay: 100ms, gst: 0s)
+    run Raft(heartbeat: 500ms, election: 5s..10s) as store on db
+    faults Some { crash 1 of db }
+    service Site { needs serving(web), store  ${goal} }
+    workload users { call Site with (rate: 2/s, timeout: 2s) }
+  }`;
+
+  test('leaves a goal for success to runs', async () => {
+    expect(await listOpen(site('requires success >= 99%'))).toEqual([]);
+  });
+
+  test('leaves a goal for latency open', async () => {
+    expect(await listOpen(site('requires p99(latency) <= 1s'))).toEqual(['load-goal']);
+  });
+});
+
+test('a member risks no long election if the faults reach only hosts that relay nothing', async () => {
+  const site = (forwards: boolean) => `import Raft from "dsys/consensus/raft"
+  system S {
+    node db[3] (forwards: false)
+    node web[3] (forwards: ${forwards})
+    node relay (forwards: true)
+    link db + web -- relay
+    timing partially_synchronous(delay: 100ms, gst: 0s)
+    run Raft(heartbeat: 500ms, election: 50s..100s) on db
+    faults Some { crash 1 of web }
+  }`;
+  expect((await judge(site(false))).errors).toEqual([]);
+  expect((await judge(site(true))).errors).toMatchObject([{ code: 'DS3014' }]);
 });

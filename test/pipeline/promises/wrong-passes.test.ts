@@ -89,6 +89,18 @@ const ledger = (patience: string): string => `import Pbft from "dsys/consensus/p
 const shop = (rate: string): string => `system S { node web[2] (capacity: 50/s)  faults F { crash 1 of web }
   service Shop { needs serving(40/s, web) }  workload users { call Shop with (rate: ${rate}, timeout: 1s) } }`;
 
+const slowLeader = (factor: string): string => `import Raft from "dsys/consensus/raft"
+  system S { node db[3]  node app  ${timing}  channel nodes -- nodes with (latency: 30ms)  faults F { slow 1 of db with (factor: ${factor}) }
+    run Raft(heartbeat: 500ms, election: 20s..40s) on db
+    workload users on app { call Submit(command: unique) to any(db) with (rate: 2/s, timeout: 2s, retries: 4) } }`;
+
+const backoff = (length: string): string => `import Pbft from "dsys/consensus/pbft"
+  system S { node replica[4]  ${timing}  faults F { partition with (for: ${length}) }  run Pbft on replica }`;
+
+const election = (goal: string): string => `import Raft from "dsys/consensus/raft"
+  system S { node db[3]  ${timing}  faults F { pause 2 of db with (for: 30s) }  run Raft(heartbeat: 500ms, election: 50s..100s) on db
+    requires downtime(Raft) <= ${goal} }`;
+
 const far = 'db -- db with (latency: 40ms)';
 
 describe.each([
@@ -108,9 +120,12 @@ describe.each([
   ['a short timeout', config(far, '100ms'), config(far), 'breaks'],
   ['a patient view change', ledger('10min'), ledger('1s'), 'breaks'],
   ['more calls than the stated rate', shop('300/s'), shop('30/s'), 'breaks'],
+  ['a slow leader', slowLeader('200'), slowLeader('3'), 'breaks'],
+  ['timeouts that double in a partition', backoff('40s'), backoff('20s'), 'breaks'],
+  ['a long election after a pause', election('2min'), election('3min'), 'open'],
 ])('%s', (_, text, twin, expected) => {
-  test(`is ${expected === 'open' ? 'open' : 'broken'}`, async () => {
-    const { mark, errors } = await judge(text, 'test');
+  test.each(['check', 'test'] as const)(`is ${expected === 'open' ? 'open' : 'broken'} in %s`, async (command) => {
+    const { mark, errors } = await judge(text, command);
     expect(mark).toBe(expected);
     expect(errors.filter(({ code }) => code < 'DS3000')).toEqual([]);
   });

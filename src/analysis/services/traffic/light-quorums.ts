@@ -38,21 +38,11 @@ export function boundFanOut(graph: ServiceGraph, hops: readonly Hop[]): number {
   }, 1);
 }
 
-/**
- * An upper bound on the share of attempts that time out if each waits for all nodes of its quorums.
- * @param failing a bound on the share of attempts that are repeated.
- */
-export function boundQuorumTimeouts(
-  graph: ServiceGraph,
-  hops: readonly Hop[],
-  { timeout, clients }: Source,
-  slowdown: number = 1,
-  failing: number = 1,
-): number {
+/** An upper bound on the share of attempts that time out if all retries come, and each waits for all nodes of its quorums. */
+export function boundQuorumTimeouts(graph: ServiceGraph, hops: readonly Hop[], { timeout, clients }: Source, slowdown: number = 1): number {
   const fanOut = boundFanOut(graph, hops);
   if (timeout === null || fanOut === Infinity) return 1;
-  const most = countMostAttempts(graph.traffic?.sources);
-  const factor = fanOut * slowdown * (failing < 1 ? (1 - failing ** most) / (1 - failing) : most);
+  const factor = fanOut * slowdown * countMostAttempts(graph.traffic?.sources);
   return fanOut * (1 - findSuccess(graph, hops, { timeout: timeout / slowdown, clients }, factor));
 }
 
