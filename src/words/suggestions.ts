@@ -5,7 +5,7 @@ import { formatBandwidth } from '../base/units.ts';
 export function phraseSuggestion(suggestion: Suggestion): string {
   switch (suggestion.kind) {
     case 'limit-calls':
-      return 'Give the slow need a `timeout` or a `concurrency`, add `workers`';
+      return 'Give the slow need a short `timeout` or a `concurrency`, add `workers`';
     case 'least-busy':
       return 'Send each call to the least busy node (`choices: 0`)';
     case 'uplink':

@@ -11,6 +11,7 @@ import type { ReplayFault } from '../../base/replay.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import { durationLiteral } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
+import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
 import { median } from '../../language/model/distributions.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import type { GoalOwner } from '../../language/model/service.ts';
@@ -114,12 +115,13 @@ class RunPlanner {
     return [...all.flatMap((faults) => this.withFaults(faults)), ...(this.hasOwnProperties ? this.forProperties(chosen) : [])];
   }
 
-  /** Probes at the usual rate would be most of the load, and most of the cost. Only goals for calls and data need their precision. */
+  /** Probes at the usual rate would be most of the load, and most of the cost. Only goals for latency and data need their precision. */
   listProbeOptions({ kind }: Unnamed): string[] {
-    const { system, model } = this.judged;
+    const { code, system, model } = this.judged;
     const owners = listOwners(system);
     const hasLatencyGoal = (owner: GoalOwner): boolean => listLoadGoals(owner).some(({ measure }) => isLatency(measure));
-    const isPrecise = this.judged.code.measuredGoals !== undefined || owners.some((each) => each.survives || hasLatencyGoal(each));
+    const measured = (code.measuredGoals ?? []).flatMap(({ expect }) => (expect.kind === 'metric' ? metricsOf(expect.condition) : []));
+    const isPrecise = measured.some((metric) => 'service' in metric) || owners.some((each) => each.survives || hasLatencyGoal(each));
     const limits = owners.flatMap(({ index }) => findDemand(system, index, model?.name).limit ?? []);
     const hasProbes = listRunning(system).length > 0 && (!judgedIn[kind].properties || limits.length > 0);
     const strictest = Math.min(longestOutage, ...limits);

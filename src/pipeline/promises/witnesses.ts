@@ -9,6 +9,7 @@ import type { Finding } from '../../base/finding.ts';
 import { isLibraryUri, type Span } from '../../base/source.ts';
 import { formatDuration } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
+import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
 import type { Deployment } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { onOneLine } from '../../words/grammar.ts';
@@ -112,6 +113,15 @@ function describeUnserved(
   return { span: nameSpan, what: `\`${name}\` is down for over ${limit}`, [kind]: name, outcome: 'stops' };
 }
 
+/** Whether messages are lost, and too many calls fail that are never repeated. */
+function failsWithoutRetries(judged: Case, { run, verdict }: Witness): boolean {
+  const { system, model } = judged;
+  const missed = run.expanded.expectations.find(({ text }) => text === verdict.text)?.expect;
+  if (missed?.kind !== 'metric' || !metricsOf(missed.condition).some(({ kind }) => kind === 'success')) return false;
+  const isLossy = model?.budgets.some(({ kind }) => kind === 'loss') || system.network.classes.some(({ loss }) => loss > 0);
+  return isLossy && listCalls(judged).every(({ retries }) => retries === 0);
+}
+
 /**
  * @param described the run of the witness, with its summary.
  * @param contradicts whether the calculation had found that all promises hold under these faults.
@@ -122,7 +132,7 @@ export function reportWitness(judged: Case, witness: Witness, described: Scenari
   const model = run.model?.name;
   const seed = verdict.seed ?? 1;
   const subject = about.deployment ?? about.service ?? about.caller;
-  const remedy = given ?? 'Find the cause in that run';
+  const remedy = given ?? (failsWithoutRetries(judged, witness) ? 'Give the calls `retries`' : 'Find the cause in that run');
   const faults = run.faults.map((fault) => `\`${faultText(fault)}\``);
   const notes = [
     ...(described?.summary && verdict.kind === 'expectation' ? [`${verdict.detail}.`] : []),
