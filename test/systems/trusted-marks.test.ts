@@ -8,7 +8,7 @@ import { judgeByCalls } from './call-records.ts';
 import { ordinarySystems } from './ordinary.ts';
 
 /** Of the healthy systems. The aim is 5%, but about half of these alarms ask for a value that the file lacks. */
-const mostAlarms = 0.16;
+const mostAlarms = 0.1;
 
 test('no ✓ of `test` is wrong, and few healthy systems lack one', { timeout: 3_600_000 }, async ({ annotate }) => {
   const counts: Record<string, number> = {};
