@@ -195,6 +195,8 @@ export interface Budget {
     | 'loss'
     | 'duplicate';
   readonly count: number;
+  /** A percentage of the weight of its groups, which then limits the faults besides `count`. */
+  readonly stake?: number;
   /** Whether it counts zones, domains and external services rather than nodes. */
   readonly isOfPlaces: boolean;
   /** Without any, it is about all nodes or all innermost zones. */

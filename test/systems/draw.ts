@@ -20,6 +20,7 @@ import {
 } from './design.ts';
 import type { Dice } from './dice.ts';
 import { NeedDrawing, withEnoughCapacity, withoutAlternativeCycles } from './draw-needs.ts';
+import { addStake } from './draw-stake.ts';
 import { addOwnNeeds } from './draw-own.ts';
 import { type Feature, shares } from './features.ts';
 import { protocols } from './protocols.ts';
@@ -62,7 +63,8 @@ export function draw(dice: Dice, without: readonly Feature[] = []): Design {
   const models = routed.models.map((model) => ({ ...model, budgets: model.budgets.map((each) => vary(own, routed, each)) }));
   const varied = { ...routed, models };
   const hasOwn = features.includes('dependencies') && !without.includes('own') && own.chance(40);
-  return hasOwn ? withEnoughCapacity(withoutAlternativeCycles(addOwnNeeds(own, varied))) : varied;
+  const owning = hasOwn ? withEnoughCapacity(withoutAlternativeCycles(addOwnNeeds(own, varied))) : varied;
+  return !without.includes('stake') && own.chance(25) ? addStake(own, owning) : owning;
 }
 
 /** Bounds some repairs by a `for`, which can be above or below the `mttr`. Widens some budgets to all domains of their label. */

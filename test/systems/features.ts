@@ -26,5 +26,5 @@ export const shares = {
   extras: 15,
 };
 
-/** Most systems with relays have `routes`, and some with dependencies use `own`. */
-export type Feature = keyof typeof shares | 'routes' | 'own';
+/** Most systems with relays have `routes`, and some with dependencies use `own`. Some budgets are shares of the `stake`. */
+export type Feature = keyof typeof shares | 'routes' | 'own' | 'stake';

@@ -171,9 +171,13 @@ class Printer {
 
   private group(group: Group): string {
     const { name, size, capacity, weight } = group;
-    const weights = weight !== null && `${this.either('weight', 'stake')}: [${[weight, ...Array(size - 1).fill(1)]}]`;
+    const weights = weight !== null && `${this.isStaked(name) ? 'stake' : this.either('weight', 'stake')}: [${[weight, ...Array(size - 1).fill(1)]}]`;
     const head = size === 1 ? name : `${name}[${size}]`;
     return words('node', head, this.placement(group), attributes(`capacity: ${capacity}/s`, weights, ...ratesOf(group)));
+  }
+
+  private isStaked(group: string): boolean {
+    return this.design.models.some(({ budgets }) => budgets.some(({ stake, targets }) => stake && targets.includes(group)));
   }
 
   private deployment(deployment: Deployment): string {
@@ -204,6 +208,10 @@ class Printer {
 
   private counted(budget: Budget): string {
     const { kind, count, isOfPlaces, targets } = budget;
+    if (budget.stake) {
+      const areAll = this.design.groups.every(({ name, weight }) => weight === null || targets.includes(name));
+      return `${budget.stake}% of ${areAll ? 'stake' : `stake(${targets.join(' + ')})`}`;
+    }
     const inNumber = (label: string) => (count === 1 ? label : `${label}${label.endsWith('x') ? 'es' : 's'}`);
     const number = count === 1 ? this.eitherFault('any', 'any', '1') : count;
     const labeled = this.labelsOf(budget).map((label) => `${number} ${named(this.design.groups, label) ? label : inNumber(label)}`);

@@ -1,7 +1,7 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { ifDecided, type Work } from '../../base/work.ts';
 import type { Budget } from '../../language/model/budget.ts';
-import { domainChoices, type NodeBudget } from '../../language/model/domains.ts';
+import { budgetChoices, type NodeBudget } from '../../language/model/domains.ts';
 import type { Deployment, FaultModel } from '../../language/model/system.ts';
 import { withDomains } from '../../theory/quorums/domain-faults.ts';
 import { type FaultSet, noFaults } from '../../theory/quorums/fault-sets.ts';
@@ -170,7 +170,7 @@ export class Deceptions {
     const isSource = new Set(sources);
     const classes = interchangeableNodes(system, graph, model).map((nodes) => nodes.filter((node) => isSource.has(node)));
     const others = model.budgets.filter((budget) => !isByzantine(budget));
-    for (const choice of domainChoices(system.zones, model.budgets.filter(isByzantine), [...system.nodes.keys()])) {
+    for (const choice of budgetChoices(system.zones, model.budgets.filter(isByzantine), [...system.nodes.keys()])) {
       const budgets = choice.budgets.filter(isByzantine);
       for (let size = 1; size <= sources.length; size++) {
         work.spend(system.nodes.length);

@@ -2,6 +2,7 @@
  * A deployment that forks, such as a chain with two histories or a key that signs twice, gives wrong answers although none of its
  * members is Byzantine. An `accept` line doesn't change that. This file finds which of them can fork together.
  */
+import { needsChoice } from '../../language/model/domains.ts';
 import type { Budget } from '../../language/model/budget.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { deploymentsBehind, reaches } from '../rules/gaps/fault-coverage.ts';
@@ -69,5 +70,5 @@ function isContested(system: System, budget: Budget, deployments: readonly Deplo
   if (memberSets.filter((members) => reaches(system, budget, members)).length < 2) return false;
   const isMember = (node: number): boolean => memberSets.some((members) => members.has(node));
   if (budget.kind === 'outage') return budget.count < budget.zones.filter((zone) => system.zones[zone]?.nodes.some(isMember)).length;
-  return budget.whole !== undefined || budget.count < budget.nodes.filter(isMember).length;
+  return needsChoice(budget) || budget.count < budget.nodes.filter(isMember).length;
 }

@@ -1,3 +1,5 @@
+import { type Budget } from '../../language/model/budget.ts';
+import { isStakeBudget } from '../../language/model/stake.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { numbered } from '../../base/numbered.ts';
@@ -120,7 +122,7 @@ function mayHoldNodes(type: Type): boolean {
 /** A number for each node. Nodes with equal numbers are in the same zones, domains and budgets of these fault models. */
 export function faultClasses({ nodes, zones }: System, models: readonly FaultModel[]): Int32Array {
   const classes = new Int32Array(nodes.length);
-  const budgets = models.flatMap((model) => model.budgets).map((budget) => ('nodes' in budget ? (budget.nodes ?? []) : []));
+  const budgets = models.flatMap((model) => model.budgets).flatMap(listDistinguished);
   let count = 1;
   for (const list of [...zones.map((zone) => zone.nodes), ...budgets]) {
     const split = new Map<number, number>();
@@ -128,4 +130,10 @@ export function faultClasses({ nodes, zones }: System, models: readonly FaultMod
     count += split.size;
   }
   return classes;
+}
+
+/** Searches choose the nodes of a stake budget one by one, so even those with equal stakes differ. */
+function listDistinguished(budget: Budget): (readonly number[])[] {
+  if (isStakeBudget(budget)) return budget.nodes.map((node) => [node]);
+  return 'nodes' in budget ? [budget.nodes ?? []] : [];
 }

@@ -1,3 +1,4 @@
+import { keyOfStake, renumberStake } from '../../language/model/stake.ts';
 import { shortName, WeakMemo } from '../../base/memo.ts';
 import { nodesOfQuorum, renumberedQuorum } from '../../language/model/quorum-values.ts';
 import type { Budget, FaultModel, Network, System, SystemNode } from '../../language/model/system.ts';
@@ -86,7 +87,7 @@ export class NodeSubset {
       } else if ('countSpan' in budget) {
         const { value, content: nodes } = this.list(budget.nodes);
         if (value.length === 0) continue;
-        content += `|${budget.kind} ${budget.count}${nodes}`;
+        content += `|${budget.kind} ${budget.count}${nodes}${keyOfStake(budget, this.nodes)}`;
         if (budget.whole)
           content += ` in ${budget.whole.count} of ${budget.whole.zones.map((zone) => this.list(zones[zone]?.nodes ?? []).content)}`;
       }
@@ -100,7 +101,7 @@ export class NodeSubset {
       if (!isOf(budget, kinds)) return [];
       if (budget.kind === 'outage' || !('countSpan' in budget)) return budget;
       const nodes = this.list(budget.nodes).value;
-      return nodes.length === 0 ? [] : { ...budget, nodes };
+      return nodes.length === 0 ? [] : { ...budget, nodes, ...renumberStake(budget, () => this.nodes) };
     });
     const ground = { nodes: this.nodes, zones: zones.map((zone) => ({ ...zone, nodes: this.list(zone.nodes).value })), network };
     return new FaultFamily(ground, model && { ...model, budgets });

@@ -17,6 +17,6 @@ function spentAgain(budget: Budget): Budget {
   // Omission and timing faults always end by themselves.
   const ends = budget.kind === 'omission' || budget.kind === 'timing' || (budget.kind === 'crash' && budget.recovers);
   if (!ends || budget.count === 0) return budget;
-  const { whole: _, ...ofNodes } = budget;
+  const { whole: _, stake: _stake, ...ofNodes } = budget;
   return { ...ofNodes, count: budget.nodes.length };
 }

@@ -16,9 +16,9 @@ import { addDuctNodes } from '../../theory/graphs/faults/fallible-graph.ts';
 import { type Availability, isAvailable } from '../../theory/quorums/availability.ts';
 import { smallestBlockingSet } from '../../theory/quorums/blocking.ts';
 import { withDomains } from '../../theory/quorums/domain-faults.ts';
-import { type FaultFamily, type FaultKinds, type FaultSet, unresponsive } from '../../theory/quorums/fault-sets.ts';
+import { type FaultFamily, type FaultKinds, type Maximum, requireExact, unresponsive } from '../../theory/quorums/fault-sets.ts';
 import { compile, type Formula, holds, interchangeable, leaves } from '../../theory/quorums/formula.ts';
-import { findSplit, type Split } from '../../theory/quorums/intersection.ts';
+import { asWeighted, findSplit, type Split } from '../../theory/quorums/intersection.ts';
 import { areLinked, networkContent } from './links.ts';
 import { NodeSubset, type Renumbered } from './node-subset.ts';
 
@@ -34,10 +34,7 @@ export type Intersection =
   { readonly verdict: 'holds' } | { readonly verdict: 'no-quorum' } | { readonly verdict: 'fails'; readonly split: Split };
 
 /** A quantity of the fault model, with a fault set that attains it. */
-export interface Quantity {
-  readonly value: number;
-  readonly faults: FaultSet;
-}
+export type Quantity = Maximum;
 
 /** A smallest blocking or splitting set (null if there is none), and the number of nodes in the quorum system. */
 export interface SmallestSet {
@@ -156,8 +153,12 @@ function searchIntersection(family: FaultFamily, quorums: readonly QuorumSystem[
     findSplit({ first, second, ...(third === undefined ? {} : { third }), nodeCount, selection: each.newSelection(lying), work });
   const heaviest = first.kind === 'weighted' && first === second && !third && family.scaled(sets).heaviestCase(lying, first);
   if (heaviest && alwaysOverlap(first, heaviest)) return { verdict: 'holds' };
-  const places = family.countsDomains(lying) ? interchangeable([...compiled.values()], nodeCount) : undefined;
-  const split = (heaviest && search(heaviest)) || family.scaled(sets).findInCases(lying, work, search, places);
+  const weighted = first === second && !third ? asWeighted(first) : null;
+  const bound = weighted && family.scaled(sets).boundByStake(lying, weighted, work);
+  if (bound && weighted.weights.reduce((sum, weight) => sum + weight, bound.atMost) < 2 * weighted.threshold) return { verdict: 'holds' };
+  const likeliest = heaviest || bound?.heavy;
+  const places = family.hasCases(lying) ? interchangeable([...compiled.values()], nodeCount) : undefined;
+  const split = (likeliest && likeliest.findInCases(lying, work, search, places)) || family.scaled(sets).findInCases(lying, work, search, places);
   return split === null ? { verdict: 'holds' } : { verdict: 'fails', split };
 }
 
@@ -167,13 +168,19 @@ function alwaysOverlap({ nodes, weights, threshold }: Extract<Formula, { kind: '
   return weights.reduce((sum, weight, at) => sum + (byzantine.canFail(nodes[at] as number) ? 2 : 1) * weight, 0) < 2 * threshold;
 }
 
-/** The most members, or the most weight of them, that can fail in one of these ways at once. */
-export function mostFailing({ system, members, model }: QuorumContext, kinds: FaultKinds, isWeighed: boolean, given: Work): Quantity {
+/** The most members, or the most weight of them, that can fail in one of these ways at once. Only a weight can have an `atMost`. */
+export function mostFailing(subject: QuorumContext, kinds: FaultKinds, isWeighed: boolean, given: Work): Quantity {
+  const found = boundFailing(subject, kinds, isWeighed, given);
+  return isWeighed ? found : requireExact(found);
+}
+
+/** The same, but a number can have an `atMost` too. */
+export function boundFailing({ system, members, model }: QuorumContext, kinds: FaultKinds, isWeighed: boolean, given: Work): Quantity {
   const weights = isWeighed ? members.nodes.map((node) => system.nodes[node]?.weight ?? 1) : undefined;
-  const { value, faults } = quantities.get(`${members.faults(system, model, kinds)}|${weights}`, given, (work) =>
-    members.family(system, model, kinds, mesh).maximum(kinds, [...members.nodes.keys()], work, weights),
+  const found = quantities.get(`${members.faults(system, model, kinds)}|${weights}`, given, (work) =>
+    members.family(system, model, kinds, mesh).boundMaximum(kinds, [...members.nodes.keys()], work, weights),
   );
-  return { value, faults: withDomains(system, model, members.faultsToGlobal(faults)) };
+  return { ...found, faults: withDomains(system, model, members.faultsToGlobal(found.faults)) };
 }
 
 /** A smallest set of nodes whose loss leaves no quorum. */

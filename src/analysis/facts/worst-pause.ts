@@ -80,7 +80,7 @@ function* candidateFaults(system: System, deployment: Deployment, model: FaultMo
   const heaviest = worstByWeight(system, deployment, model, work);
   if (heaviest !== null) return yield heaviest;
   const whole = new FaultFamily(system, model);
-  if (whole.countsDomains(unresponsive)) {
+  if (whole.hasCases(unresponsive)) {
     for (const each of whole.cases(unresponsive, work)) yield* candidateFaults(system, deployment, each.model, work);
     return;
   }
@@ -122,9 +122,11 @@ function worstByWeight(system: System, deployment: Deployment, model: FaultModel
   if (!pause?.shares || pauses.length + dependencies.length > 1 || pause.lengths.some(({ killed, silent }) => killed !== silent))
     return null;
   const subject = { system, model, members: NodeSubset.of(pause.nodes) };
-  const { faults } = mostFailing(subject, unresponsive, true, work);
+  const { value, faults, atMost = value } = mostFailing(subject, unresponsive, true, work);
   const shares = goneNodes(system, faults).flatMap((node) => pause.shares?.get(node) ?? []);
-  const turns = turnsInARow(shares.reduce((sum, share) => sum + share, 0));
+  const failed = shares.reduce((sum, share) => sum + share, 0);
+  const turns = turnsInARow(failed);
+  if (atMost > value && turnsInARow((failed * atMost) / value) > turns) return null;
   return shares.length >= turns || shares.length >= mostFailing(subject, unresponsive, false, work).value ? faults : null;
 }
 

@@ -93,7 +93,7 @@ function allowsFault(system: System, budget: Budget, { kind, names }: Fault): bo
 function toFaultLine(budget: Budget): FaultLine {
   const { span, kind } = budget;
   if (isRolling(budget)) return { span, kind: 'restart', count: null };
-  const countsNodes = (kind === 'crash' || kind === 'byzantine' || kind === 'omission') && !budget.whole && !budget.loses;
+  const countsNodes = (kind === 'crash' || kind === 'byzantine' || kind === 'omission') && !budget.whole && !budget.stake && !budget.loses;
   return { span, kind: allowedBy[kind][0] ?? null, count: countsNodes ? budget.count : null };
 }
 

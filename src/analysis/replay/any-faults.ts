@@ -1,3 +1,4 @@
+import { takeFitting } from '../../language/model/stake.ts';
 import { isSlowdown } from '../../language/model/budget.ts';
 import type { Budget, FaultModel, System } from '../../language/model/system.ts';
 import { type FaultSet, noFaults } from '../../theory/quorums/fault-sets.ts';
@@ -9,7 +10,8 @@ export function anyFaults({ zones }: System, { budgets }: FaultModel): FaultWitn
     if (budget.kind === 'outage') return budget.zones.slice(0, budget.count);
     if (!('side' in budget)) return [];
     const inside = budget.whole?.zones.slice(0, budget.whole.count).flatMap((zone) => zones[zone]?.nodes ?? []);
-    return budget.nodes.filter((node) => inside?.includes(node) ?? true).slice(0, budget.count);
+    const candidates = budget.nodes.filter((node) => inside?.includes(node) ?? true);
+    return takeFitting(budget, candidates);
   };
   const spent = (kind: Budget['kind']): number[] => [...new Set(budgets.filter((budget) => budget.kind === kind).flatMap(targetsOf))];
   const slowness = budgets

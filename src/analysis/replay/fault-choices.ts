@@ -1,5 +1,6 @@
 /* The faults of generated runs. Each run spends every budget of its fault model, and each class of nodes gets its turn. */
 
+import { takeFitting } from '../../language/model/stake.ts';
 import type { FaultKind, ReplayFault } from '../../base/replay.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import type { Budget, CutBudget } from '../../language/model/budget.ts';
@@ -67,7 +68,8 @@ export class FaultChoices {
     };
   }
 
-  private listPicks({ nodes, count, whole }: NodeBudget): Pick[] {
+  private listPicks(budget: NodeBudget): Pick[] {
+    const { nodes, count, whole } = budget;
     const allowed = nodes.filter((node) => !this.clients.has(node));
     if (whole) {
       const inside = (zones: readonly number[]): Set<number> => new Set(zones.flatMap((zone) => this.system.zones[zone]!.nodes));
@@ -80,11 +82,7 @@ export class FaultChoices {
     return ends.map((own) => {
       const { group } = this.system.nodes[own[0]!]!;
       const order = new Set([...own, ...allowed.filter((node) => this.system.nodes[node]!.group === group), ...allowed]);
-      return (hit) =>
-        [...order]
-          .filter((node) => !hit.has(node))
-          .slice(0, count)
-          .sort((a, b) => a - b);
+      return (hit) => takeFitting(budget, [...order.difference(hit)]).sort((a, b) => a - b);
     });
   }
 

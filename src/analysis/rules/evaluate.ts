@@ -10,7 +10,7 @@ import { isMet } from '../../language/model/quorum-values.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import type { QuorumSystem, Value } from '../../language/model/values.ts';
 import { walkExpression } from '../../language/model/walk.ts';
-import { type FaultSet, goneNodes } from '../../theory/quorums/fault-sets.ts';
+import { type FaultSet, goneNodes, tooManyStakeSets } from '../../theory/quorums/fault-sets.ts';
 import { Facts } from '../facts/facts.ts';
 import { mentions } from '../facts/mentions.ts';
 import { findRouteDelays } from '../facts/route-delays.ts';
@@ -96,9 +96,18 @@ export function evaluateRequirement(requirement: Requirement, facts: Facts): Req
     return forEveryPartition(facts, requirement.condition, (partition) => evaluateRequirement(requirement, partition));
   }
   const outcome = evaluateSlowDelays(requirement, facts);
+  if (differsAtMostWeight(requirement, facts, outcome))
+    return { holds: 'undecided', reason: tooManyStakeSets };
   const readsDelay = outcome.holds === true && outcome.used.some((name) => name === 'delay' || name === 'slow_delay');
   if (!readsDelay || holdsOnSlowestRoute(requirement, facts)) return outcome;
   return { holds: 'undecided', reason: 'the search for the slowest route hit its work limit' };
+}
+
+/** Under a stake budget, a faulty weight is that of the heaviest set that was found. Among many nodes, another may be heavier. */
+function differsAtMostWeight(requirement: Requirement, facts: Facts, outcome: RequirementOutcome): boolean {
+  if (!('used' in outcome) || !facts.hasBoundedWeight) return false;
+  const bounded = new Facts(facts.system, facts.deployment, facts.model, { ...facts.options, boundsWeights: true });
+  return evaluateSlowDelays(requirement, bounded).holds !== outcome.holds;
 }
 
 /** A derived `delay` is that of the slowest route that was found. In a large network, another may be slower. */

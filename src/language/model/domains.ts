@@ -1,6 +1,8 @@
 import { combinations } from '../../base/combinations.ts';
 import { listed, pluralOf } from '../../base/units.ts';
-import type { Budget, NodeFault } from './budget.ts';
+import type { Budget, NodeBudget } from './budget.ts';
+import { isStakeBudget, withChosenNodes } from './stake.ts';
+import { listStakeChoices } from './stake-choices.ts';
 import type { System, Zone } from './system.ts';
 
 /*
@@ -11,7 +13,7 @@ import type { System, Zone } from './system.ts';
  * and scenarios need no further kind of fault.
  */
 
-export type NodeBudget = Extract<Budget, { readonly kind: NodeFault }>;
+export type { NodeBudget };
 
 /** A budget that counts whole zones or domains rather than nodes. */
 export type DomainBudget = NodeBudget & Required<Pick<NodeBudget, 'whole'>>;
@@ -66,16 +68,27 @@ export function withChosenDomains(zones: readonly Zone[], { whole: _, ...budget 
   return { ...budget, nodes, count: Math.min(budget.count, nodes.length) };
 }
 
-/** One way to spend the budgets that count domains. Both lists are indexed like the budgets. */
-export interface DomainChoice {
+/** Whether the count of a budget is only a bound, so that a search has to choose its domains or nodes first. */
+export function needsChoice(budget: Budget): boolean {
+  return isDomainBudget(budget) || isStakeBudget(budget);
+}
+
+/** One way to spend the budgets that count domains or stake. Both lists are indexed like the budgets, and `chosen` has the domains. */
+export interface BudgetChoice {
   readonly budgets: readonly Budget[];
   readonly chosen: readonly (readonly number[])[];
 }
 
-/** Every way to spend the budgets in full on the domains that contain one of `nodes`, those with the most of them first. */
-export function* domainChoices(zones: readonly Zone[], budgets: readonly Budget[], nodes: readonly number[]): Generator<DomainChoice> {
-  const at = budgets.findIndex(isDomainBudget);
+/** Every way to spend the budgets in full on `nodes` or the domains that contain one, those with the most of them first. */
+export function* budgetChoices(zones: readonly Zone[], budgets: readonly Budget[], nodes: readonly number[]): Generator<BudgetChoice> {
+  const at = budgets.findIndex(needsChoice);
   const budget = budgets[at];
+  if (budget !== undefined && isStakeBudget(budget)) {
+    const candidates = [...new Set(budget.nodes).intersection(new Set(nodes))];
+    for (const sets of listStakeChoices(budget, candidates))
+      yield* budgetChoices(zones, budgets.with(at, withChosenNodes(budget, sets.flat())), nodes);
+    return;
+  }
   if (budget === undefined || !isDomainBudget(budget)) {
     yield { budgets, chosen: budgets.map(() => []) };
     return;
@@ -87,14 +100,14 @@ export function* domainChoices(zones: readonly Zone[], budgets: readonly Budget[
     .sort((a, b) => b.size - a.size)
     .map(({ zone }) => zone);
   for (const own of combinations(candidates, Math.min(budget.whole.count, candidates.length))) {
-    for (const rest of domainChoices(zones, budgets.with(at, withChosenDomains(zones, budget, own)), nodes)) {
+    for (const rest of budgetChoices(zones, budgets.with(at, withChosenDomains(zones, budget, own)), nodes)) {
       yield { budgets: rest.budgets, chosen: rest.chosen.with(at, own) };
     }
   }
 }
 
-/** Searches through `domainChoices` stop after this many. */
-export const maxDomainChoices = 5_000;
+/** Searches through `budgetChoices` stop after this many. */
+export const maxBudgetChoices = 5_000;
 
 /** The fault action that fails a zone or domain. */
 export function outageAction({ name, fault }: Pick<Zone, 'name' | 'fault'>): string {

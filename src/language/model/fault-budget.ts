@@ -1,6 +1,6 @@
 import type { PlainAction } from './builtins/fault-actions.ts';
 import { isWithinCuts } from './cut-links.ts';
-import { domainChoices, isZoneWithin, maxDomainChoices } from './domains.ts';
+import { budgetChoices, isZoneWithin, maxBudgetChoices } from './domains.ts';
 import { budgetOf, targetedLinks } from './fault-targets.ts';
 import type { FaultAction } from './scenario.ts';
 import type { Budget, BudgetKind, FaultModel, System } from './system.ts';
@@ -166,10 +166,10 @@ function fewestUncovered(due: readonly ActiveFault[], system: System, budgets: r
   const nodes = due.map(({ target }) => target);
   let fewest = due;
   let tried = 0;
-  for (const choice of domainChoices(system.zones, budgets, nodes)) {
+  for (const choice of budgetChoices(system.zones, budgets, nodes)) {
     const { uncovered } = match(due, system, choice.budgets);
     if (uncovered.length < fewest.length) fewest = uncovered;
-    if (fewest.length === 0 || ++tried === maxDomainChoices) break;
+    if (fewest.length === 0 || ++tried === maxBudgetChoices) break;
   }
   return fewest;
 }

@@ -1,3 +1,4 @@
+import { describeStake, isStakeBudget, renumberStake } from '../../language/model/stake.ts';
 import { counted } from '../../base/units.ts';
 import type { CutBudget } from '../../language/model/budget.ts';
 import { isDomainBudget, withChosenDomains, zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
@@ -78,6 +79,10 @@ function partsOf(system: System, budget: Budget, own: ReadonlySet<number>): Part
       budget.kind === 'outage' ? budget.count : budget.whole.count,
     );
   }
+  if (isStakeBudget(budget)) {
+    const phrases = [`${adjectives[budget.kind]} nodes with ${describeStake(budget.stake)}`];
+    return [{ budgets: [budget], size: budget.count, phrases }];
+  }
   if (!('count' in budget)) {
     const phrase = { partition: 'a partition', loss: 'lost messages', duplicate: 'duplicated messages' }[budget.kind];
     return [{ budgets: [budget], size: 1, phrases: [phrase] }];
@@ -109,7 +114,8 @@ export function inOldVersion(match: SystemMatch, { budgets, cuts = [] }: Faults)
     if (!('count' in budget)) return [{ ...budget, nodes: budget.nodes && nodesOf(budget.nodes) }];
     const nodes = nodesOf(budget.nodes);
     const whole = budget.whole && { whole: { ...budget.whole, zones: zonesOf(budget.whole.zones) } };
-    return nodes.length === 0 ? [] : [{ ...budget, ...whole, nodes, count: Math.min(budget.count, nodes.length) }];
+    const stake = renumberStake(budget, () => match.systems.old.nodes.map(({ index }) => match.nodesInOther('old', [index])[0] ?? -1));
+    return nodes.length === 0 ? [] : [{ ...budget, ...whole, ...stake, nodes, count: Math.min(budget.count, nodes.length) }];
   };
   return { budgets: budgets.flatMap(translated), cuts: cuts.map((cut) => ({ ...cut, ...translateCut(match, cut) })) };
 }

@@ -52,6 +52,7 @@ export function faultModelChanges(match: SystemMatch): LocalChange[] {
 
 function reach(system: System, line: Line): readonly number[] {
   if (line.kind === 'outage') return [...new Set(line.zones.flatMap((zone) => system.zones[zone]?.nodes ?? []))];
+  if ('stake' in line && line.stake) return line.stake.holders;
   return ('nodes' in line && line.nodes) || [...system.nodes.keys()];
 }
 
@@ -68,8 +69,8 @@ function allows(match: SystemMatch, old: Line, now: Line): boolean {
   if (old.kind === 'cut' && now.kind === 'cut' && !cutsAsMuch(match, old, now)) return false;
   if (!lastsAsLong(match, old, now)) return false;
   if (!listSlowExternals(old).every((name) => listSlowExternals(now).includes(name))) return false;
-  const isByShare = 'share' in old && 'share' in now;
-  const [before, after] = [strengthsOf(old, isByShare), strengthsOf(now, isByShare)];
+  const [oldCount, newCount] = compareCounts(old, now);
+  const [before, after] = [strengthsOf(old, oldCount), strengthsOf(now, newCount)];
   const zones = inBoth({ old, now }, (line) => (line.kind === 'cut' ? [] : zonesOfBudget(line)));
   const all = match.systems.now.zones;
   const isListed = (before: number): boolean => {
@@ -118,11 +119,22 @@ function listSlowExternals(line: Line): readonly string[] {
   return (line.kind === 'timing' && line.externals?.names) || [];
 }
 
+/** How much each line lets fail, in a unit that both have. Against a number of nodes, a new stake budget has those that always fit. */
+function compareCounts(old: Line, now: Line): readonly [number, number] {
+  if (!('count' in old) || !('count' in now)) return [0, 0];
+  if ('share' in old && 'share' in now) return [old.share!, now.share!];
+  if (!('stake' in now) || !now.stake) return [old.count, now.count];
+  if ('stake' in old && old.stake) return [old.stake.share, now.stake.share];
+  const { held, holders, limit } = now.stake;
+  const heaviestFirst = holders.map((node) => held[node]!).sort((a, b) => b - a);
+  let room = limit;
+  return [old.count, heaviestFirst.filter((stake) => (room -= stake) >= 0).length];
+}
+
 /** The attributes of a line, as numbers of which more allows more. */
-function strengthsOf(line: Line, isByShare: boolean): readonly number[] {
+function strengthsOf(line: Line, count: number): readonly number[] {
   if (line.kind === 'partition') return [line.for ?? Infinity, Number(!line.delays)];
   if (!('count' in line)) return [line.probability];
-  const count = isByShare && 'share' in line ? line.share! : line.count;
   const certainty = 'risk' in line ? 1 - line.risk! : 1;
   if (line.kind === 'cut') return [count, certainty];
   const common = [[undefined, 'unsynced', 'all'].indexOf(line.loses), Number(line.isPermanent === true), Number(!line.isRolling)];

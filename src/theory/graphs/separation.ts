@@ -39,7 +39,7 @@ export function findSeparation(
 ): Separation | null {
   // The survivors of a complete graph are always connected.
   if (graph.complete || members.length < 2) return null;
-  if (family.countsDomains(kinds)) {
+  if (family.hasCases(kinds)) {
     const doubled = scaleBudgets(family.model, ({ kind }) => (liesTwice && kind === 'byzantine' ? 2 : 1));
     return new FaultFamily(family.system, doubled).findInCases(kinds, work, (each) => findSeparation(graph, members, each, kinds, work));
   }

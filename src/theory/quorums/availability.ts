@@ -12,7 +12,7 @@ import type { PickQuorum } from './connected-quorums.ts';
 import { listSpokes, pickAroundHubs, searchConnected } from './connected-quorums.ts';
 import { type FaultFamily, type FaultSet, goneNodes, unresponsive } from './fault-sets.ts';
 import { compile, dual, type Formula, holds, interchangeable, leafCount, leaves, pickQuorum } from './formula.ts';
-import { findSplit } from './intersection.ts';
+import { asWeighted, findSplit } from './intersection.ts';
 
 export type Availability =
   | { readonly verdict: 'holds' }
@@ -51,8 +51,15 @@ export function isAvailable(family: FaultFamily, system: QuorumSystem, work: Wor
   const isSplit = family.model?.budgets.some((budget) => budget.kind === 'partition' && budget.for === null);
   const heaviest = formula.kind === 'weighted' && family.system.network.complete && !isSplit && family.heaviestCase(unresponsive, formula);
   if (heaviest) return isAvailable(heaviest, system, work);
+  const weighted = asWeighted(formula);
+  const bound = weighted && family.boundByStake(unresponsive, weighted, work);
+  if (bound) {
+    if (family.system.network.complete && !isSplit && outweighs(weighted, bound.atMost)) return { verdict: 'holds' };
+    const found = isAvailable(bound.heavy, system, work, hubs);
+    if (found.verdict !== 'holds') return found;
+  }
   const places = interchangeable([formula], family.nodeCount);
-  if (family.countsDomains(unresponsive)) {
+  if (family.hasCases(unresponsive)) {
     const classes = family.system.network.complete ? places : undefined;
     return firstFailure(family, work, (each) => isAvailable(each, system, work, hubs), classes);
   }
@@ -69,18 +76,23 @@ export function isAvailable(family: FaultFamily, system: QuorumSystem, work: Wor
   return { verdict: 'holds' };
 }
 
-/** Decides availability for each choice of failed domains, until it fails for one. */
+/** Whether the threshold is still reached without this much weight. */
+function outweighs({ weights, threshold }: Formula & { readonly kind: 'weighted' }, lost: number): boolean {
+  return weights.reduce((sum, weight) => sum + weight, 0) - lost >= threshold;
+}
+
+/** Decides availability for each choice of failed domains or stake, until it fails for one. */
 export function firstFailure(
   family: FaultFamily,
   work: Work,
   decide: (each: FaultFamily) => Availability,
   classOf?: Int32Array,
 ): Availability {
-  for (const each of family.cases(unresponsive, work, classOf)) {
+  const findFailure = (each: FaultFamily): Availability | null => {
     const found = decide(each);
-    if (found.verdict !== 'holds') return found;
-  }
-  return { verdict: 'holds' };
+    return found.verdict === 'holds' ? null : found;
+  };
+  return family.findInCases(unresponsive, work, findFailure, classOf) ?? { verdict: 'holds' };
 }
 
 /** Whether an admissible fault set contains a whole, non-empty quorum. The survivors then contain no quorum of the dual system. */
@@ -88,7 +100,12 @@ export function canAllFail(family: FaultFamily, system: QuorumSystem, work: Work
   const formula = dual(compile(system));
   const everyone = mark(leaves(formula), family.nodeCount);
   if (!holds(formula, everyone) || holds(formula, new Uint8Array(family.nodeCount))) return false;
-  return findBlock(family, formula, interchangeable([formula], family.nodeCount), everyone, work) !== null;
+  const places = interchangeable([formula], family.nodeCount);
+  const weighted = asWeighted(formula);
+  const bound = weighted && family.boundByStake(unresponsive, weighted, work);
+  if (bound && outweighs(weighted, bound.atMost)) return false;
+  if (bound && canAllFail(bound.heavy, system, work)) return true;
+  return family.findInCases(unresponsive, work, (each) => findBlock(each, formula, places, everyone, work), places) !== null;
 }
 
 /** Finds a fault set whose survivors contain no quorum. */

@@ -1,11 +1,13 @@
+import { listStakeChoices } from '../../language/model/stake-choices.ts';
+import { groupByStake, isStakeBudget, withChosenNodes } from '../../language/model/stake.ts';
 import { numbered } from '../../base/numbered.ts';
 import type { Work } from '../../base/work.ts';
-import { isDomainBudget, withChosenDomains } from '../../language/model/domains.ts';
+import { isDomainBudget, needsChoice, type NodeBudget, withChosenDomains } from '../../language/model/domains.ts';
 import type { Budget, NodeFault, Zone } from '../../language/model/system.ts';
 import { zoneChoices } from './zone-choices.ts';
 
 /**
- * Replaces each budget of these kinds that counts domains by an ordinary one, in every way that can be the worst case. A fault set
+ * Replaces each budget of these kinds that counts domains or stake by an ordinary one, in every way that can be the worst case. A fault set
  * is admissible if one of the cases admits it.
  *
  * @param classOf the classes of nodes that are interchangeable for the query, with -1 for irrelevant nodes.
@@ -18,13 +20,13 @@ export function* domainCases(
   work: Work,
 ): Generator<readonly Budget[]> {
   work.spend(50 + 20 * classOf.length);
-  const index = budgets.findIndex((budget) => isDomainBudget(budget) && kinds.includes(budget.kind));
-  const budget = budgets[index];
-  if (budget === undefined || !isDomainBudget(budget)) {
+  const index = budgets.findIndex((budget) => needsChoice(budget) && kinds.some((kind) => kind === budget.kind));
+  const budget = budgets[index] as NodeBudget | undefined;
+  if (budget === undefined) {
     yield budgets;
     return;
   }
-  // Two domains are only interchangeable if no other budget tells their nodes apart.
+  // Two domains or nodes are only interchangeable if no other budget tells their nodes apart.
   const labels = Array.from(classOf, String);
   const sets = budgets.flatMap((other) => (other === budget ? [] : nodeSetsOf(zones, other)));
   sets.forEach((set, at) => {
@@ -33,14 +35,23 @@ export function* domainCases(
   const classes = new Map<string, number>();
   const joint = new Int32Array(classOf.length).fill(-1);
   for (const node of budget.nodes) if ((classOf[node] ?? -1) >= 0) joint[node] = numbered(classes, labels[node] as string);
-  for (const chosen of zoneChoices(zones, [{ ...budget.whole, index }], joint, work)) {
-    yield* domainCases(zones, budgets.with(index, withChosenDomains(zones, budget, chosen)), kinds, classOf, work);
+  for (const chosen of listChosen(zones, budget, index, joint, work)) {
+    yield* domainCases(zones, budgets.with(index, chosen), kinds, classOf, work);
   }
+}
+
+function* listChosen(zones: readonly Zone[], budget: NodeBudget, index: number, classOf: Int32Array, work: Work): Generator<Budget> {
+  if (isDomainBudget(budget)) {
+    for (const chosen of zoneChoices(zones, [{ ...budget.whole, index }], classOf, work)) yield withChosenDomains(zones, budget, chosen);
+  }
+  if (!isStakeBudget(budget)) return;
+  const candidates = budget.nodes.filter((node) => classOf[node]! >= 0);
+  for (const sets of listStakeChoices(budget, candidates, (node) => classOf[node]!)) yield withChosenNodes(budget, sets.flat());
 }
 
 /** The sets of nodes that a budget distinguishes. */
 function nodeSetsOf(zones: readonly Zone[], budget: Budget): (readonly number[])[] {
   const nodesOf = (zone: number): readonly number[] => zones[zone]?.nodes ?? [];
   if (budget.kind === 'outage') return budget.zones.map(nodesOf);
-  return 'countSpan' in budget ? [budget.nodes, ...(budget.whole?.zones.map(nodesOf) ?? [])] : [];
+  return 'countSpan' in budget ? [budget.nodes, ...groupByStake(budget), ...(budget.whole?.zones.map(nodesOf) ?? [])] : [];
 }

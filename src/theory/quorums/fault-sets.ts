@@ -1,8 +1,10 @@
-import { scaleWeights } from '../../base/exact-weights.ts';
+import { spendStake } from './heaviest-stake.ts';
+import { isStakeBudget, withoutStake } from '../../language/model/stake.ts';
+import { type Scaled, scaleWeights } from '../../base/exact-weights.ts';
 import { numbered } from '../../base/numbered.ts';
 import type { Slowness } from '../../base/traffic.ts';
-import { OutOfWork, type Work } from '../../base/work.ts';
-import { isDomainBudget } from '../../language/model/domains.ts';
+import { ifDecided, OutOfWork, type Work } from '../../base/work.ts';
+import { isDomainBudget, needsChoice } from '../../language/model/domains.ts';
 import type { Budget, FaultModel, NodeFault, System } from '../../language/model/system.ts';
 import { FaultSelection, type NodeBudget } from './budget-matroid.ts';
 import { domainCases } from './domain-cases.ts';
@@ -45,6 +47,25 @@ export type FaultKinds = readonly NodeFault[];
 
 /** The faults that stop a member from responding. A node with a timing fault is only slow and eventually responds. */
 export const unresponsive: FaultKinds = ['crash', 'omission', 'byzantine'];
+
+/** The most members or weight that can fail at once, with a fault set that attains it. */
+export interface Maximum {
+  readonly value: number;
+  readonly faults: FaultSet;
+  /** Set if other fault sets may take more than `value`, but no more than this. */
+  readonly atMost?: number;
+}
+
+/** Throws OutOfWork if only bounds are known. */
+export function requireExact(found: Maximum): Maximum {
+  if (found.atMost !== undefined) throw new OutOfWork(tooManyStakeSets);
+  return found;
+}
+
+export const tooManyStakeSets = 'too many sets of nodes fit the share of the stake';
+
+/** The work that the sets of a stake budget get once a bound is known. It is enough for all sets of a dozen nodes. */
+const stepsForStakeCases = 300_000;
 
 /** The parts of a system that fault sets depend on. */
 export interface FaultTopology extends Pick<System, 'zones' | 'network'> {
@@ -110,18 +131,40 @@ export class FaultFamily {
     }).filter((set) => Object.values(set).some((touched) => touched.length > 0));
   }
 
-  /** Whether a budget of these kinds counts whole domains. */
-  countsDomains(kinds: FaultKinds): boolean {
-    return this.model?.budgets.some((budget) => isDomainBudget(budget) && kinds.includes(budget.kind)) ?? false;
+  /** Whether a budget of these kinds counts whole domains or stake. */
+  hasCases(kinds: FaultKinds): boolean {
+    return this.model?.budgets.some((budget) => needsChoice(budget) && isOfKinds(budget, kinds)) ?? false;
+  }
+
+  /** A family that admits at least as much, because its stake budgets only count nodes. Null if it has none of these kinds. */
+  ignoringStake(kinds: FaultKinds): FaultFamily | null {
+    const { system, model } = this;
+    if (!model?.budgets.some((budget) => isStakeBudget(budget) && isOfKinds(budget, kinds))) return null;
+    return new FaultFamily(system, { ...model, budgets: model.budgets.map(withoutStake) });
+  }
+
+  /** A part of this family that takes much weight, and a bound on what any part takes. Null without stake budgets of these kinds. */
+  boundByStake(kinds: FaultKinds, { nodes, weights }: Weighted, work: Work): { readonly heavy: FaultFamily; readonly atMost: number } | null {
+    const { system, model } = this;
+    const isSpent = (budget: Budget): boolean => isStakeBudget(budget) && isOfKinds(budget, kinds);
+    if (!model?.budgets.some(isSpent)) return null;
+    const weightOf = new Map<number, number>();
+    for (const [at, node] of nodes.entries()) weightOf.set(node, (weightOf.get(node) ?? 0) + weights[at]!);
+    const others = new FaultFamily(system, { ...model, budgets: model.budgets.filter((budget) => !isSpent(budget)) });
+    const byNode = Array.from({ length: this.nodeCount }, (_, node) => weightOf.get(node) ?? 0);
+    const { value, faults } = others.maximum(kinds, [...weightOf.keys()], work, byNode);
+    const { budgets, atMost } = spendStake(model.budgets, isSpent, weightOf, goneNodes(system, faults), work);
+    const total = weights.reduce((sum, weight) => sum + weight, 0);
+    return { heavy: new FaultFamily(system, { ...model, budgets }), atMost: Math.min(total, value + atMost) };
   }
 
   /**
-   * Families without budgets that count domains, which together admit the worst fault sets of these kinds.
+   * Families without budgets that count domains or stake, which together admit the worst fault sets of these kinds.
    * @param classOf as for `outageChoices`. By default, all nodes are distinct.
    */
   *cases(kinds: FaultKinds, work: Work, classOf?: Int32Array): Generator<FaultFamily> {
     const { system, model } = this;
-    if (model === null || !this.countsDomains(kinds)) {
+    if (model === null || !this.hasCases(kinds)) {
       yield this;
       return;
     }
@@ -139,6 +182,7 @@ export class FaultFamily {
 
   /** The first result that a search finds in any of the `cases`. */
   findInCases<T>(kinds: FaultKinds, work: Work, search: (family: FaultFamily) => T | null, classOf?: Int32Array): T | null {
+    if (this.ignoringStake(kinds)?.findInCases(kinds, work, search, classOf) === null) return null;
     for (const family of this.cases(kinds, work, classOf)) {
       const found = search(family);
       if (found !== null) return found;
@@ -146,7 +190,7 @@ export class FaultFamily {
     return null;
   }
 
-  /** An empty set of faulty nodes, constrained by the node budgets of these kinds. It admits too much if `countsDomains`: use `cases`. */
+  /** An empty set of faulty nodes, constrained by the node budgets of these kinds. It admits too much if `hasCases`: use `cases`. */
   newSelection(kinds: FaultKinds): FaultSelection {
     return new FaultSelection(
       this.nodeBudgets.filter((budget) => kinds.includes(budget.kind)),
@@ -203,9 +247,51 @@ export class FaultFamily {
    * The exact maximum number (or total weight) of members that can have one of these kinds of faults at once, and a
    * fault set that attains it. A member of a failed zone is counted only once. `weights` is indexed by node.
    */
-  maximum(kinds: FaultKinds, members: readonly number[], work: Work, weights?: readonly number[]): { value: number; faults: FaultSet } {
+  maximum(kinds: FaultKinds, members: readonly number[], work: Work, weights?: readonly number[]): Maximum {
+    return requireExact(this.boundMaximum(kinds, members, work, weights));
+  }
+
+  /** Like `maximum`, but if a stake budget has too many sets to try, it returns the heaviest that it has found, and a bound. */
+  boundMaximum(kinds: FaultKinds, members: readonly number[], work: Work, weights?: readonly number[]): Maximum {
     const scaled = scaleWeights(members.map((node) => weights?.[node] ?? 1));
     if (scaled === null) throw new OutOfWork('the weights are too large to add exactly');
+    const bound = this.boundByStake(kinds, { nodes: members, weights: scaled.weights }, work);
+    if (bound === null) return this.searchMaximum(kinds, members, scaled, work, weights);
+    const found = bound.heavy.maximum(kinds, members, work, weights);
+    const atMost = bound.atMost / 10 ** scaled.places;
+    if (found.value >= atMost) return found;
+    const hasOutages = kinds.includes('crash') && this.outageBudgets.length > 0;
+    const better = ifDecided(() =>
+      hasOutages
+        ? this.boundAfterOutages(kinds, members, scaled, work.again(), weights)
+        : work.attempt(stepsForStakeCases, (own) => this.searchMaximum(kinds, members, scaled, own, weights)),
+    );
+    return better ?? { ...found, atMost };
+  }
+
+  /** A stake budget needn't pay for the nodes of failed zones, so the bound is closer for each choice of zones alone. */
+  private boundAfterOutages(kinds: FaultKinds, members: readonly number[], scaled: Scaled, work: Work, weights?: readonly number[]): Maximum {
+    const { system, model } = this;
+    const ofNodes = new FaultFamily(system, { ...model!, budgets: model!.budgets.filter(({ kind }) => kind !== 'outage') });
+    const classOf = new Int32Array(this.nodeCount).fill(-1);
+    for (const node of members) classOf[node] = node;
+    const unit = 10 ** scaled.places;
+    let best: Maximum = { value: 0, faults: noFaults };
+    let atMost = 0;
+    for (const outages of this.outageChoices(kinds, classOf, this.newSelection(kinds), work)) {
+      const down = this.nodesOf(outages);
+      const lost = members.reduce((sum, node, at) => sum + down[node]! * scaled.weights[at]!, 0);
+      const up = members.filter((node) => !down[node]);
+      const rest = ofNodes.boundMaximum(kinds, up, work, weights);
+      const withLost = (value: number): number => (lost + Math.round(value * unit)) / unit;
+      atMost = Math.max(atMost, withLost(rest.atMost ?? rest.value));
+      if (withLost(rest.value) <= best.value) continue;
+      best = { value: withLost(rest.value), faults: { ...rest.faults, outages: outages.toSorted((a, b) => a - b) } };
+    }
+    return atMost > best.value ? { ...best, atMost } : best;
+  }
+
+  private searchMaximum(kinds: FaultKinds, members: readonly number[], scaled: Scaled, work: Work, weights?: readonly number[]): Maximum {
     const heaviest = weights && this.heaviestCase(kinds, { nodes: members, weights: scaled.weights });
     if (heaviest) return heaviest.maximum(kinds, members, work, weights);
     const weight = new Float64Array(this.nodeCount);
@@ -215,7 +301,7 @@ export class FaultFamily {
     const classes = new Map<number, number>();
     const classOf = new Int32Array(this.nodeCount).fill(-1);
     for (const node of members) classOf[node] = numbered(classes, weight[node] as number);
-    if (this.countsDomains(kinds)) {
+    if (this.hasCases(kinds)) {
       const maxima = Array.from(this.cases(kinds, work, classOf), (family) => family.maximum(kinds, members, work, weights));
       return maxima.reduce((most, each) => (each.value > most.value ? each : most));
     }
@@ -261,6 +347,7 @@ export function scaleBudgets(model: FaultModel | null, timesOf: (budget: Budget)
   const larger = (budget: Budget): Budget => {
     if (!('countSpan' in budget)) return budget;
     const count = timesOf(budget) * Math.floor(budget.count);
+    if (isStakeBudget(budget)) return { ...budget, count, stake: { ...budget.stake, sets: timesOf(budget) * budget.stake.sets } };
     return isDomainBudget(budget)
       ? { ...budget, count, whole: { ...budget.whole, count: timesOf(budget) * budget.whole.count } }
       : { ...budget, count };
@@ -273,6 +360,10 @@ export function goneNodes(system: FaultTopology, faults: FaultSet): number[] {
   const gone = new Set<number>([...faults.crashed, ...faults.omitting, ...faults.byzantine]);
   for (const zone of faults.outages) for (const node of system.zones[zone]?.nodes ?? []) gone.add(node);
   return [...gone].sort((a, b) => a - b);
+}
+
+function isOfKinds(budget: Budget, kinds: FaultKinds): boolean {
+  return kinds.some((kind) => kind === budget.kind);
 }
 
 function clamp(count: number, most: number): number {

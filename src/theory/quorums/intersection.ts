@@ -127,7 +127,7 @@ function splitByWeight(question: SplitQuestion): Split | null | undefined {
 }
 
 /** Converts a flat threshold to a weighted sum with unit weights. Returns null for a nested formula. */
-function asWeighted(formula: Formula): (Formula & { kind: 'weighted' }) | null {
+export function asWeighted(formula: Formula): (Formula & { kind: 'weighted' }) | null {
   if (formula.kind === 'weighted') return formula;
   if (formula.kind === 'node') return { kind: 'weighted', threshold: 1, nodes: [formula.node], weights: [1] };
   const nodes = formula.of.flatMap((part) => (part.kind === 'node' ? [part.node] : []));

@@ -95,6 +95,16 @@ export function subsets<Item>(items: readonly Item[], most: number): Item[][] {
   return [[], ...items.flatMap((item, at) => subsets(items.slice(at + 1), most - 1).map((rest) => [item, ...rest]))];
 }
 
+/** The sets of failures that a budget allows. */
+export function listAllowed<Item>(design: Design, budget: Budget, items: readonly Item[], nodeOf: (item: Item) => string): Item[][] {
+  const { count, stake, targets } = budget;
+  if (stake === undefined) return subsets(items, count);
+  const weightOf = (node: string) => design.groups.find((group) => nodesOf(group)[0] === node)?.weight ?? 1;
+  const weigh = (nodes: readonly string[]) => nodes.reduce((sum, node) => sum + weightOf(node), 0);
+  const total = weigh(targets.flatMap((target) => nodesIn(design, target)));
+  return subsets(items, items.length).filter((set) => 100 * weigh(set.map(nodeOf)) <= stake * total);
+}
+
 /** A budget lets all nodes of its places freeze, lie or drop messages, so any of them may also keep working. */
 function partsOf(design: Design, { isOfPlaces }: Budget, faults: Fault[]): Fault[][] {
   const [first] = faults;
@@ -119,7 +129,7 @@ export function disastersOf(design: Design, model: Model): { disasters: Disaster
   let sets: Fault[][] = [[]];
   for (const budget of model.budgets) {
     const faults = candidatesOf(design, budget).flatMap((target) => faultOf(design, budget, target) ?? []);
-    const choices = subsets(faults, budget.count).flatMap((chosen) => partsOf(design, budget, chosen));
+    const choices = listAllowed(design, budget, faults, ({ target }) => target).flatMap((chosen) => partsOf(design, budget, chosen));
     sets = sets.flatMap((set) => choices.map((more) => [...set, ...more]));
   }
   const all = partitionsOf(design, model).flatMap((partition) => sets.map((faults) => ({ faults, partition })));

@@ -1,7 +1,7 @@
 /* The goals of a network, and who reaches whom in it, as the manual defines them. */
 import { findCosts, findLatencies, type Way } from '../../theory/paths/brute-force.ts';
 import { type Budget, type Design, innermostZones, type Model, reachable } from '../design.ts';
-import { allNodes, type Fault, nodesIn, subsets } from './disasters.ts';
+import { listAllowed, allNodes, type Fault, nodesIn, subsets } from './disasters.ts';
 import { partOf } from './doubts.ts';
 import type { Reference } from './reference.ts';
 
@@ -142,12 +142,13 @@ export function isStranded(network: Network, reference: Reference, service: stri
 /** What an outage takes out. */
 export const lostWith = ({ design, ducts }: Network, place: string): Lost => [...nodesIn(design, place), ...(ducts[place] ?? [])];
 
-function listLosses(network: Network, { kind, count, isOfPlaces, targets }: Budget): Lost[] {
+function listLosses(network: Network, budget: Budget): Lost[] {
+  const { kind, count, isOfPlaces, targets } = budget;
   const { design, nodes, links } = network;
   if (kind === 'cut') return subsets(targets.length > 0 ? links.filter(({ name }) => targets.includes(name!)) : links, count);
   if (['timing', 'loss', 'duplicate', 'corrupt', 'partition'].includes(kind)) return [[]];
   const within = (names: readonly string[]): Lost => [...new Set(names.flatMap((name) => lostWith(network, name)))];
-  if (!isOfPlaces) return subsets(targets.length > 0 ? within(targets) : nodes, count);
+  if (!isOfPlaces) return listAllowed(design, budget, targets.length > 0 ? within(targets) : nodes, String);
   const wholes = subsets(targets.length > 0 ? targets : innermostZones(design), count).map(within);
   return kind === 'omission' || kind === 'byzantine' ? wholes.flatMap((whole) => subsets(whole, whole.length)) : wholes;
 }

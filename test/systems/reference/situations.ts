@@ -5,7 +5,7 @@
 import { findLatencies } from '../../theory/paths/brute-force.ts';
 import { type Budget, type Cable, type Design, isRouter, type Leaf, type Model, type Need, named, needsOf, nodesOf } from '../design.ts';
 import { protocols } from '../protocols.ts';
-import { allNodes, long, nodesIn, repairTimeOf, subsets } from './disasters.ts';
+import { listAllowed, allNodes, long, nodesIn, repairTimeOf } from './disasters.ts';
 import type { Range } from './outcomes.ts';
 import { listOwned } from './tiers.ts';
 
@@ -52,7 +52,7 @@ function listFailures(design: Design, { kind, isOfPlaces, targets, recovers, len
 
 /** Null if there are more than `most`. */
 export function listFaultSets(design: Design, { budgets }: Model, most: number, waitsForRepairs = false): Failure[][] | null {
-  const choices = budgets.map((budget) => subsets(listFailures(design, budget, waitsForRepairs), budget.count));
+  const choices = budgets.map((budget) => listAllowed(design, budget, listFailures(design, budget, waitsForRepairs), ({ name }) => name));
   if (choices.reduce((product, { length }) => product * length, 1) > most) return null;
   return choices.reduce((sets, own) => sets.flatMap((set) => own.map((more) => [...set, ...more])), [[]]);
 }

@@ -1,3 +1,4 @@
+import { limitByStake } from '../../../language/model/stake.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Span } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
@@ -177,16 +178,17 @@ export class Migration {
   }
 
   /** A fault model in one state. A budget for a share of some nodes doesn't count those that have left or are still to join. */
-  modelIn({ deployments }: System, model: FaultModel): FaultModel {
+  modelIn({ deployments, nodes }: System, model: FaultModel): FaultModel {
     const { members } = deployments[this.change.run] as Deployment;
     const outside = new Set([...this.states.start.voters, ...this.joining].filter((node) => !members.includes(node)));
     const exists = (node: number): boolean =>
       !outside.has(node) || (node < this.states.original.nodes.length && this.joining.includes(node));
-    const budgets = model.budgets.map((budget) =>
-      'share' in budget && budget.share !== undefined
-        ? { ...budget, count: countAmount({ share: budget.share }, budget.nodes.filter(exists).length) }
-        : budget,
-    );
+    const budgets = model.budgets.map((budget) => {
+      if (!('side' in budget)) return budget;
+      const { share, stake } = budget;
+      if (stake) return { ...budget, ...limitByStake(nodes, stake.holders.filter(exists), stake.share) };
+      return share === undefined ? budget : { ...budget, count: countAmount({ share }, budget.nodes.filter(exists).length) };
+    });
     return budgets.every((budget, at) => budget === model.budgets[at]) ? model : { ...model, budgets };
   }
 

@@ -2,7 +2,7 @@ import type { Finding } from '../../../base/finding.ts';
 import { gapId } from '../../../base/gap-names.ts';
 import type { Span } from '../../../base/source.ts';
 import { counted, formatNumber, formatRatio } from '../../../base/units.ts';
-import { isDomainBudget, zonesOfBudget, zonesPhrase } from '../../../language/model/domains.ts';
+import { isDomainBudget, needsChoice, zonesOfBudget, zonesPhrase } from '../../../language/model/domains.ts';
 import type { Budget, FaultModel, System } from '../../../language/model/system.ts';
 import { declaredChance } from '../../../theory/probability/uptimes.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
@@ -46,7 +46,7 @@ function listExposures({ groups, nodes, zones }: System, model: FaultModel): Exp
   const silencing = model.budgets.filter((each): each is CountedBudget => 'count' in each && each.kind !== 'timing' && each.count > 0);
   const byzantine = silencing.filter(({ kind }) => kind === 'byzantine');
   const overNodes = (all: readonly CountedBudget[]): Pick<Exposure, 'budgets' | 'targets'> => {
-    const budgets = all.some(isDomainBudget) ? [] : all.filter((each) => each.kind !== 'outage');
+    const budgets = all.some(needsChoice) ? [] : all.filter((each) => each.kind !== 'outage');
     return { budgets, targets: [...new Set(budgets.flatMap((each) => each.nodes))] };
   };
   const overZones = (all: readonly CountedBudget[]): Pick<Exposure, 'budgets' | 'targets'> => {

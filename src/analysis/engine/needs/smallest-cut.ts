@@ -1,3 +1,4 @@
+import { needsChoice } from '../../../language/model/domains.ts';
 import type { Work } from '../../../base/work.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { type FaultSet, noFaults } from '../../../theory/quorums/fault-sets.ts';
@@ -23,7 +24,7 @@ export function findSmallestCut(
   work: Work,
 ): FaultSet | null | undefined {
   const [budget, ...others] = model?.budgets.filter(({ kind }) => ['crash', 'outage', 'omission', 'byzantine'].includes(kind)) ?? [];
-  if (budget?.kind !== 'crash' || budget.whole || others.length > 0) return undefined;
+  if (budget?.kind !== 'crash' || needsChoice(budget) || others.length > 0) return undefined;
   const fallible = new Set(budget.nodes);
   const seen = new Set<number>();
   let isShared = false;

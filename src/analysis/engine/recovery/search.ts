@@ -1,5 +1,5 @@
 import { ifDecided, type Work } from '../../../base/work.ts';
-import { domainChoices } from '../../../language/model/domains.ts';
+import { budgetChoices } from '../../../language/model/domains.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { buildDuctedGraph, markLive } from '../../../theory/paths/ducted-graph.ts';
 import { listSides } from '../../../theory/paths/sides.ts';
@@ -82,12 +82,12 @@ function* disastersIn(
   const countsNodes = heals > 0 || model.budgets.some((budget) => budget.kind !== 'outage' && takesAway(budget));
   const classes = countsNodes ? [...Map.groupBy(nodes, classOf).values()] : [];
   function* listPlain(): Generator<Spending> {
-    for (const { budgets } of domainChoices(system.zones, model.budgets, nodes))
+    for (const { budgets } of budgetChoices(system.zones, model.budgets, nodes))
       yield* listSpendings(budgets.filter(takesAway), classes, zones);
   }
   if (routes === 'none') for (const spending of listPlain()) yield { spending, split: null };
   else {
-    for (const { budgets } of domainChoices(system.zones, model.budgets, [...system.nodes.keys()]))
+    for (const { budgets } of budgetChoices(system.zones, model.budgets, [...system.nodes.keys()]))
       yield* new RoutedDisasters(planner, cluster, budgets, classOf, routes === 'trips').list(limit);
   }
   for (const spending of heals === 0 ? [] : listPlain()) {

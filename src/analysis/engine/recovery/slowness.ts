@@ -1,6 +1,6 @@
 import type { Slowness } from '../../../base/traffic.ts';
 import { type Budget, isSlowdown } from '../../../language/model/budget.ts';
-import { domainChoices } from '../../../language/model/domains.ts';
+import { budgetChoices } from '../../../language/model/domains.ts';
 import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
 import { componentAt } from '../../services/graph.ts';
 import type { Scope } from '../../services/timeline/scope.ts';
@@ -33,7 +33,7 @@ export function* addSlowness(
       ...budget,
       count: budget.count - (disaster.spending.find((each) => each.budget === budget)?.targets.length ?? 0),
     }));
-    for (const { budgets } of domainChoices(system.zones, left, working))
+    for (const { budgets } of budgetChoices(system.zones, left, working))
       for (const slowness of listSlowness(scope, budgets, classes)) yield { ...disaster, slowness };
   }
 }

@@ -1,3 +1,5 @@
+import { isStakeBudget } from '../../../language/model/stake.ts';
+import { type NodeBudget } from '../../../language/model/budget.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { linksAmong, listLinksIn } from '../../../language/model/cut-links.ts';
 import type { LinkId } from '../../../language/model/network/link-id.ts';
@@ -13,7 +15,7 @@ export interface Failure {
   /** Equal for the failures that hit the same, in any fault model. */
   readonly key: string;
   /** The failures of one budget share this. `id` is its place among the budgets, which the cuts follow. */
-  readonly allowance: { readonly count: number; readonly id: number };
+  readonly allowance: Pick<NodeBudget, 'count' | 'stake'> & { readonly id: number };
   /** A partition can put any relay on the other side. */
   readonly kind: 'crash' | 'outage' | 'cut' | 'omission' | 'byzantine' | 'timing' | 'partition';
   readonly nodes: readonly number[];
@@ -124,7 +126,8 @@ function listFailures(system: System, { budgets, cuts = [] }: FaultModel): Failu
     hits: (links ?? linksAmong(system, nodes)).map((link): Hit => ({ ...plain, kind: 'cut', links: [link] })),
   }));
   const failures = [...ofBudgets, ...ofCuts].flatMap(({ count, hits }, id) => {
-    const allowance = { count, id };
+    const budget = budgets[id];
+    const allowance = { count, id, ...(budget && isStakeBudget(budget) && { stake: budget.stake }) };
     return hits.map((hit) => ({ ...hit, allowance, key: hit.zone < 0 ? `${hit.nodes}-${hit.links}` : `${hit.zone}:${hit.nodes}` }));
   });
   return failures.map((failure, id) => ({ ...failure, id }));

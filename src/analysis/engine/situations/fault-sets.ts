@@ -1,3 +1,4 @@
+import { fitsStake } from '../../../language/model/stake.ts';
 import type { Failure } from './failures.ts';
 
 /**
@@ -13,9 +14,11 @@ export class FaultSets {
 
   /** Returns those of the failures that the budgets still allow. */
   extend(chosen: readonly Failure[], failures: Iterable<Failure>): Failure[] {
-    const isAllowed = ({ key, allowance }: Failure): boolean =>
-      !chosen.some((each) => each.key === key && each.allowance === allowance) &&
-      chosen.filter((each) => each.allowance === allowance).length < allowance.count;
+    const isAllowed = ({ key, allowance, nodes }: Failure): boolean => {
+      const spent = chosen.filter((each) => each.allowance === allowance);
+      if (spent.length >= allowance.count || spent.some((each) => each.key === key)) return false;
+      return !allowance.stake || fitsStake(allowance, [...nodes, ...spent.flatMap((each) => each.nodes)]);
+    };
     const allowed = [...failures].filter(isAllowed);
     for (const failure of allowed) {
       const larger = [...chosen, failure].sort((a, b) => a.id - b.id);

@@ -1,5 +1,5 @@
 import type { Work } from '../../../base/work.ts';
-import { domainChoices } from '../../../language/model/domains.ts';
+import { budgetChoices } from '../../../language/model/domains.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { Paths } from '../../../theory/paths/paths.ts';
 import { type Failure, FailureIndex } from './failures.ts';
@@ -18,7 +18,7 @@ export interface Routing {
 /** Tries the allowed faults that move a route between some nodes, the smallest first. The links must be listed. Throws OutOfWork. */
 export function* listRoutings(system: System, ends: readonly number[], model: FaultModel, work: Work): Generator<Routing> {
   const stated = model.budgets.filter(({ kind }) => kind !== 'timing');
-  for (const { budgets } of domainChoices(system.zones, stated, [...system.nodes.keys()])) {
+  for (const { budgets } of budgetChoices(system.zones, stated, [...system.nodes.keys()])) {
     const index = new FailureIndex(system, { ...model, budgets });
     const sets = new FaultSets();
     for (const failures of index.isEmpty ? [] : sets) {

@@ -1,3 +1,4 @@
+import { groupByStake } from '../../../language/model/stake.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import type { MethodName } from '../../../language/model/builtins/methods.ts';
@@ -31,6 +32,7 @@ export function labelsOf({ system, deployment, model }: Facts, isQuantitative: b
   const sets = [
     ...named,
     ...budgets.map((budget) => ('nodes' in budget ? (budget.nodes ?? []) : [])),
+    ...budgets.flatMap(groupByStake),
     // Domains aren't part of the tree of zones, so they label their nodes.
     ...system.zones.flatMap((zone) => (isDomain(zone) ? [zone.nodes] : [])),
     ...budgets.flatMap((budget) => (isDomainBudget(budget) ? budget.whole.zones.map((zone) => system.zones[zone]?.nodes ?? []) : [])),

@@ -1,3 +1,4 @@
+import { renumberStake } from '../../../language/model/stake.ts';
 import { numbered } from '../../../base/numbered.ts';
 import type { Budget } from '../../../language/model/budget.ts';
 import type { Service, Store } from '../../../language/model/service.ts';
@@ -62,7 +63,7 @@ export function cutOut(whole: System, part: ClosedPart): System {
     ...(whole.rebuilt && { rebuilt: { ...whole.rebuilt, indices: nodes.map((node) => whole.rebuilt!.indices[node]!) } }),
     faultModels: whole.faultModels.map((model) => ({
       ...model,
-      budgets: model.budgets.flatMap((budget) => cutBudget(budget, to, canFail)),
+      budgets: model.budgets.flatMap((budget) => cutBudget(budget, to, nodes, canFail)),
     })),
     services: services.map((service) => ({ ...copyService(service, to), partitionGoals: [] })),
     dependencies: whole.dependencies.filter(({ of }) => has(of)).map((block) => copyDependencies(block, to)),
@@ -120,7 +121,7 @@ function cutNetwork(network: Network, nodes: readonly number[]): Network {
   return { ...network, kind, kinds: own.length, pairClass };
 }
 
-function cutBudget(budget: Budget, to: Numbering, canFail: (zone: number) => boolean): Budget | [] {
+function cutBudget(budget: Budget, to: Numbering, kept: readonly number[], canFail: (zone: number) => boolean): Budget | [] {
   if (budget.kind === 'outage') {
     const zones = budget.zones.filter(canFail);
     return zones.length === 0 ? [] : { ...budget, zones, count: Math.min(budget.count, zones.length) };
@@ -128,5 +129,6 @@ function cutBudget(budget: Budget, to: Numbering, canFail: (zone: number) => boo
   if (budget.kind === 'partition' || budget.nodes === null) return budget;
   const nodes = keepNumbered(budget.nodes, to.node);
   if (nodes.length === 0) return [];
-  return 'count' in budget ? { ...budget, nodes, count: Math.min(budget.count, nodes.length) } : { ...budget, nodes };
+  if (!('count' in budget)) return { ...budget, nodes };
+  return { ...budget, nodes, count: Math.min(budget.count, nodes.length), ...renumberStake(budget, () => kept) };
 }

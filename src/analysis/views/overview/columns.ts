@@ -1,3 +1,4 @@
+import { takeFitting } from '../../../language/model/stake.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { counted, pluralOf } from '../../../base/units.ts';
 import { linksAmong } from '../../../language/model/cut-links.ts';
@@ -130,7 +131,7 @@ function budgetTitle(system: System, budget: Budget, nodes: readonly number[]): 
     const count = Math.min(budget.count, budget.zones.length);
     return count === 1 ? null : `any ${count} ${pluralOf(sharedNoun(system, budget.zones))}${lossOf(budget)}`;
   }
-  if (budget.kind === 'crash' && !budget.whole) {
+  if (budget.kind === 'crash' && !budget.whole && !budget.stake) {
     if (budget.count === 1 && budget.loses === undefined) return null;
     const inside = new Set(budget.nodes);
     const where = nodes.every((node) => inside.has(node)) ? '' : ` in ${groupsAndNodes(system, budget.nodes)}`;
@@ -187,7 +188,8 @@ export function typicalFaults(system: System, { budgets, cuts = [] }: FaultModel
     } else if ('countSpan' in budget) {
       const whole = budget.whole && new Set(nodesOf(firstZones(budget.whole)));
       const free = budget.nodes.filter((node) => !taken.has(node) && (whole?.has(node) ?? true));
-      const chosen = first(free, budget.count, (node) => own.has(node));
+      const ownFirst = first(free, free.length, (node) => own.has(node));
+      const chosen = takeFitting(budget, ownFirst);
       for (const node of chosen) taken.add(node);
       faults = { ...faults, [listOf[budget.kind]]: [...faults[listOf[budget.kind]], ...chosen] };
     }

@@ -1,3 +1,5 @@
+import { type NodeBudget } from '../../../language/model/budget.ts';
+import { fitsStake, isStakeBudget } from '../../../language/model/stake.ts';
 import { once } from '../../../base/once.ts';
 import { faultActionWords, type PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import { isDomain } from '../../../language/model/domains.ts';
@@ -83,7 +85,8 @@ export class FaultLedger {
         const failing = targets();
         // Each partition counts, but a node or zone that has already failed doesn't count twice.
         const added = budget.kind !== 'partition' && failing.has(target) ? 0 : 1;
-        if (failing.size + added > count) return moment === now ? -1 : moment - 1;
+        const exceedsStake = added > 0 && isStakeBudget(budget) && !fitsStake(budget, [...failing, target]);
+        if (failing.size + added > count || exceedsStake) return moment === now ? -1 : moment - 1;
       }
       return Number.POSITIVE_INFINITY;
     };
@@ -98,8 +101,9 @@ export class FaultLedger {
    * Whether a crash may also wipe the node's disk. A lost disk counts for the rest of the run, because the ledger can't
    * know when its data has been replicated again.
    */
-  mayWipe({ nodes, count }: { readonly nodes: readonly number[]; readonly count: number }, node: number): boolean {
-    return this.wiped.has(node) || nodes.filter((other) => this.wiped.has(other)).length < count;
+  mayWipe(budget: Pick<NodeBudget, 'nodes' | 'count' | 'stake'>, node: number): boolean {
+    const wiped = budget.nodes.filter((other) => this.wiped.has(other));
+    return this.wiped.has(node) || (wiped.length < budget.count && fitsStake(budget, [...wiped, node]));
   }
 
   /** The same for an outage and all disks in its zone. */
@@ -122,7 +126,7 @@ export class FaultLedger {
   /** The budget's nodes or zones that an entry affects. An outage of an enclosing zone affects all of the budget's zones in it. */
   private targetsIn({ kind, target }: Entry, budget: Limited): readonly number[] {
     if (budget.kind === 'partition') return [-1];
-    if (budget.kind !== 'outage') return budget.nodes.includes(target) ? [target] : [];
+    if (budget.kind !== 'outage') return (budget.stake?.holders ?? budget.nodes).includes(target) ? [target] : [];
     if (kind === 'crash') return budget.zones.filter((zone) => this.zones[zone]?.nodes.includes(target));
     if (kind !== 'outage' || budget.zones.includes(target)) return [target];
     return budget.zones.filter((zone) => this.isWithin(zone, target));

@@ -1,3 +1,4 @@
+import { checkStake, elaborateHolders, isStake } from './stake-budgets.ts';
 import { type Span, spanAfter } from '../../../base/source.ts';
 import { type FaultVerb, faultVerbs } from '../../model/builtins/faults.ts';
 import type { Expression } from '../../model/code.ts';
@@ -22,7 +23,7 @@ import { checkZone } from './system-nodes.ts';
 export function elaborateFaultModel(node: FaultModel, system: SystemContext): SystemCode['faultModels'][number] | null {
   const declaration = system.declare('fault-model', 'fault model', node, system.faultModels, `faults ${node.name}`);
   const lines = node.budgets.filter(
-    (budget) => checkNoLeader(budget, system) && checkNoStake(budget, system) && checkNoCrashOfPlaces(budget, system),
+    (budget) => checkNoLeader(budget, system) && checkStake(budget, system) && checkNoCrashOfPlaces(budget, system),
   );
   const budgets = lines.flatMap((budget) => elaborateBudget(budget, system) ?? []);
   const cuts = lines.filter(({ kind }) => kind === 'cut').flatMap((budget) => elaborateCut(budget, system) ?? []);
@@ -34,16 +35,6 @@ function checkNoLeader({ kind, targets }: Budget, system: SystemContext): boolea
   const isDeclared = system.scope.find('leader') || system.links.has('leader') || system.externals.has('leader');
   if (!targets || kind === 'corrupt' || isDeclared || !namesIn(targets).includes('leader')) return true;
   reportLeaderInBlock(spanOf(targets), kind, system);
-  return false;
-}
-
-/** Returns false after reporting a budget such as `byzantine 30% of stake`. */
-function checkNoStake({ kind, targets }: Budget, { scope, context, groups }: SystemContext): boolean {
-  if (!targets || scope.find('stake') || !namesIn(targets).includes('stake')) return true;
-  const [first = 'nodes'] = groups.keys();
-  context.error('DS1216', spanOf(targets), 'a budget counts nodes, zones or domains, not stake', {
-    help: `Write \`${kind} 2 of ${first}\`: \`check\` takes the heaviest. For an owner's stake, declare a \`domain operator\` and write \`${kind} any operator\`.`,
-  });
   return false;
 }
 
@@ -102,7 +93,7 @@ function recovery(value: boolean, span: Span): AttributeCode {
   return { name: 'recovers', value: { kind: 'literal', value, type: BOOL, span }, span };
 }
 
-type Targets = Pick<Extract<BudgetCode, { readonly count: Expression }>, 'targets' | 'zones' | 'isWhole' | 'isOfAllDomains' | 'externals'>;
+type Targets = Pick<Extract<BudgetCode, { readonly count: Expression }>, 'targets' | 'zones' | 'isWhole' | 'isOfAllDomains' | 'isOfStake' | 'externals'>;
 
 function countedTargets(node: Budget, verb: FaultVerb, system: SystemContext): (Targets & { readonly count: Expression }) | null {
   const count = countOf(node, system);
@@ -114,6 +105,7 @@ function countedTargets(node: Budget, verb: FaultVerb, system: SystemContext): (
 function listedTargets(node: Budget, verb: FaultVerb, system: SystemContext): Targets | null {
   const { targets } = node;
   if (!targets) return null;
+  if (isStake(targets, system)) return { targets: elaborateHolders(targets, system), zones: [], isOfStake: true };
   if (verb === 'outage') return listedPlaces(node, targets, system);
   const canBeExternal = faultVerbs[verb].budget === 'timing';
   const externals = canBeExternal ? zoneParts(targets)?.map((part) => findExternal(part, system)) : undefined;

@@ -243,7 +243,7 @@ export function coveringNewNodes(system: System, model: FaultModel, members: rea
   const union = (a: readonly number[], b: readonly number[]): number[] => [...new Set([...a, ...b])].sort((x, y) => x - y);
   const budgets = model.budgets.map((budget): Budget => {
     if (!('count' in budget) || !members.every((node) => canStrike(system, budget, node))) return budget;
-    if (budget.kind !== 'outage') return budget.whole ? budget : { ...budget, nodes: union(budget.nodes, joining) };
+    if (budget.kind !== 'outage') return budget.whole || budget.stake ? budget : { ...budget, nodes: union(budget.nodes, joining) };
     if (budget.zones.some((zone) => isDomain(zones[zone]))) return budget;
     const depth = Math.min(...budget.zones.map((zone) => pathTo(zone).length));
     const outside = joining.filter((node) => !canStrike(system, budget, node));

@@ -70,7 +70,7 @@ export function withLinks(network: Network, links: readonly Link[]): Network {
 function demandNeighbors(family: FaultFamily, graph: Graph, members: readonly number[]): Demand[] {
   const { model, nodeCount } = family;
   const coversAll = ({ nodes }: { readonly nodes: readonly number[] }): boolean => nodes.length === nodeCount;
-  const budgets = family.countsDomains(unresponsive) ? [] : family.newSelection(unresponsive).budgets.filter(coversAll);
+  const budgets = family.hasCases(unresponsive) ? [] : family.newSelection(unresponsive).budgets.filter(coversAll);
   const failed = budgets.reduce((sum, { capacity }) => sum + capacity, 0);
   const cut = (model?.cuts ?? []).filter(coversAll).reduce((sum, { count }) => sum + count, 0);
   const least = Math.min(failed, members.length - 2) + cut + 1;

@@ -1,3 +1,4 @@
+import { fitsStake, groupByStake } from '../../../language/model/stake.ts';
 import type { Links } from '../../../execution/simulator/network/links.ts';
 import { hasRelays, listNetworks } from '../../../execution/simulator/network/relays.ts';
 import { limitOfCrashes, listStopBudgets } from '../../../language/model/crash-lengths.ts';
@@ -304,6 +305,7 @@ export class AllowedFaults {
     const zones = this.outageBudgets.length === 0 && !this.countsDomains ? [] : this.system.zones.map(({ nodes }) => nodes);
     const sets = [
       ...[...this.crashBudgets, ...this.byzantineBudgets, ...this.pauseBudgets].map(({ nodes }) => nodes),
+      ...[...this.crashBudgets, ...this.byzantineBudgets].flatMap(groupByStake),
       ...zones,
       ...this.duplicated,
       ...this.lossy,
@@ -333,23 +335,25 @@ function sizeOf(budgets: readonly NodeBudget[]): number {
 }
 
 function fitsOneCase(cases: readonly (readonly NodeBudget[])[], nodes: readonly number[]): boolean {
-  return cases.some((budgets) => fitsBudgets(budgets, nodes, (budget, node) => budget.nodes.includes(node)));
+  const faults = nodes.map((node) => ({ node }));
+  return cases.some((budgets) => fitsBudgets(budgets, faults, (budget, { node }) => budget.nodes.includes(node)));
 }
 
-/** Whether each fault can be assigned to a budget that covers it, without exceeding any count. */
-function fitsBudgets<Fault>(
+/** Whether each fault can be assigned to a budget that covers it, without exceeding any count or stake. */
+function fitsBudgets<Fault extends { readonly node: number }>(
   budgets: readonly NodeBudget[],
   faults: readonly Fault[],
   covered: (budget: NodeBudget, fault: Fault) => boolean,
 ): boolean {
-  const left = budgets.map(({ count }) => count);
+  const paid = budgets.map((): number[] => []);
   const assign = (at: number): boolean => {
     if (at === faults.length) return true;
     return budgets.some((budget, i) => {
-      if ((left[i] as number) <= 0 || !covered(budget, faults[at] as Fault)) return false;
-      left[i] = (left[i] as number) - 1;
-      if (assign(at + 1)) return true;
-      left[i] = (left[i] as number) + 1;
+      const own = paid[i]!;
+      if (own.length >= budget.count || !covered(budget, faults[at]!)) return false;
+      own.push(faults[at]!.node);
+      if (fitsStake(budget, own) && assign(at + 1)) return true;
+      own.pop();
       return false;
     });
   };
