@@ -49,6 +49,8 @@ export interface Group extends Fallible {
   readonly weight: number | null;
 }
 
+export const isVirtual = ({ extras }: Group) => extras.includes('virtual: true');
+
 /** A link in both directions. Domains and cuts name it. */
 export interface Cable {
   readonly from: string;

@@ -20,8 +20,9 @@ import {
 } from './design.ts';
 import type { Dice } from './dice.ts';
 import { NeedDrawing, withEnoughCapacity, withoutAlternativeCycles } from './draw-needs.ts';
-import { addStake } from './draw-stake.ts';
 import { addOwnNeeds } from './draw-own.ts';
+import { addStake } from './draw-stake.ts';
+import { addVirtualNode } from './draw-virtual.ts';
 import { type Feature, shares } from './features.ts';
 import { protocols } from './protocols.ts';
 import { doubtsOf } from './reference/doubts.ts';
@@ -64,7 +65,9 @@ export function draw(dice: Dice, without: readonly Feature[] = []): Design {
   const varied = { ...routed, models };
   const hasOwn = features.includes('dependencies') && !without.includes('own') && own.chance(40);
   const owning = hasOwn ? withEnoughCapacity(withoutAlternativeCycles(addOwnNeeds(own, varied))) : varied;
-  return !without.includes('stake') && own.chance(25) ? addStake(own, owning) : owning;
+  const staked = !without.includes('stake') && own.chance(25) ? addStake(own, owning) : owning;
+  const hasVirtual = features.includes('dependencies') && !without.includes('virtual') && own.chance(15);
+  return hasVirtual ? addVirtualNode(own, staked) : staked;
 }
 
 /** Bounds some repairs by a `for`, which can be above or below the `mttr`. Widens some budgets to all domains of their label. */

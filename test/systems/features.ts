@@ -26,5 +26,8 @@ export const shares = {
   extras: 15,
 };
 
-/** Most systems with relays have `routes`, and some with dependencies use `own`. Some budgets are shares of the `stake`. */
-export type Feature = keyof typeof shares | 'routes' | 'own' | 'stake';
+/**
+ * Most systems with relays have `routes`, and some with dependencies use `own`. Some budgets are shares of the `stake`,
+ * and some needs pass through a `virtual` node.
+ */
+export type Feature = keyof typeof shares | 'routes' | 'own' | 'stake' | 'virtual';

@@ -171,7 +171,8 @@ class Printer {
 
   private group(group: Group): string {
     const { name, size, capacity, weight } = group;
-    const weights = weight !== null && `${this.isStaked(name) ? 'stake' : this.either('weight', 'stake')}: [${[weight, ...Array(size - 1).fill(1)]}]`;
+    const weights =
+      weight !== null && `${this.isStaked(name) ? 'stake' : this.either('weight', 'stake')}: [${[weight, ...Array(size - 1).fill(1)]}]`;
     const head = size === 1 ? name : `${name}[${size}]`;
     return words('node', head, this.placement(group), attributes(`capacity: ${capacity}/s`, weights, ...ratesOf(group)));
   }

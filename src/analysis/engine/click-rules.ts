@@ -120,7 +120,7 @@ function modelOf(system: System, budget: NodeBudget, count: number, among: reado
 
 /** A click stands for each kind of crash that the fault models allow among the members: for good, with a restart, or losing data. */
 function budgetsLike(system: System, deployment: Deployment, fault: ClickedFault): NodeBudget[] {
-  const plain = memberBudget(deployment, fault, 0) as NodeBudget;
+  const plain = memberBudget(system, deployment, fault, 0) as NodeBudget;
   if (fault === 'byzantine') return [plain];
   const members = new Set(deployment.members);
   const like = system.faultModels

@@ -170,18 +170,25 @@ export class Deceptions {
     const isSource = new Set(sources);
     const classes = interchangeableNodes(system, graph, model).map((nodes) => nodes.filter((node) => isSource.has(node)));
     const others = model.budgets.filter((budget) => !isByzantine(budget));
+    const seen = new Set<string>();
     for (const choice of budgetChoices(system.zones, model.budgets.filter(isByzantine), [...system.nodes.keys()])) {
       const budgets = choice.budgets.filter(isByzantine);
       for (let size = 1; size <= sources.length; size++) {
         work.spend(system.nodes.length);
         for (const spent of spendingsOf(budgets, classes, size)) {
-          work.spend(workPerChoice + 20 * system.nodes.length);
+          work.spend(20 * system.nodes.length);
           const left = budgets.flatMap((budget) => {
             const nodes = budget.nodes.filter((node) => !isSource.has(node));
             const count = Math.min(nodes.length, budget.count - (spent.find((each) => each.budget === budget)?.targets.length ?? 0));
             return count > 0 ? { ...budget, nodes, count } : [];
           });
-          yield { byzantine: ascending(spent.flatMap(({ targets }) => targets)), rest: [...left, ...others] };
+          const byzantine = ascending(spent.flatMap(({ targets }) => targets));
+          // The sets that fit a share of the stake overlap, so most of their subsets repeat.
+          const key = `${byzantine} ${left.map(({ span, count, nodes }) => `${span.start}:${count}:${nodes}`).join(' ')}`;
+          if (seen.has(key)) continue;
+          seen.add(key);
+          work.spend(workPerChoice);
+          yield { byzantine, rest: [...left, ...others] };
         }
       }
     }

@@ -2,8 +2,9 @@
  * A deployment that forks, such as a chain with two histories or a key that signs twice, gives wrong answers although none of its
  * members is Byzantine. An `accept` line doesn't change that. This file finds which of them can fork together.
  */
-import { needsChoice } from '../../language/model/domains.ts';
+
 import type { Budget } from '../../language/model/budget.ts';
+import { needsChoice } from '../../language/model/domains.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { deploymentsBehind, reaches } from '../rules/gaps/fault-coverage.ts';
 import type { Harm } from './assessment.ts';

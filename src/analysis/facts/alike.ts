@@ -1,9 +1,9 @@
-import { type Budget } from '../../language/model/budget.ts';
-import { isStakeBudget } from '../../language/model/stake.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { numbered } from '../../base/numbered.ts';
+import type { Budget } from '../../language/model/budget.ts';
 import type { ProtocolCode } from '../../language/model/code.ts';
+import { isStakeBudget } from '../../language/model/stake.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import type { Type } from '../../language/model/types.ts';
 import type { QuorumSystem, SetValue, Value } from '../../language/model/values.ts';

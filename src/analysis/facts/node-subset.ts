@@ -1,6 +1,6 @@
-import { keyOfStake, renumberStake } from '../../language/model/stake.ts';
 import { shortName, WeakMemo } from '../../base/memo.ts';
 import { nodesOfQuorum, renumberedQuorum } from '../../language/model/quorum-values.ts';
+import { keyOfStake, renumberStake } from '../../language/model/stake.ts';
 import type { Budget, FaultModel, Network, System, SystemNode } from '../../language/model/system.ts';
 import type { QuorumSystem } from '../../language/model/values.ts';
 import { quorumContent } from '../../theory/federated/answers.ts';

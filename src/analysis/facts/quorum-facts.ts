@@ -151,15 +151,23 @@ function searchIntersection(family: FaultFamily, quorums: readonly QuorumSystem[
   if (![...compiled.values()].every((formula) => holds(formula, all))) return { verdict: 'no-quorum' };
   const search = (each: FaultFamily): Split | null =>
     findSplit({ first, second, ...(third === undefined ? {} : { third }), nodeCount, selection: each.newSelection(lying), work });
-  const heaviest = first.kind === 'weighted' && first === second && !third && family.scaled(sets).heaviestCase(lying, first);
-  if (heaviest && alwaysOverlap(first, heaviest)) return { verdict: 'holds' };
-  const weighted = first === second && !third ? asWeighted(first) : null;
-  const bound = weighted && family.scaled(sets).boundByStake(lying, weighted, work);
-  if (bound && weighted.weights.reduce((sum, weight) => sum + weight, bound.atMost) < 2 * weighted.threshold) return { verdict: 'holds' };
-  const likeliest = heaviest || bound?.heavy;
+  const scaled = family.scaled(sets);
+  const likeliest = first === second && !third ? chooseLiars(first, scaled, work) : null;
+  if (likeliest === 'too-light') return { verdict: 'holds' };
   const places = family.hasCases(lying) ? interchangeable([...compiled.values()], nodeCount) : undefined;
-  const split = (likeliest && likeliest.findInCases(lying, work, search, places)) || family.scaled(sets).findInCases(lying, work, search, places);
+  const split = likeliest?.findInCases(lying, work, search, places) ?? scaled.findInCases(lying, work, search, places);
   return split === null ? { verdict: 'holds' } : { verdict: 'fails', split };
+}
+
+/** The part of a family that is likeliest to split a threshold, unless no part has the weight for it. Null if only a search can tell. */
+function chooseLiars(formula: Formula, family: FaultFamily, work: Work): FaultFamily | 'too-light' | null {
+  const heaviest = formula.kind === 'weighted' && family.heaviestCase(lying, formula);
+  if (heaviest) return alwaysOverlap(formula, heaviest) ? 'too-light' : heaviest;
+  const weighted = asWeighted(formula);
+  const bound = weighted && family.boundByStake(lying, weighted, work);
+  if (!bound) return null;
+  const total = weighted.weights.reduce((sum, weight) => sum + weight, 0);
+  return total + bound.atMost < 2 * weighted.threshold ? 'too-light' : bound.heavy;
 }
 
 /** Whether two quorums share more weight than all nodes that can lie have together. */

@@ -3,6 +3,7 @@ import { WeakMemo } from '../../base/memo.ts';
 import { ifDecided } from '../../base/work.ts';
 import type { Budget, Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { equalValues } from '../../language/model/value-operations.ts';
+import { withoutVirtual } from '../../language/model/virtual-nodes.ts';
 import type { DeploymentRules } from '../engine/index.ts';
 import type { Facts } from '../facts/facts.ts';
 import { parametersOf } from '../facts/mentions.ts';
@@ -63,7 +64,8 @@ const models = new WeakMemo<System, Map<StandardFault, FaultModel>>();
 
 function under(version: Version, fault: StandardFault): DeploymentRules {
   const { system } = version(null).facts;
-  const make = (): FaultModel => modelOf(system, [standardFaults[fault](nodeBudget(system, 'crash', [...system.nodes.keys()], 1))], fault);
+  const make = (): FaultModel =>
+    modelOf(system, [standardFaults[fault](nodeBudget(system, 'crash', withoutVirtual(system, [...system.nodes.keys()]), 1))], fault);
   return version(
     getOrInsert(
       models.get(system, () => new Map()),

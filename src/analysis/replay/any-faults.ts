@@ -1,5 +1,5 @@
-import { takeFitting } from '../../language/model/stake.ts';
 import { isSlowdown } from '../../language/model/budget.ts';
+import { takeFitting } from '../../language/model/stake.ts';
 import type { Budget, FaultModel, System } from '../../language/model/system.ts';
 import { type FaultSet, noFaults } from '../../theory/quorums/fault-sets.ts';
 import type { FaultWitness } from '../engine/index.ts';

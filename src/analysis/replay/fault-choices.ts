@@ -1,12 +1,12 @@
 /* The faults of generated runs. Each run spends every budget of its fault model, and each class of nodes gets its turn. */
 
-import { takeFitting } from '../../language/model/stake.ts';
 import type { FaultKind, ReplayFault } from '../../base/replay.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import type { Budget, CutBudget } from '../../language/model/budget.ts';
 import { canCut, linksAmong } from '../../language/model/cut-links.ts';
 import { endsOf } from '../../language/model/network/link-id.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
+import { takeFitting } from '../../language/model/stake.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { describeParts, findPureClients, listClasses } from './node-classes.ts';

@@ -96,8 +96,7 @@ export function evaluateRequirement(requirement: Requirement, facts: Facts): Req
     return forEveryPartition(facts, requirement.condition, (partition) => evaluateRequirement(requirement, partition));
   }
   const outcome = evaluateSlowDelays(requirement, facts);
-  if (differsAtMostWeight(requirement, facts, outcome))
-    return { holds: 'undecided', reason: tooManyStakeSets };
+  if (differsAtMostWeight(requirement, facts, outcome)) return { holds: 'undecided', reason: tooManyStakeSets };
   const readsDelay = outcome.holds === true && outcome.used.some((name) => name === 'delay' || name === 'slow_delay');
   if (!readsDelay || holdsOnSlowestRoute(requirement, facts)) return outcome;
   return { holds: 'undecided', reason: 'the search for the slowest route hit its work limit' };

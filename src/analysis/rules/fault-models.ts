@@ -1,5 +1,6 @@
 import type { Budget, NodeFault } from '../../language/model/budget.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
+import { withoutVirtual } from '../../language/model/virtual-nodes.ts';
 
 /* The fault models that questions are asked with, besides the declared ones. */
 
@@ -36,9 +37,9 @@ export function nodeBudget({ span }: Placed, kind: NodeFault, nodes: readonly nu
   return { kind, count, nodes, recovers, side: 'both', factor: 1, span, countSpan: span, countIsLiteral: false, targetsSpan: span };
 }
 
-/** A budget for `count` faults of one kind among the members. */
-export function memberBudget(deployment: Deployment, kind: NodeFault, count: number): Budget {
-  return nodeBudget(deployment, kind, deployment.members, count);
+/** A budget for `count` faults of one kind among the members that are machines. */
+export function memberBudget(system: System, deployment: Deployment, kind: NodeFault, count: number): Budget {
+  return nodeBudget(deployment, kind, withoutVirtual(system, deployment.members), count);
 }
 
 export function outageBudget({ span }: Placed, zones: readonly number[], count: number): Budget {

@@ -34,9 +34,10 @@ export class CutSetSearch {
   private readonly orders = new Map<number, number>();
 
   constructor(private readonly graph: ServiceGraph) {
-    this.tree = new FaultTree(graph, ({ kind, index }) =>
-      kind === 'component' ? componentAt(graph, index).kind === 'external' : kind === 'node' || !graph.domains[index]?.fault,
-    );
+    this.tree = new FaultTree(graph, ({ kind, index }) => {
+      if (kind === 'component') return componentAt(graph, index).kind === 'external';
+      return kind === 'node' ? !graph.nodes[index]?.isVirtual : !graph.domains[index]?.fault;
+    });
     this.gates = this.tree.gates;
   }
 

@@ -133,6 +133,8 @@ export interface GraphNode extends Reliability {
   /** The longest wait before it rejects a request, in ns. */
   readonly queue?: number;
   readonly refuses?: true;
+  /** Set if it fails only through its dependencies. */
+  readonly isVirtual?: true;
   /** The component with the dependencies of its group, or -1. */
   readonly component: number;
 }

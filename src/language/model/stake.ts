@@ -26,10 +26,25 @@ export function limitByStake(
   const limit = Math.max(0, -scaleThreshold(-share * sum(stakes), 0));
   const fitting = holders.filter((node) => held[node]! <= limit);
   const ascending = fitting.map((node) => held[node]!).sort((a, b) => a - b);
-  let room = limit;
-  const count = ascending.filter((stake) => (room -= stake) >= 0).length;
+  const count = countWithin(ascending, limit);
   const isEven = sum(ascending.slice(ascending.length - count)) <= limit;
   return { nodes: fitting, count, stake: { share, holders, held, limit, sets: 1, isEven } };
+}
+
+/** The largest number of nodes of which any fit. */
+export function countAlwaysFitting({ holders, held, limit }: StakeLimit): number {
+  const descending = holders.map((node) => held[node]!).sort((a, b) => b - a);
+  return countWithin(descending, limit);
+}
+
+/** How many of the first stakes fit together. */
+function countWithin(stakes: readonly number[], limit: number): number {
+  let total = 0;
+  for (const [count, stake] of stakes.entries()) {
+    total += stake;
+    if (total > limit) return count;
+  }
+  return stakes.length;
 }
 
 /** Stakes with too many digits to add exactly keep 15 of them. */

@@ -6,6 +6,7 @@ import { findMttr, type StopBudget, timeToRepair } from '../../language/model/cr
 import { canCut, linksAmong } from '../../language/model/cut-links.ts';
 import { isDomain, isEmptyZone, isZoneWithin, zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
 import type { StoreFault } from '../../language/model/service.ts';
+import { countAlwaysFitting } from '../../language/model/stake.ts';
 import type { FaultModel, System, Timing, Zone } from '../../language/model/system.ts';
 import { nameBudget } from '../../language/model/text/fault-verbs.ts';
 import { onOneLine } from '../../words/grammar.ts';
@@ -125,10 +126,7 @@ function compareCounts(old: Line, now: Line): readonly [number, number] {
   if ('share' in old && 'share' in now) return [old.share!, now.share!];
   if (!('stake' in now) || !now.stake) return [old.count, now.count];
   if ('stake' in old && old.stake) return [old.stake.share, now.stake.share];
-  const { held, holders, limit } = now.stake;
-  const heaviestFirst = holders.map((node) => held[node]!).sort((a, b) => b - a);
-  let room = limit;
-  return [old.count, heaviestFirst.filter((stake) => (room -= stake) >= 0).length];
+  return [old.count, countAlwaysFitting(now.stake)];
 }
 
 /** The attributes of a line, as numbers of which more allows more. */

@@ -17,6 +17,7 @@ import { inBoth, sides, swapSides, type Versions } from '../../base/versions.ts'
 import { sharedNoun, zoneNoun } from '../../language/model/domains.ts';
 import { isExempt } from '../../language/model/network-goal.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
+import { withoutVirtual } from '../../language/model/virtual-nodes.ts';
 import type { Faults } from './fault-combinations.ts';
 import { combinationsWithin, inOldVersion } from './fault-combinations.ts';
 import { eitherOf } from './sentences.ts';
@@ -61,7 +62,9 @@ export class SurvivalTrials {
     this.calm = this.assessBoth(() => ({ budgets: [] }));
     const all = commonGuarantees(this.calm.old, this.calm.now);
     const harms = all.filter(({ kind, outcome }) => kind === 'outcome' && outcome !== 'stops');
-    const afterCrash = this.assessBoth((side) => ({ budgets: [nodeBudget(match.systems[side], 'crash', subject[side].nodes, 1)] }));
+    const afterCrash = this.assessBoth((side) => ({
+      budgets: [nodeBudget(match.systems[side], 'crash', withoutVirtual(match.systems[side], subject[side].nodes), 1)],
+    }));
     for (const isEased of [false, true]) {
       for (const { guarantee, old, now } of findWeakerGuarantees(harms, isEased ? swapSides(afterCrash) : afterCrash))
         if (old === true && now === false) this.shifted.set(guarantee.outcome as OutcomeName, isEased);

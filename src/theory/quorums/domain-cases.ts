@@ -1,8 +1,8 @@
-import { listStakeChoices } from '../../language/model/stake-choices.ts';
-import { groupByStake, isStakeBudget, withChosenNodes } from '../../language/model/stake.ts';
 import { numbered } from '../../base/numbered.ts';
 import type { Work } from '../../base/work.ts';
-import { isDomainBudget, needsChoice, type NodeBudget, withChosenDomains } from '../../language/model/domains.ts';
+import { isDomainBudget, type NodeBudget, needsChoice, withChosenDomains } from '../../language/model/domains.ts';
+import { groupByStake, isStakeBudget, withChosenNodes } from '../../language/model/stake.ts';
+import { listStakeChoices } from '../../language/model/stake-choices.ts';
 import type { Budget, NodeFault, Zone } from '../../language/model/system.ts';
 import { zoneChoices } from './zone-choices.ts';
 

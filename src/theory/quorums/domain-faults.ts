@@ -1,7 +1,7 @@
 import { OutOfWork, Work } from '../../base/work.ts';
-import { listStakeChoices } from '../../language/model/stake-choices.ts';
-import { isStakeBudget, type StakeBudget, withChosenNodes } from '../../language/model/stake.ts';
 import { budgetChoices, isDomainBudget, maxBudgetChoices, withChosenDomains } from '../../language/model/domains.ts';
+import { isStakeBudget, type StakeBudget, withChosenNodes } from '../../language/model/stake.ts';
+import { listStakeChoices } from '../../language/model/stake-choices.ts';
 import type { Budget, FaultModel, NodeFault } from '../../language/model/system.ts';
 import {
   type DomainFault,

@@ -1,14 +1,14 @@
-import { spendStake } from './heaviest-stake.ts';
-import { isStakeBudget, withoutStake } from '../../language/model/stake.ts';
 import { type Scaled, scaleWeights } from '../../base/exact-weights.ts';
 import { numbered } from '../../base/numbered.ts';
 import type { Slowness } from '../../base/traffic.ts';
 import { ifDecided, OutOfWork, type Work } from '../../base/work.ts';
 import { isDomainBudget, needsChoice } from '../../language/model/domains.ts';
+import { isStakeBudget, withoutStake } from '../../language/model/stake.ts';
 import type { Budget, FaultModel, NodeFault, System } from '../../language/model/system.ts';
 import { FaultSelection, type NodeBudget } from './budget-matroid.ts';
 import { domainCases } from './domain-cases.ts';
 import { type Weighted, withHeaviestDomains } from './heaviest-domains.ts';
+import { spendStake } from './heaviest-stake.ts';
 import { type OutageBudget, zoneChoices } from './zone-choices.ts';
 
 /** An admissible set of faults, as sorted node and zone indices. The nodes of a failed zone appear in no other list. */
@@ -144,7 +144,11 @@ export class FaultFamily {
   }
 
   /** A part of this family that takes much weight, and a bound on what any part takes. Null without stake budgets of these kinds. */
-  boundByStake(kinds: FaultKinds, { nodes, weights }: Weighted, work: Work): { readonly heavy: FaultFamily; readonly atMost: number } | null {
+  boundByStake(
+    kinds: FaultKinds,
+    { nodes, weights }: Weighted,
+    work: Work,
+  ): { readonly heavy: FaultFamily; readonly atMost: number } | null {
     const { system, model } = this;
     const isSpent = (budget: Budget): boolean => isStakeBudget(budget) && isOfKinds(budget, kinds);
     if (!model?.budgets.some(isSpent)) return null;
@@ -270,7 +274,13 @@ export class FaultFamily {
   }
 
   /** A stake budget needn't pay for the nodes of failed zones, so the bound is closer for each choice of zones alone. */
-  private boundAfterOutages(kinds: FaultKinds, members: readonly number[], scaled: Scaled, work: Work, weights?: readonly number[]): Maximum {
+  private boundAfterOutages(
+    kinds: FaultKinds,
+    members: readonly number[],
+    scaled: Scaled,
+    work: Work,
+    weights?: readonly number[],
+  ): Maximum {
     const { system, model } = this;
     const ofNodes = new FaultFamily(system, { ...model!, budgets: model!.budgets.filter(({ kind }) => kind !== 'outage') });
     const classOf = new Int32Array(this.nodeCount).fill(-1);

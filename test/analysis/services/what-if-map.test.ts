@@ -41,7 +41,7 @@ function contradictions(system: System, map: WhatIfMap, selection: Selection): s
     .flatMap(({ budgets }) => budgets)
     .filter((budget) => budget.kind === 'crash' || budget.kind === 'outage');
   const recovers = !selection.isByzantine && crash.some((budget) => 'recovers' in budget && budget.recovers);
-  const one = memberBudget(first, selection.isByzantine ? 'byzantine' : 'crash', 1);
+  const one = memberBudget(system, first, selection.isByzantine ? 'byzantine' : 'crash', 1);
   const budgets = system.groups
     .map(({ index }) => nodes.filter((node) => system.nodes[node]?.group === index))
     .flatMap((own) => (own.length === 0 ? [] : [{ ...one, count: own.length, nodes: own, recovers } as Budget]));

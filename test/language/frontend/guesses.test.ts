@@ -109,7 +109,7 @@ const accepted = {
 };
 
 const refused = [
-  ['faults', 'byzantine 30% of stake', '`byzantine any operator`'],
+  ['faults', 'slow 30% of stake', '`byzantine 30% of stake`'],
   ['faults', 'crash app with (for: 5s)', '`crash 1 of app`'],
   ['scenario', 'at 1s call Write() from app to server[0]', '`Submit(command: Data)`'],
   ['faults', 'crash 1 of leader', 'crash 1 of server'],

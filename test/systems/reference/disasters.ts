@@ -1,5 +1,5 @@
 /* Every set of faults that a fault model allows, and what it reaches. */
-import { type Budget, type Design, innermostZones, type Model, named, namesOf, nodesOf, reachable } from '../design.ts';
+import { type Budget, type Design, innermostZones, isVirtual, type Model, named, namesOf, nodesOf, reachable } from '../design.ts';
 
 /** A time in seconds that is longer than any goal. */
 export const long = 10_000;
@@ -19,6 +19,7 @@ export interface Disaster {
 }
 
 export const allNodes = (design: Design) => design.groups.flatMap(nodesOf);
+export const allMachines = (design: Design) => design.groups.filter((group) => !isVirtual(group)).flatMap(nodesOf);
 
 function remembered<Value>(compute: (design: Design, name: string) => Value): typeof compute {
   const known = new WeakMap<Design, Map<string, Value>>();
@@ -86,7 +87,7 @@ function faultOf(design: Design, { kind, recovers, loses, length }: Budget, targ
 }
 
 function candidatesOf(design: Design, { kind, isOfPlaces, targets }: Budget): readonly string[] {
-  if (targets.length === 0) return isOfPlaces ? innermostZones(design) : allNodes(design);
+  if (targets.length === 0) return isOfPlaces ? innermostZones(design) : allMachines(design);
   return isOfPlaces || kind === 'corrupt' ? targets : targets.flatMap((target) => nodesIn(design, target));
 }
 

@@ -1,5 +1,5 @@
 /* What the reference doesn't know. It can only make things worse, so the reference's lower bounds still hold. */
-import { allEdges, allLines, type Design, leavesOf, type Model, type Need, needsOf, reachable, targetsOf } from '../design.ts';
+import { allEdges, allLines, type Design, isVirtual, leavesOf, type Model, type Need, needsOf, reachable, targetsOf } from '../design.ts';
 import { isProduct } from '../protocols.ts';
 import { mayBeMisled } from './lies.ts';
 
@@ -21,7 +21,7 @@ export function doubtsOf(design: Design, { budgets }: Pick<Model, 'budgets'>): s
   const doubts = {
     products: deployments.some(isProduct),
     'unplaced nodes':
-      (hitsPlaces && groups.some(({ zones }) => zones.length === 0)) ||
+      (hitsPlaces && groups.some((group) => group.zones.length === 0 && !isVirtual(group))) ||
       scenery.some(({ text }) => /\bnode /.test(text) && has('partition')),
     'cut links': has('cut'),
     routes: design.cables !== undefined,

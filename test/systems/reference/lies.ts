@@ -1,6 +1,6 @@
 /* Which services believe some Byzantine nodes, as "Dependencies that lie" in the manual has it. Deployments answer for themselves. */
 import { type Budget, type Design, type Leaf, type Need, named, needsOf, nodesOf } from '../design.ts';
-import { allNodes, nodesIn } from './disasters.ts';
+import { allMachines, nodesIn } from './disasters.ts';
 
 export function listMisled(design: Design, liars: readonly string[]): string[] {
   const misled = new Set<string>();
@@ -48,7 +48,7 @@ function countAgreeing(leaf: Leaf, total: number): number {
 /** Whether a service is misled if every node lies that may. A store that can be replaced by a lying standby counts as lying itself. */
 export function mayBeMisled(design: Design, budgets: readonly Budget[]): boolean {
   const listSuspects = ({ targets }: Budget) =>
-    targets.length === 0 ? allNodes(design) : targets.flatMap((target) => nodesIn(design, target));
+    targets.length === 0 ? allMachines(design) : targets.flatMap((target) => nodesIn(design, target));
   const suspects = budgets.filter(({ kind }) => kind === 'byzantine').flatMap(listSuspects);
   const stores = design.standbys.map(({ name, original }) => [...nodesIn(design, name), ...nodesIn(design, original)]);
   const hasLyingStore = stores.some((nodes) => nodes.some((node) => suspects.includes(node)));

@@ -1,7 +1,7 @@
 /* The goals of a network, and who reaches whom in it, as the manual defines them. */
 import { findCosts, findLatencies, type Way } from '../../theory/paths/brute-force.ts';
 import { type Budget, type Design, innermostZones, type Model, reachable } from '../design.ts';
-import { listAllowed, allNodes, type Fault, nodesIn, subsets } from './disasters.ts';
+import { allNodes, type Fault, listAllowed, nodesIn, subsets } from './disasters.ts';
 import { partOf } from './doubts.ts';
 import type { Reference } from './reference.ts';
 

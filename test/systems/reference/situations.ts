@@ -5,7 +5,7 @@
 import { findLatencies } from '../../theory/paths/brute-force.ts';
 import { type Budget, type Cable, type Design, isRouter, type Leaf, type Model, type Need, named, needsOf, nodesOf } from '../design.ts';
 import { protocols } from '../protocols.ts';
-import { listAllowed, allNodes, long, nodesIn, repairTimeOf } from './disasters.ts';
+import { allNodes, listAllowed, long, nodesIn, repairTimeOf } from './disasters.ts';
 import type { Range } from './outcomes.ts';
 import { listOwned } from './tiers.ts';
 

@@ -1,4 +1,3 @@
-import { limitByStake } from '../../../language/model/stake.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Span } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
@@ -9,6 +8,7 @@ import { deploymentEnvironment, systemEnvironment } from '../../../language/mode
 import { type Environment, EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';
 import type { JoinedDomain } from '../../../language/model/expand/change-domains.ts';
 import { ChangeStates, type Configuration, coveringNewNodes } from '../../../language/model/expand/change-states.ts';
+import { limitByStake } from '../../../language/model/stake.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
 import type { ChangeCode, SystemCode } from '../../../language/model/system-code.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';

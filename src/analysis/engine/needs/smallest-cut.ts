@@ -1,5 +1,5 @@
-import { needsChoice } from '../../../language/model/domains.ts';
 import type { Work } from '../../../base/work.ts';
+import { needsChoice } from '../../../language/model/domains.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { type FaultSet, noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { eventAt, type FaultTree } from '../../services/fault-tree.ts';

@@ -1,8 +1,8 @@
-import { isStakeBudget } from '../../../language/model/stake.ts';
-import { type NodeBudget } from '../../../language/model/budget.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import type { NodeBudget } from '../../../language/model/budget.ts';
 import { linksAmong, listLinksIn } from '../../../language/model/cut-links.ts';
 import type { LinkId } from '../../../language/model/network/link-id.ts';
+import { isStakeBudget } from '../../../language/model/stake.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { type Arcs, arcsOf } from '../../../theory/paths/arcs.ts';
 import type { Paths } from '../../../theory/paths/paths.ts';

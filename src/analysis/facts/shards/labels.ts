@@ -1,4 +1,3 @@
-import { groupByStake } from '../../../language/model/stake.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import type { MethodName } from '../../../language/model/builtins/methods.ts';
@@ -10,6 +9,7 @@ import { networkOf } from '../../../language/model/network/carriers.ts';
 import { zonesAround } from '../../../language/model/placement.ts';
 import { nodesOfQuorum } from '../../../language/model/quorum-values.ts';
 import { clausesOfRisk } from '../../../language/model/risk-clauses.ts';
+import { groupByStake } from '../../../language/model/stake.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import type { Type } from '../../../language/model/types.ts';
 import { isQuorum, nodesOf } from '../../../language/model/value-operations.ts';

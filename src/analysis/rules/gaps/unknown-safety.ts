@@ -37,7 +37,7 @@ function isCovered(system: System, deployment: Deployment): boolean {
   if (requirements.length > 0 && names.some((name) => named.has(name))) return true;
   const most = deployment.members.length;
   const survives = (count: number): boolean => {
-    const model = withBudget(null, deployment, memberBudget(deployment, 'byzantine', count));
+    const model = withBudget(null, deployment, memberBudget(system, deployment, 'byzantine', count));
     const facts = new Facts(system, deployment, model, { limit: 200_000 });
     return requirements.every((requirement) => evaluateRequirement(requirement, facts).holds === true);
   };

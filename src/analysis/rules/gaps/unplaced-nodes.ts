@@ -3,6 +3,7 @@ import { WeakMemo } from '../../../base/memo.ts';
 import { isDomain } from '../../../language/model/domains.ts';
 import { zonesAround } from '../../../language/model/placement.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
+import { withoutVirtual } from '../../../language/model/virtual-nodes.ts';
 
 const known = new WeakMemo<System, Map<FaultModel, ReadonlySet<number>>>();
 
@@ -17,7 +18,8 @@ export function unplacedNodes(system: System, model: FaultModel): ReadonlySet<nu
     const outer = new Set([-1]);
     for (const zone of failing) for (let at = zones[zone]?.parent ?? -1; at >= 0; at = zones[at]?.parent ?? -1) outer.add(at);
     const around = zonesAround(nodes, zones);
-    return new Set(nodes.flatMap(({ index, zone }) => (outer.has(zone) && !around(index).some((each) => failing.has(each)) ? index : [])));
+    const unplaced = nodes.flatMap(({ index, zone }) => (outer.has(zone) && !around(index).some((each) => failing.has(each)) ? index : []));
+    return new Set(withoutVirtual(system, unplaced));
   });
 }
 

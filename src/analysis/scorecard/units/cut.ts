@@ -1,7 +1,7 @@
-import { renumberStake } from '../../../language/model/stake.ts';
 import { numbered } from '../../../base/numbered.ts';
 import type { Budget } from '../../../language/model/budget.ts';
 import type { Service, Store } from '../../../language/model/service.ts';
+import { renumberStake } from '../../../language/model/stake.ts';
 import type { Constant, Deployment, Network, NodeGroup, System } from '../../../language/model/system.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import { judgedByGoals } from '../../needs/judged-by-goals.ts';

@@ -3,6 +3,7 @@ import { ifDecided, type Work } from '../../../base/work.ts';
 import { zonesPhrase } from '../../../language/model/domains.ts';
 import type { System } from '../../../language/model/system.ts';
 import { nodeNames, zoneNames } from '../../../language/model/text/node-names.ts';
+import { withoutVirtual } from '../../../language/model/virtual-nodes.ts';
 import { hasFailingDomains } from '../../../theory/probability/domains.ts';
 import { availabilityText, downtimeNs, downtimeText, failoversNotCounted, withPauses } from '../../../theory/probability/downtime.ts';
 import { type Importance, importances } from '../../../theory/probability/importance.ts';
@@ -177,7 +178,7 @@ function nameOf(system: System, { kind, indices }: Importance, names: readonly s
 }
 
 export function availabilityAssumptions(system: System, { nodes, links }: DeploymentStructure): string[] {
-  const silent = nodes.filter((node) => !saysUptime({ ...system, zones: [] }, [node]));
+  const silent = withoutVirtual(system, nodes).filter((node) => !saysUptime({ ...system, zones: [] }, [node]));
   return [
     'Nodes and zones fail independently of each other. A zone takes down all nodes in it. Members fail only by crashing, and they count again as soon as they are back.',
     "A year has 365 days. An availability in the file is taken as the real probability, not as a provider's SLA, which only says when you get a refund.",

@@ -174,7 +174,7 @@ class OverviewMaker {
     const stops = (failures: Failures): boolean =>
       getOrInsert(this.states, JSON.stringify(failures), () => whatIf(this.input.system, failures))[service]?.state === 'down';
     if (stops({})) return { size, sets: [none] };
-    const nodes = [...graph.nodes.keys()].filter((node) => stops({ nodes: [node] }));
+    const nodes = [...graph.nodes.keys()].filter((node) => !graph.nodes[node]?.isVirtual && stops({ nodes: [node] }));
     const domains = [...graph.domains.keys()].filter((domain) => stops({ domains: [domain] }));
     const others = sets.filter(
       (set) => !set.nodes.some((node) => nodes.includes(node)) && !set.domains.some((domain) => domains.includes(domain)),

@@ -1,11 +1,12 @@
-import { takeFitting } from '../../../language/model/stake.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { counted, pluralOf } from '../../../base/units.ts';
 import { linksAmong } from '../../../language/model/cut-links.ts';
 import { sharedNoun, zoneNoun, zonesOfBudget } from '../../../language/model/domains.ts';
 import { spellLink } from '../../../language/model/network/link-names.ts';
+import { takeFitting } from '../../../language/model/stake.ts';
 import type { Budget, FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
+import { isVirtual } from '../../../language/model/virtual-nodes.ts';
 import { listOf, noFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { FaultWitness } from '../../engine/index.ts';
 import { boundReroute } from '../../facts/links.ts';
@@ -85,7 +86,7 @@ export function columnsOf(system: System, { components }: ServiceGraph): ColumnP
     budget.kind === 'crash' || budget.kind === 'outage' || budget.kind === 'byzantine' ? [{ model, budget }] : [],
   );
   const planned = new Set(crashes.flatMap(({ budget }) => targetsOf(system, budget) ?? []));
-  const unplanned = nodes.filter((node) => !planned.has(node));
+  const unplanned = nodes.filter((node) => !planned.has(node) && !isVirtual(system, node));
   const some = nodes.filter((node) => planned.has(node));
   const groups = Map.groupBy(some, (node) => system.groups[system.nodes[node]?.group ?? -1]);
   const lead = [...groups].some(([group, { length }]) => length > 3 && length !== group?.size) ? 'one of' : 'a node of';

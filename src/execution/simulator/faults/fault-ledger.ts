@@ -1,10 +1,10 @@
-import { type NodeBudget } from '../../../language/model/budget.ts';
-import { fitsStake, isStakeBudget } from '../../../language/model/stake.ts';
 import { once } from '../../../base/once.ts';
+import type { NodeBudget } from '../../../language/model/budget.ts';
 import { faultActionWords, type PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import { isDomain } from '../../../language/model/domains.ts';
 import { targetedLinks } from '../../../language/model/fault-targets.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
+import { fitsStake, isStakeBudget } from '../../../language/model/stake.ts';
 import type { Budget, Zone } from '../../../language/model/system.ts';
 
 type Limited = Exclude<Budget, { kind: 'loss' | 'duplicate' }>;

@@ -1,4 +1,3 @@
-import { checkStake, elaborateHolders, isStake } from './stake-budgets.ts';
 import { type Span, spanAfter } from '../../../base/source.ts';
 import { type FaultVerb, faultVerbs } from '../../model/builtins/faults.ts';
 import type { Expression } from '../../model/code.ts';
@@ -16,6 +15,7 @@ import { elaborateExpression } from './expressions.ts';
 import { elaborateBudgetAttributes } from './fault-attributes.ts';
 import { namesIn } from './fault-states.ts';
 import { elaborateNodesAndLinks } from './link-selectors.ts';
+import { checkStake, elaborateHolders, isStake } from './stake-budgets.ts';
 import type { SystemContext } from './system-context.ts';
 import { elaborateNodes } from './system-network.ts';
 import { checkZone } from './system-nodes.ts';
@@ -93,7 +93,10 @@ function recovery(value: boolean, span: Span): AttributeCode {
   return { name: 'recovers', value: { kind: 'literal', value, type: BOOL, span }, span };
 }
 
-type Targets = Pick<Extract<BudgetCode, { readonly count: Expression }>, 'targets' | 'zones' | 'isWhole' | 'isOfAllDomains' | 'isOfStake' | 'externals'>;
+type Targets = Pick<
+  Extract<BudgetCode, { readonly count: Expression }>,
+  'targets' | 'zones' | 'isWhole' | 'isOfAllDomains' | 'isOfStake' | 'externals'
+>;
 
 function countedTargets(node: Budget, verb: FaultVerb, system: SystemContext): (Targets & { readonly count: Expression }) | null {
   const count = countOf(node, system);

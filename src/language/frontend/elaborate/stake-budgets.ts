@@ -1,5 +1,5 @@
-import { type Type } from '../../model/types.ts';
 import type { Expression } from '../../model/code.ts';
+import type { Type } from '../../model/types.ts';
 import type { Budget, Expression as ExpressionNode, NameUse } from '../generated/ast.ts';
 import { spanOf } from '../syntax.ts';
 import { NODES } from '../types/type.ts';

@@ -157,6 +157,13 @@ export const nodeAttributes = {
     otherwise: 'they do, and a pass that needs it says so',
     example: 'false',
   },
+  virtual: {
+    takes: 'Bool',
+    summary:
+      'Whether the nodes stand for something that is no machine, such as a ledger. They fail or lie only through their `dependencies`.',
+    otherwise: 'false',
+    example: 'true',
+  },
   nat: {
     takes: 'Bool',
     summary: 'Whether the nodes are hosts that only dial out, so that no two of them have a link.',

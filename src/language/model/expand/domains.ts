@@ -1,6 +1,7 @@
 import { Attributes, allRead } from '../attributes.ts';
 import { domainAttributes } from '../builtins/attributes.ts';
 import type { Expression } from '../code.ts';
+import { withoutVirtual } from '../virtual-nodes.ts';
 import type { ExpandContext } from './context.ts';
 
 /** Appends the domains to the context's zones. Call it once all nodes exist. */
@@ -19,7 +20,7 @@ export function expandDomains(context: ExpandContext): void {
       ...(covers.length > 0 && { covers }),
       ...(code.fault && { fault: code.fault }),
       parent: -1,
-      nodes: nodes ?? [],
+      nodes: withoutVirtual(context, nodes ?? []),
       availability,
       mtbf,
       mttr,

@@ -1,9 +1,9 @@
-import { fitsStake, groupByStake } from '../../../language/model/stake.ts';
 import type { Links } from '../../../execution/simulator/network/links.ts';
 import { hasRelays, listNetworks } from '../../../execution/simulator/network/relays.ts';
 import { limitOfCrashes, listStopBudgets } from '../../../language/model/crash-lengths.ts';
 import { isDomainBudget, isZoneWithin } from '../../../language/model/domains.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
+import { fitsStake, groupByStake } from '../../../language/model/stake.ts';
 import type { Budget, System } from '../../../language/model/system.ts';
 import { budgetCases } from './domain-budgets.ts';
 import { pauseBudgetsIn, tracksLosses } from './explored-code.ts';
