@@ -18,6 +18,8 @@ export declare abstract class Span {
   get uri(): string;
   get start(): number;
   get end(): number;
+  /** The copies of a part share its text, so this tells their lines apart: `site[0]`. */
+  readonly copy?: string;
 }
 
 /** A declaration, handler or function, which an edit elsewhere moves as a whole. */
@@ -25,6 +27,7 @@ export interface Anchor {
   readonly uri: string;
   /** How many characters it has moved since it was parsed. */
   readonly movedBy: number;
+  readonly copy?: string;
 }
 
 /** A span that moves with its anchor. Its offsets are enumerable getters, so that it is copied and compared like plain data. */
@@ -32,6 +35,7 @@ export class AnchoredSpan implements Span {
   readonly uri: string;
   declare readonly start: number;
   declare readonly end: number;
+  declare readonly copy?: string;
   readonly #anchor: Anchor;
   readonly #from: number;
   readonly #to: number;
@@ -44,6 +48,7 @@ export class AnchoredSpan implements Span {
     this.uri = anchor.uri;
     Object.defineProperty(this, 'start', AnchoredSpan.#start);
     Object.defineProperty(this, 'end', AnchoredSpan.#end);
+    if (anchor.copy !== undefined) this.copy = anchor.copy;
   }
 
   near(start: number, end: number): Span {
@@ -67,7 +72,7 @@ export class AnchoredSpan implements Span {
 
 /** A span with other bounds in the same declaration, which moves with the given one. */
 export function spanNear(span: Span, { start = span.start, end = span.end }: Partial<Pick<Span, 'start' | 'end'>>): Span {
-  return span instanceof AnchoredSpan ? span.near(start, end) : { uri: span.uri, start, end };
+  return span instanceof AnchoredSpan ? span.near(start, end) : { ...fixedSpan(span), start, end };
 }
 
 /** The empty span at the start of another, where a fix inserts text. */
@@ -81,8 +86,13 @@ export function spanAfter(span: Span): Span {
 }
 
 /** A copy that keeps its offsets when the text is edited. */
-export function fixedSpan({ uri, start, end }: Span): Span {
-  return { uri, start, end };
+export function fixedSpan({ uri, start, end, copy }: Span): Pick<Span, keyof Span> {
+  return copy === undefined ? { uri, start, end } : { uri, start, end, copy };
+}
+
+/** The text that a span covers, whichever copy it belongs to. */
+export function writtenSpan(span: Span): Span {
+  return span.copy === undefined ? span : { uri: span.uri, start: span.start, end: span.end };
 }
 
 /** Recognizes the spans in plain data. */
@@ -91,7 +101,7 @@ export function isSpan(value: unknown): value is Span {
 }
 
 export function sameSpan(a: Span, b: Span): boolean {
-  return a.start === b.start && a.end === b.end && a.uri === b.uri;
+  return a.start === b.start && a.end === b.end && a.uri === b.uri && a.copy === b.copy;
 }
 
 /** A zero-based position in a text. `column` is in UTF-16 code units, as LSP and SARIF require. */
@@ -141,8 +151,10 @@ export class LineIndex {
   }
 }
 
+/** A span without a copy contains the lines of all copies. */
 export function contains(outer: Span, inner: Span): boolean {
-  return outer.uri === inner.uri && outer.start <= inner.start && inner.end <= outer.end;
+  const isSameCopy = outer.copy === undefined || outer.copy === inner.copy;
+  return outer.uri === inner.uri && outer.start <= inner.start && inner.end <= outer.end && isSameCopy;
 }
 
 /** The URI scheme of the files of the standard library. */

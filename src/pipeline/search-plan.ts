@@ -8,6 +8,7 @@ import type { ScenarioResult } from '../execution/simulator/result.ts';
 import type { Schedule } from '../language/model/builtins/schedules.ts';
 import type { ProtocolCode } from '../language/model/code.ts';
 import { expand } from '../language/model/expand/expand.ts';
+import { findShape } from '../language/model/parts.ts';
 import { variesWithSeed } from '../language/model/seed-index.ts';
 import type { System } from '../language/model/system.ts';
 import type { ScenarioCode, SystemCode } from '../language/model/system-code.ts';
@@ -58,9 +59,10 @@ function isTestedByLibrary({ code, constants }: Subject, scenario: ScenarioCode)
   const { vary, expectations = [] } = system?.scenarios[index] ?? {};
   if (expectations.some(({ expect }) => expect.kind === 'history')) return false;
   if (!vary) return isWithinRequirements(system, index);
-  return vary.values.every((value) =>
-    isWithinRequirements(expand(code, { constants: { ...constants, [vary.name]: value } }).system, index),
-  );
+  return vary.values.every((value) => {
+    const varied = { ...constants, [vary.name]: value };
+    return isWithinRequirements(expand(findShape(code, varied), { constants: varied }).system, index);
+  });
 }
 
 function hasOwnCode({ protocols, adversaries }: SystemCode): boolean {

@@ -1,7 +1,7 @@
 import { counted, formatRatio, listed } from '../../base/units.ts';
 import type { Expression } from '../../language/model/code.ts';
 import { zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
-import { spanKey } from '../../language/model/expand/expand.ts';
+import { textKey } from '../../language/model/expand/expand.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
@@ -70,7 +70,7 @@ export function* stakeMoves(
         edits: values.map(({ span, value }) => ({ span, text: total === scale ? `${Number((100 * value).toFixed(4))}%` : String(value) })),
         cost: 0.5,
         key: `stakes ${after}`,
-        overrides: { literals: Object.fromEntries(values.map(({ span, value }) => [spanKey(span), value])) },
+        overrides: { literals: Object.fromEntries(values.map(({ span, value }) => [textKey(span), value])) },
       };
     }
   }

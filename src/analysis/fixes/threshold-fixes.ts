@@ -1,6 +1,6 @@
 import type { Expression } from '../../language/model/code.ts';
 import { systemEnvironment } from '../../language/model/environment.ts';
-import { spanKey } from '../../language/model/expand/expand.ts';
+import { textKey } from '../../language/model/expand/expand.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { nodesOf } from '../../language/model/value-operations.ts';
@@ -39,7 +39,7 @@ export function thresholdFixes(
       if (quorum !== undefined) visit(quorum.value, `\`${quorum.name}\``);
     }
     const threshold = thresholdOf(expression, system, of);
-    if (threshold !== null) found.set(spanKey(threshold.literal.span), threshold);
+    if (threshold !== null) found.set(textKey(threshold.literal.span), threshold);
     for (const child of childrenOf(expression)) visit(child, of);
   };
   for (const { name, value } of written) visit(value, `\`${name}\``);
@@ -76,8 +76,8 @@ function* candidates({ literal, value, most, of }: Threshold): Generator<FixCand
       title: `${changed > value ? 'Raise' : 'Lower'} the threshold of ${of} from ${value} to ${changed}`,
       edits: [{ span: literal.span, text: String(changed) }],
       cost: step,
-      key: `threshold ${spanKey(literal.span)} ${changed}`,
-      overrides: { literals: { [spanKey(literal.span)]: changed } },
+      key: `threshold ${textKey(literal.span)} ${changed}`,
+      overrides: { literals: { [textKey(literal.span)]: changed } },
     };
   }
 }

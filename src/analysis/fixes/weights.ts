@@ -1,6 +1,6 @@
 import { formatRatio } from '../../base/units.ts';
 import type { Expression } from '../../language/model/code.ts';
-import { spanKey } from '../../language/model/expand/expand.ts';
+import { textKey } from '../../language/model/expand/expand.ts';
 import type { Deployment, FaultModel, NodeGroup, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { FixCandidate } from './candidates.ts';
@@ -38,8 +38,8 @@ export function* smallerWeights(
       action: `Reduce the share of \`${isListed ? node?.name : group.name}\` to ${share(lower)}`,
       edits: [{ span: literal.span, text: String(lower) }],
       cost: 0.8,
-      key: `weight ${spanKey(literal.span)} ${lower}`,
-      overrides: { literals: { [spanKey(literal.span)]: lower } },
+      key: `weight ${textKey(literal.span)} ${lower}`,
+      overrides: { literals: { [textKey(literal.span)]: lower } },
     };
   }
 }

@@ -64,7 +64,7 @@ export function readImports(parsed: ParsedFile, targets: readonly ImportTarget[]
         continue;
       }
       first.set(local, localSpan);
-      if (exported && exported.kind !== 'system') names.set(local, exported);
+      if (exported && (exported.kind !== 'system' || isBase(local, parsed.ast))) names.set(local, exported);
       else {
         failed.add(local);
         if (target.outcome === 'file') findings.push(nameProblem(name.name, span, target, exported, suggestions));
@@ -80,6 +80,10 @@ export function readImports(parsed: ParsedFile, targets: readonly ImportTarget[]
     };
   });
   return { imports, names, failed, findings };
+}
+
+function isBase(name: string, { declarations }: File): boolean {
+  return declarations.some((node) => node.$type === 'System' && node.base === name);
 }
 
 function filesOf(target: ImportTarget): readonly CheckedFile[] {
@@ -162,8 +166,14 @@ function nameProblem(
   suggestions: Suggestions,
 ): Finding {
   if (exported) {
-    const help = 'Import the protocols and constants that it uses.';
-    return { code: 'DS1208', severity: 'error', span, message: `\`${name}\` is a system, and systems can't be imported`, help };
+    const help = `Add \`system Staging = ${name} with (…)\`, or import the parts, protocols and constants that it uses.`;
+    return {
+      code: 'DS1208',
+      severity: 'error',
+      span,
+      message: `\`${name}\` is a system, which can only be imported as the base of a variant`,
+      help,
+    };
   }
   const source = file.imports.find((each) => each.names.some((imported) => imported.local === name && imported.declaration));
   if (source?.uri) {

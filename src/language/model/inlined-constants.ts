@@ -7,7 +7,10 @@ import type { Value } from './values.ts';
  * Applies overrides to the places where the constants of a file are inlined: protocols, products, specifications, adversaries and
  * conditions on node state. Unchanged parts keep their identity, and with it their cached analyses.
  */
-export function withInlinedValues(code: SystemCode, overrides: Readonly<Record<string, Value>> = {}): SystemCode {
+export function withInlinedValues<Code extends Pick<SystemCode, 'constants'>>(
+  code: Code,
+  overrides: Readonly<Record<string, Value>> = {},
+): Code {
   const values = new Map<string, Value>();
   // A name stands for the system's own constant if that hides one of the file.
   for (const { name, inlinedAs } of new Map(code.constants.map((constant) => [constant.name, constant])).values()) {

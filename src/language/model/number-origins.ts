@@ -28,7 +28,7 @@ interface Definitions {
 type Binary = Extract<Expression, { kind: 'binary' }>;
 
 const definitions = new WeakMemo<Unit, Definitions>();
-const keysWithoutCode: ReadonlySet<string> = new Set(['type', 'span', 'map', 'table', 'protocols', 'adversaries']);
+const keysWithoutCode: ReadonlySet<string> = new Set(['type', 'span', 'map', 'table', 'protocols', 'adversaries', 'shape', 'shapes']);
 
 export const holdsCode = (key: string, part: unknown): part is object =>
   typeof part === 'object' && part !== null && !keysWithoutCode.has(key) && !isSpan(part);

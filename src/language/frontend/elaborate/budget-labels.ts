@@ -4,6 +4,7 @@ import type { FaultVerb } from '../../model/builtins/faults.ts';
 import type { Budget, Zone } from '../generated/ast.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
 import { spanOfProperty, textOf } from '../syntax.ts';
+import type { MarkedDomain } from './parts/marks.ts';
 import type { SystemContext } from './system-context.ts';
 
 /** What the word in `outage any provider` or `crash 2 nodes` counts. */
@@ -16,10 +17,14 @@ export type Label = { readonly word: string } & (
 function listLabels(node: Budget, verb: FaultVerb, system: SystemContext): Label[] {
   if (verb === 'cut') return [{ word: 'link', counts: 'links' }];
   const { members } = node.$container.$container;
-  const written = members.filter((member) => member.$type === 'Domain');
+  const written: readonly MarkedDomain[] = members.filter((member) => member.$type === 'Domain');
   const ducts = [...system.mapDucts].filter((duct) => !written.some(({ name }) => name === duct));
-  const domains = [...ducts.map((name) => ({ name, noun: 'duct' })), ...written].filter(({ name }) => system.zones.has(name));
-  const namesOf = (word: string): string[] => domains.filter(({ noun }) => word === 'domain' || noun === word).map(({ name }) => name);
+  const domains: readonly Pick<MarkedDomain, 'name' | 'noun' | 'isImplicit'>[] = [
+    ...ducts.map((name) => ({ name, noun: 'duct' })),
+    ...written,
+  ].filter(({ name }) => system.zones.has(name));
+  const namesOf = (word: string): string[] =>
+    domains.filter(({ noun, isImplicit }) => (word === 'domain' ? !isImplicit : noun === word)).map(({ name }) => name);
   const nouns = new Set(['domain', ...domains.flatMap(({ noun }) => noun ?? [])]);
   const innermost = (zone: Zone): string[] => [
     ...(zone.zones.length > 0 ? zone.zones.flatMap(innermost) : (system.internets.get(zone.name)?.zones ?? [zone.name])),

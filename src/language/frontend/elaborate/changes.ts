@@ -231,7 +231,7 @@ function layoutOf(node: Change, { context }: SystemContext): ChangeCode['layout'
   const steps = node.lines.filter((line) => line.$type === 'ChangeStep');
   const last = spanOf(node.lines.at(-1) ?? node);
   const { start } = spanOf(node);
-  const indent = `${/[^\S\n]*$/.exec(context.text.slice(Math.max(0, start - 80), start))?.[0] ?? ''}  `;
+  const indent = `${/[^\S\n]*$/.exec(context.textAround(last).slice(Math.max(0, start - 80), start))?.[0] ?? ''}  `;
   if (steps[0] === undefined) return { span: spanAfter(last), kept: [''], indent };
   const replaced = node.lines.slice(node.lines.indexOf(steps[0]));
   const kept = replaced.flatMap((line) => (line.$type === 'ChangeStep' ? (line.group ?? []) : line)).map(textOf);

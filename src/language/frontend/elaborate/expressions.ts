@@ -36,6 +36,7 @@ import { type Elaboration, errorExpression } from './context.ts';
 import { declareLocal } from './locals.ts';
 import { elaborateIndex, elaborateMember, elaborateName } from './names.ts';
 import { assuming, forgetAssignedBy, narrowingsOf } from './narrowing.ts';
+import type { TypedExpression } from './parts/marks.ts';
 import type { Scope } from './scope.ts';
 
 /*
@@ -99,8 +100,14 @@ function inferByKind(node: ExpressionNode, hint: Type | null, scope: Scope, cont
       return elaborateUnary(node, hint, scope, context);
     case 'Carried':
       return elaborateCarried(node, scope, context);
-    case 'Parenthesized':
-      return node.value ? { ...inferExpression(node.value, hint, scope, context), span: spanOf(node) } : errorExpression(spanOf(node));
+    case 'Parenthesized': {
+      if (!node.value) return errorExpression(spanOf(node));
+      const { declared } = node as TypedExpression;
+      const value = declared
+        ? elaborateExpression(node.value, declared, scope, context)
+        : inferExpression(node.value, hint, scope, context);
+      return { ...value, span: spanOf(node) };
+    }
     case 'Quantity': {
       const quantity = parseQuantity(node.text);
       if (!quantity) return errorExpression(spanOf(node));

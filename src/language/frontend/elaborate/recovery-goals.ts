@@ -27,7 +27,12 @@ export function reportRecoveryLines(goals: readonly ast.Goal[], service: ast.Ser
   const { context, faultModels } = system;
   const stated = service?.lines.filter((line) => line.$type === 'Survives') ?? [];
   const remove = ({ line }: RecoveryLine): TextEdit => ({
-    span: spanNear(spanOf(line), { start: context.text.slice(0, spanOf(line).start).replace(/\r?\n?[ \t]{0,80}$/, '').length }),
+    span: spanNear(spanOf(line), {
+      start: context
+        .textAround(spanOf(line))
+        .slice(0, spanOf(line).start)
+        .replace(/\r?\n?[ \t]{0,80}$/, '').length,
+    }),
     text: '',
   });
   const lines = goals.flatMap((line) => readRecoveryLine(line) ?? []);

@@ -31,7 +31,7 @@ export function assignedIn(code: AstNode): { readonly variables: ReadonlySet<str
   return { variables, calls };
 }
 
-const isNode = (value: unknown): value is AstNode => typeof value === 'object' && value !== null && '$type' in value;
+export const isNode = (value: unknown): value is AstNode => typeof value === 'object' && value !== null && '$type' in value;
 
 /** The children of a syntax node. Properties that begin with `$`, such as the link to the parent, are skipped. */
 export function childrenOf(node: object): AstNode[] {

@@ -2,7 +2,7 @@ import './system'
 
 // A planned change of one deployment. Its `node` lines declare machines that only exist for this change, and its `domain`
 // lines put those into domains.
-Change: 'change' name=ID ('of' deployment=ID ('.' role=ID)?)? ('under' faults=ID)? '{' lines+=ChangeLine* '}';
+Change: 'change' name=ID ('of' deployment=ID ('.' role=ID)? (path=PathStep)?)? ('under' faults=ID (faultsPath=PathStep)?)? '{' lines+=ChangeLine* '}';
 
 ChangeLine: NodeGroup | Domain | ChangeMembers | ChangeStep;
 ChangeMembers: kind=('goal'|'down') nodes=Expression;

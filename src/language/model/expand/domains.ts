@@ -16,6 +16,7 @@ export function expandDomains(context: ExpandContext): void {
       index: context.zones.length,
       name,
       domainKind: noun,
+      ...(code.isImplicit && { isImplicit: true }),
       ...(covers.length > 0 && { covers }),
       ...(code.fault && { fault: code.fault }),
       parent: -1,

@@ -1,7 +1,7 @@
 import type { Expression } from '../code.ts';
-import { spanKey } from '../span-key.ts';
+import { textKey } from '../span-key.ts';
 
-/** Copies an expression and replaces the values of the literals whose `spanKey` is in `literals`. */
+/** Copies an expression and replaces the values of the literals whose `textKey` is in `literals`. */
 export function replaceLiterals(expression: Expression, literals: Readonly<Record<string, number>> | undefined): Expression {
   return literals === undefined ? expression : (replaced(expression, literals) as Expression);
 }
@@ -12,6 +12,6 @@ function replaced(part: unknown, literals: Readonly<Record<string, number>>): un
   if (typeof part !== 'object' || part === null) return part;
   const copy = Object.fromEntries(Object.entries(part).map(([key, value]) => [key, replaced(value, literals)]));
   const span = 'span' in part ? (part.span as Expression['span']) : undefined;
-  const value = 'kind' in part && part.kind === 'literal' && span !== undefined ? literals[spanKey(span)] : undefined;
+  const value = 'kind' in part && part.kind === 'literal' && span !== undefined ? literals[textKey(span)] : undefined;
   return value === undefined ? copy : { ...copy, value };
 }

@@ -17,7 +17,7 @@ import { spanKey } from '../span-key.ts';
 import type { Deployment, FaultModel, Network } from '../system.ts';
 import type { ExpectationCode, ScenarioCode } from '../system-code.ts';
 import { nodesOf } from '../value-operations.ts';
-import type { Value } from '../values.ts';
+import { countVariedValues, listVariedValues, maxVariedValues } from '../varied-values.ts';
 import { someExpression } from '../walk.ts';
 import { expandActions, reportIdleRecoveries } from './actions.ts';
 import { chooseCallers } from './chosen-callers.ts';
@@ -31,7 +31,6 @@ import { scenarioReplicas } from './sharding.ts';
 const defaultDuration = 10_000_000_000;
 
 /** More values in one `vary` would take too long to run. */
-const maxVariedValues = 1_000;
 const maxRateFactor: number = 1e9;
 
 /** Expands the scenarios in declared order. Actions that cannot be evaluated are dropped, and a finding explains why. */
@@ -235,17 +234,12 @@ function expandVary(context: ExpandContext, code: ScenarioCode): Scenario['vary'
   if (!code.vary) return null;
   const { name, span } = code.vary;
   const value = context.evaluate(code.vary.values);
-  let values: readonly Value[] = [];
-  if (typeof value === 'object' && (value?.kind === 'list' || value?.kind === 'set')) values = value.items;
-  else if (typeof value === 'object' && value?.kind === 'range') {
+  if (typeof value === 'object' && value?.kind === 'range' && searchesLoad(code)) {
     const { min, max } = value;
-    if (searchesLoad(code))
-      return canSearch(context, value, span) ? { name, values, type: { kind: 'Rate' }, range: { min, max }, span } : null;
-    const count = Math.max(0, max - min + 1);
-    if (!canVary(context, count, span)) return null;
-    values = Array.from({ length: count }, (_, i) => min + i);
+    return canSearch(context, value, span) ? { name, values: [], type: { kind: 'Rate' }, range: { min, max }, span } : null;
   }
-  if (value === undefined || !canVary(context, values.length, span)) return null;
+  if (value === undefined || !canVary(context, countVariedValues(value), span)) return null;
+  const values = listVariedValues(value) ?? [];
   const { type } = code.vary.values;
   return { name, values, type: 'of' in type ? type.of : type, span };
 }
