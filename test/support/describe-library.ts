@@ -7,7 +7,7 @@ import type { SystemCode } from '../../src/language/model/system-code.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { runExplorations } from '../../src/tools/explorer/workers/explore.ts';
 import { silentRoles } from './borders.ts';
-import { checkedFile, library, libraryEntries } from './library.ts';
+import { checkedFile, library, libraryEntries, libraryParts, listOutside } from './library.ts';
 import { expectedPage, writtenPage } from './library-page.ts';
 import { headlineProblems, wronglyHidden } from './outcomes.ts';
 import { showsLibraryFile } from './products.ts';
@@ -24,6 +24,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /** Labels that every protocol's documentation has, each at the beginning of a paragraph. */
 const labels = ['Model', 'Guarantees', 'For', 'Not for', 'Messages'];
+const partLabels = ['Sources', 'You add', 'Survives'];
 
 /** The tests of all protocols of one folder of the library. */
 export function describeLibrary(folder: string): void {
@@ -109,6 +110,21 @@ function describeProtocol(path: string): void {
           // What makes no sense cannot always be run; then it says so.
           if (!/\bno run\b/.test(documentation)) expect(scenarios.flatMap(({ expectations }) => expectations)).not.toEqual([]);
         });
+      });
+    }
+
+    for (const part of libraryParts(path)) {
+      test(`${part.name}: doc comments tell its sources, what it needs and survives, and what its parameters are`, () => {
+        const missing = partLabels.filter((label) => !part.documentation.includes(`\n\n${label}: `));
+        expect([...missing, ...part.parameters.flatMap(({ name, documentation }) => (documentation === '' ? name : []))]).toEqual([]);
+      });
+
+      test(`${part.name}: one system with a copy passes, and another breaks and says why`, () => {
+        const outside = listOutside(part, report);
+        const all = report.systems.filter(({ system }) => system?.copies?.some((copy) => copy.part === part.name));
+        expect(outside).not.toEqual([]);
+        expect(all.length).toBeGreaterThan(outside.length);
+        expect(outside.filter(({ code }) => code.documentation === '')).toEqual([]);
       });
     }
 

@@ -10,7 +10,7 @@ import { wrapped } from '../../src/output/report/wrap.ts';
 import type { CheckedSystem, CheckReport } from '../../src/pipeline/api.ts';
 import { explore } from '../../src/tools/explorer/explore.ts';
 import { claimOf } from '../../src/tools/explorer/output/result.ts';
-import { type LibraryEntry, libraryEntries, libraryFile } from './library.ts';
+import { type LibraryEntry, type LibraryPart, libraryEntries, libraryFile, libraryParts, listOutside } from './library.ts';
 import { showsLibraryFile } from './products.ts';
 
 /*
@@ -55,8 +55,10 @@ export function expectedPage(path: string, tests: CheckReport): string {
 function libraryPage(path: string, tests: CheckReport, examples: readonly string[], products: readonly Product[]): string {
   const entries = libraryEntries(path, tests);
   const { protocols, specifications } = libraryFile(path);
-  const names = [...protocols, ...specifications].map(({ name }) => name);
-  const parts = entries.flatMap((entry) =>
+  const parts = libraryParts(path);
+  const names = [...protocols, ...specifications, ...parts].map(({ name }) => name);
+  const ofParts = parts.flatMap((part) => pageOfPart(part, path, tests));
+  const sections = entries.flatMap((entry) =>
     pageOf(
       entry,
       path,
@@ -70,7 +72,7 @@ function libraryPage(path: string, tests: CheckReport, examples: readonly string
     ...examples.map((name) => `- Example: [${name}](../../../examples/${name})`),
   ];
   const imported = ['```dsys', `import ${names.join(', ')} from "dsys/${path}"`, '```'].join('\n');
-  return `${[...parts, '## Import', imported, links.join('\n')].join('\n\n')}\n`;
+  return `${[...sections, ...ofParts, '## Import', imported, links.join('\n')].join('\n\n')}\n`;
 }
 
 /** What the protocols of each folder are for. */
@@ -91,7 +93,11 @@ const folders: Readonly<Record<string, string>> = {
 
 /** docs/library/README.md: all protocols by folder. `paths` are as in an import. */
 export function libraryIndex(paths: readonly string[]): string {
-  const sections = [...new Set(paths.map((path) => path.split('/')[0] as string))].map((folder) => {
+  const withProtocols = paths.filter((path) => libraryFile(path).protocols.length > 0);
+  const parts = paths.flatMap((path) =>
+    libraryParts(path).map((part) => `| [${part.name}](${path}.md#${part.name.toLowerCase()}) | ${markdownCell(summaryOf(part))} |`),
+  );
+  const sections = [...new Set(withProtocols.map((path) => path.split('/')[0] as string))].map((folder) => {
     const rows = paths
       .filter((path) => path.startsWith(`${folder}/`))
       .flatMap((path) => libraryFile(path).protocols.map((each) => `| [${each.name}](${path}.md) | ${markdownCell(summaryOf(each))} |`));
@@ -122,12 +128,18 @@ Each protocol's page describes its purpose, algorithm, cost and parameters, foll
 If you know your product but not its protocol, look it up in [products](../reference/products.md).
 
 ${sections.join('\n\n')}
+
+## parts
+
+A [part](../guides/parts.md) is a recommended layout of nodes, links and deployments, of which a system can have many copies.
+
+${table(['part', 'what it is'], parts)}
 `;
 }
 
 /** The first sentence of a protocol's documentation, without sources. */
-function summaryOf(protocol: ProtocolCode): string {
-  const [first = ''] = paragraphsOf(protocol.documentation);
+function summaryOf({ documentation }: { readonly documentation: string }): string {
+  const [first = ''] = paragraphsOf(documentation);
   const bare = first.replace(/ \((?:[^()]|\([^()]*\))*\)/g, (aside) => (/\b(?:19|20)\d\d\b/.test(aside) ? '' : aside));
   return /^.*?\.(?= |$)/.exec(bare)?.[0] ?? bare;
 }
@@ -145,6 +157,23 @@ function pageOf(entry: LibraryEntry, path: string, products: readonly Product[],
     ...boundsOf(entry, path),
     ...risksOf(entry),
     ...pausesOf(entry),
+  ];
+}
+
+function pageOfPart(part: LibraryPart, path: string, tests: CheckReport): string[] {
+  const rows = listOutside(part, tests).map(({ code }) => {
+    const link = `[${code.name}](../../../test/library-tests/${path}.dsys)`;
+    return `| ${link} | ${markdownCell(flat(code.documentation))} |`;
+  });
+  return [
+    `# ${part.name}`,
+    ...paragraphsOf(part.documentation).map((paragraph) => filled(labelled(paragraph))),
+    '## Parameters',
+    declared('parameter', part.parameters),
+    '## Lines',
+    ['```text', ...part.lines.map(sourceOf), '```'].join('\n'),
+    '## What can go wrong',
+    table(['system', 'what happens'], rows),
   ];
 }
 
@@ -188,7 +217,7 @@ function filled(paragraph: string): string {
 
 /** `Model: …` reads as a heading of its paragraph. */
 function labelled(paragraph: string): string {
-  const label = /^(Model|Guarantees|Failed leader|Weight|For|Not for|Messages|Bytes): (.*)$/.exec(paragraph);
+  const label = /^(Model|Guarantees|Failed leader|Weight|For|Not for|Messages|Bytes|Sources|You add|Survives): (.*)$/.exec(paragraph);
   return label ? `**${label[1]}.** ${markdownText(capital(label[2] as string))}` : markdownText(paragraph);
 }
 

@@ -1,8 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { Span } from '../../src/base/source.ts';
 import type { CheckedFile } from '../../src/language/frontend/check-file.ts';
 import { nodeLibrary } from '../../src/language/frontend/node-library.ts';
+import { spanOf } from '../../src/language/frontend/syntax.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { ProtocolCode } from '../../src/language/model/code.ts';
 import type { CheckedSystem, CheckReport } from '../../src/pipeline/api.ts';
@@ -11,7 +13,7 @@ import { checkFile } from '../../src/pipeline/check.ts';
 const root = fileURLToPath(new URL('../..', import.meta.url));
 export const library = nodeLibrary(import.meta.url);
 /** The files whose protocols have handlers. Those in `maelstrom/` need a program, so `test/execution/programs` runs them. */
-export const runnableFiles = library.list().filter((path) => !path.startsWith('maelstrom/'));
+export const runnableFiles = library.list().filter((path) => !/^(maelstrom|parts)\//.test(path));
 const readText = (uri: string) => (existsSync(new URL(uri)) ? readFileSync(new URL(uri), 'utf8') : undefined);
 /** Of all files, so that what they import is read once. */
 export const workspace = new Workspace({ readText, library });
@@ -42,6 +44,31 @@ export function libraryFile(path: string): CheckedFile {
   const uri = pathToFileURL(join(root, `library/${path}.dsys`)).href;
   workspace.setText(uri, readFileSync(join(root, `library/${path}.dsys`), 'utf8'));
   return workspace.check(uri);
+}
+
+interface Documented {
+  readonly name: string;
+  readonly span: Span;
+  readonly documentation: string;
+}
+
+export interface LibraryPart extends Documented {
+  readonly parameters: readonly Documented[];
+  readonly lines: readonly Span[];
+}
+
+export function libraryParts(path: string): LibraryPart[] {
+  return [...libraryFile(path).exports.values()].flatMap((exported) => {
+    if (exported.kind !== 'part') return [];
+    const { node, members, declaration } = exported.value;
+    const parameters = node.parameters.map(({ name }) => members.values().find((member) => member.name === name)!);
+    return { ...declaration, parameters, lines: node.members.map((line) => spanOf(line)) };
+  });
+}
+
+/** The systems with a copy of a part that expect a finding. */
+export function listOutside({ name }: LibraryPart, tests: CheckReport): CheckedSystem[] {
+  return tests.systems.filter(({ system }) => system?.copies?.some(({ part }) => part === name) && system.expectedFindings.length > 0);
 }
 
 /** What the tests say of the protocols of a file of the library. */

@@ -37,6 +37,7 @@ const needingPrograms = [
   'test/apps/panel/stage/components.test.ts',
   'test/apps/panel/stage/network-pictures.test.ts',
   'test/apps/panel/stage/generated.test.ts',
+  'test/apps/panel/stage/copies.test.ts',
   'test/apps/panel/stage/members.test.ts',
   'test/apps/panel/stage/spread.test.ts',
   'test/apps/panel/stage/stage.test.ts',

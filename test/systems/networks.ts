@@ -18,7 +18,7 @@ export interface Networked extends Wiring {
 
 /** The reference follows only links and nodes that it knows. */
 function drawDesign(dice: Dice): Design {
-  const design = draw(dice, ['routes']);
+  const design = draw(dice, ['routes', 'virtual']);
   return {
     ...design,
     scenery: design.scenery.filter(({ text }) => !/\b(link|channel|node) /.test(text)),

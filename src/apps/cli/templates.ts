@@ -9,6 +9,7 @@ import { nodeLibrary } from '../../language/frontend/node-library.ts';
 import { readProductComment, starterFile } from '../../language/frontend/product-comment.ts';
 import { shippedFile } from '../api/files.ts';
 import { installed } from '../api/installation.ts';
+import chain from './templates/chain.dsys' with { type: 'text' };
 import kafka from './templates/kafka.dsys' with { type: 'text' };
 import postgres from './templates/postgres.dsys' with { type: 'text' };
 
@@ -26,6 +27,7 @@ export const templates: Readonly<Record<string, Template>> = {
   postgres: { summary: 'two PostgreSQL servers with Patroni, and a witness', text: postgres, next: 'analyze' },
   redis: { summary: 'Redis with Sentinel on three machines', text: redis },
   service: { summary: 'a checkout that needs an API, PostgreSQL and Kafka', text: service, next: 'analyze' },
+  chain: { summary: 'validators with sentries and signers, a bridge, and a staging variant', text: chain },
   protocol: { summary: 'a protocol of your own', text: protocol },
 };
 

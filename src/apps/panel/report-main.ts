@@ -12,6 +12,7 @@ import './stage/robustness/robustness.css';
 import './stage/components/components.css';
 import './stage/figure/figure.css';
 import './stage/decisions/decisions.css';
+import './stage/copies/copies.css';
 import './stage/members/members.css';
 import './stage/spread/spread.css';
 import './stage/served/served.css';

@@ -2,7 +2,8 @@
 
 import type { Diagram } from './diagram.ts';
 
-export type PictureName = 'Members' | 'Spread' | 'Served' | 'Services' | 'Network' | 'Workers' | 'Decisions' | 'Load' | 'Robustness';
+export type PictureName =
+  'Members' | 'Parts' | 'Spread' | 'Served' | 'Services' | 'Network' | 'Workers' | 'Decisions' | 'Load' | 'Robustness';
 
 /** The card of a single deployment would say less than its members. */
 export function hasCards({ boxes }: Diagram): boolean {

@@ -13,7 +13,7 @@ import type { Need } from '../../language/model/service.ts';
 import type { LinkAttributes, System, Zone } from '../../language/model/system.ts';
 import type { Distribution } from '../../language/model/values.ts';
 import { nameWeights } from '../../language/model/weight-name.ts';
-import type { Bridge, DomainView, LinkView, NodeView, TopologyView } from './view-model.ts';
+import type { Bridge, CopyView, DomainView, LinkView, NodeView, TopologyView } from './view-model.ts';
 
 /** More links would be unreadable, so the view keeps only the first ones. */
 export const maxLinks = 4_000;
@@ -40,6 +40,7 @@ export function topologyView(system: System): TopologyView {
   );
   const bridges = findBridges(system, labelOf);
   const callers = listCallers(system);
+  const copies = listCopies(system);
   const roles = nameRoles(system);
   const weightName = nameWeights(system);
   const protocols = listRunning(system).flatMap(({ protocol }) => system.protocols[protocol] ?? []);
@@ -57,6 +58,7 @@ export function topologyView(system: System): TopologyView {
     })),
     zones: system.zones.filter((zone) => !isDomain(zone)).map(({ name, parent }) => ({ name, parent })),
     ...(system.zones.some(isDomain) && { domains: system.zones.filter(isDomain).map(domainView) }),
+    ...(copies.length > 0 && { copies }),
     links,
     complete: network.complete,
     ...(weightName && { weightName }),
@@ -64,6 +66,17 @@ export function topologyView(system: System): TopologyView {
     ...(bridges.length > 0 && { bridges }),
     ...(!network.complete && network.from.length > maxLinks && { omitsLinks: true, ...listOmitted(system) }),
   };
+}
+
+/** The names of a copy's nodes begin with its own. */
+function listCopies({ copies = [], nodes, zones }: System): CopyView[] {
+  const held = new Map(copies.map(({ name }): [string, number[]] => [name, []]));
+  for (const { name, index } of copies.length > 0 ? nodes : []) {
+    for (const dot of name.matchAll(/\./g)) held.get(name.slice(0, dot.index))?.push(index);
+  }
+  const fallible = new Set(zones.filter((zone) => zone.nodes.length > 0).map(({ name }) => name));
+  const all = Array.from(held, ([name, own]) => ({ name, array: name.replace(/\[\d+\]$/, ''), nodes: own, canFail: fallible.has(name) }));
+  return all.filter((copy) => copy.nodes.length > 0);
 }
 
 /** The clients that neither run a protocol nor serve. */
@@ -120,8 +133,9 @@ export function topologyOfRun(system: System, trace: Trace): TopologyView {
   const view = topologyView(system);
   const same = trace.nodes.length === view.nodes.length && trace.nodes.every((name, node) => name === view.nodes[node]?.name);
   if (same || trace.nodes.length === 0) return view;
+  const { copies: _, ...withoutCopies } = view;
   return {
-    ...view,
+    ...withoutCopies,
     nodes: trace.nodes.map((name, node) => ({
       name,
       group: name.replace(/\[.*$/, ''),

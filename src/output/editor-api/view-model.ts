@@ -69,6 +69,17 @@ export interface ZoneView {
   readonly parent: number;
 }
 
+/** One copy of a part. */
+export interface CopyView {
+  readonly name: string;
+  /** Its name without the index, which its siblings share. */
+  readonly array: string;
+  /** With those of its inner copies. */
+  readonly nodes: readonly number[];
+  /** Whether the domain with its name has nodes. Virtual ones don't count. */
+  readonly canFail: boolean;
+}
+
 export interface DomainView {
   readonly name: string;
   /** The user's word, such as `provider`. */
@@ -103,6 +114,8 @@ export interface TopologyView {
   readonly zones: readonly ZoneView[];
   /** Omitted if the system has no `domain`. */
   readonly domains?: readonly DomainView[];
+  /** Outer copies come before their inner ones. Absent if no copy has nodes. */
+  readonly copies?: readonly CopyView[];
   readonly links: readonly LinkView[];
   /** What a protocol takes the weights for: `stake`. */
   readonly weightName?: string;

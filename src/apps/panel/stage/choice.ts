@@ -1,6 +1,7 @@
 // Which pictures suit a film, and which of them explains its headline best.
 
 import { hasCards, type PictureName } from '../../../output/diagram/pictures.ts';
+import { rankCopies } from './copies/rank.ts';
 import { rankDecisions } from './decisions/rank.ts';
 import { type Footage, isAboutLinks, type Rank } from './figure/footage.ts';
 import { addLoadPicture } from './load/choice.ts';
@@ -19,6 +20,7 @@ const rules: readonly (readonly [PictureName, (film: Footage) => Rank])[] = [
   ['Workers', rankWorkers],
   ['Spread', rankSpread],
   ['Served', rankServed],
+  ['Parts', rankCopies],
 ];
 
 /** With more nodes, nobody can follow single messages. */

@@ -1,5 +1,6 @@
 // The stage of a run or a prediction: one picture, one timeline, and the state of a node beside them.
 
+import { Copies } from './copies/copies.tsx';
 import { render, type VNode } from 'preact';
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { PictureName } from '../../../output/diagram/pictures.ts';
@@ -31,6 +32,7 @@ const zoomStep = 1.4;
 
 const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = {
   Members,
+  Parts: Copies,
   Services,
   Network,
   Workers,

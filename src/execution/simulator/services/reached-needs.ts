@@ -31,6 +31,12 @@ function listCalls({ components }: ServiceGraph): Calls[] {
   });
 }
 
+/** The members of the deployments that node groups need. They may have links to nobody but the nodes of those groups. */
+export function listCalledMembers({ components }: ServiceGraph): Set<number> {
+  const needed = components.flatMap(({ kind, needs }) => (kind === 'group' ? leavesOf(needs).components : []));
+  return new Set(needed.flatMap((each) => (components[each]!.kind === 'deployment' ? components[each]!.members : [])));
+}
+
 interface Connections {
   isMutual(a: number, b: number): boolean;
   /** The hosts that may pass on the calls of their own services. */

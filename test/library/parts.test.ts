@@ -1,0 +1,3 @@
+import { describeLibrary } from '../support/describe-library.ts';
+
+describeLibrary('parts');
