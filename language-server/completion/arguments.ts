@@ -108,13 +108,18 @@ function trafficWords(isWith: boolean, hasFile: boolean): Words | undefined {
   return hasFile ? trafficFileAttributes : trafficAttributes;
 }
 
+/** After `with`, a copy of a part takes the attributes of a domain. */
+function nameLine(statement: string, callee: string): string {
+  return statement === 'part' && callee === 'with' ? 'domain' : statement;
+}
+
 function attributesAt(
   { block, statement, hasMap, hasTrafficFile }: CompletionContext,
   { callee, isOutermost }: Parentheses,
 ): Words | undefined {
   if (!isOutermost) return undefined;
   const isWith = callee === 'with';
-  switch (`${block} ${statement}`) {
+  switch (`${block} ${nameLine(statement, callee)}`) {
     case 'system scenario':
       return scenarioAttributes;
     case 'system explore':

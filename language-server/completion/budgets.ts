@@ -21,11 +21,12 @@ export function isAtLabel({ block }: CompletionContext, { parts }: NextTokens): 
 export function labelItems({ statement, previousWord }: CompletionContext, names: NamesAt): CompletionItem[] {
   const domains = names.ofSystem('domain');
   const nouns = domains.flatMap(({ detail }) => /^domain (\w+) \w+/.exec(detail)?.[1] ?? []);
+  const copies = names.ofSystem('copy').map(({ name }) => name);
   const places = ['zone', ...(domains.length > 0 ? ['domain'] : []), ...nouns];
   const isOne = previousWord === 'any' || previousWord === '1';
   const inNumber = (word: string): string => (isOne ? word : pluralOf(word));
   const ofNodes = statement === 'outage' ? [] : [...names.ofSystem('group').map(({ name }) => name), inNumber('node')];
-  const labels = statement === 'cut' ? [inNumber('link')] : [...places.map(inNumber), ...ofNodes];
+  const labels = statement === 'cut' ? [inNumber('link')] : [...places.map(inNumber), ...copies, ...ofNodes];
   const sortText = previousWord === 'any' ? fit.expected : fit.suitable;
   return [...new Set(labels)].map((label) => ({ label, kind: CompletionItemKind.Keyword, sortText }));
 }

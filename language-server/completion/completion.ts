@@ -1,5 +1,6 @@
 import { type CompletionItem, CompletionItemKind, InsertTextFormat, type Range } from 'vscode-languageserver';
 import { outcomeNames, outcomes } from '../../src/base/outcomes.ts';
+import { contains } from '../../src/base/source.ts';
 import type { CheckedFile } from '../../src/language/frontend/check-file.ts';
 import { type Declaration, type DeclarationKind, wordDeclaration } from '../../src/language/frontend/elaborate/context.ts';
 import { endpointFields } from '../../src/language/frontend/elaborate/lemmas.ts';
@@ -12,7 +13,7 @@ import { timingEntries } from '../../src/language/model/builtins/timing.ts';
 import type { WordEntry } from '../../src/language/model/builtins/word.ts';
 import { problemNames, problems } from '../../src/language/model/problems.ts';
 import type { Type } from '../../src/language/model/types.ts';
-import { toRange } from '../host/convert.ts';
+import { toRange, touches } from '../host/convert.ts';
 import type { Session } from '../runs/session.ts';
 import { argumentItems, declarationItem, exampleItem } from './arguments.ts';
 import { anyItem, isAtLabel, labelItems } from './budgets.ts';
@@ -26,6 +27,7 @@ import { mapItems } from './maps.ts';
 import { NamesAt } from './names.ts';
 import { NextTokens } from './next.ts';
 import { declaredType, enumItems, parameterItems } from './parameters.ts';
+import { copyMembers, partItems, wiringTypes } from './parts.ts';
 import { choiceItems, productOf } from './products.ts';
 import { fit, rank } from './ranking.ts';
 import { regionItems } from './regions.ts';
@@ -79,7 +81,11 @@ function listItems(session: Session, file: CheckedFile, context: CompletionConte
       const complete = session.fileAs(file.uri, text);
       const declarations = declarationsFor(session, complete);
       const at = new NamesAt(complete, declarations, offset);
-      return runMembers(file.text, context, at) ?? members(complete, at, declarations, context.dot);
+      return (
+        copyMembers(session, complete, context.dot) ??
+        runMembers(file.text, context, at) ??
+        members(complete, at, declarations, context.dot)
+      );
     };
     const found = membersIn(named);
     const finished = found.length === 0 ? withFinishedLine(named, offset) : null;
@@ -91,17 +97,19 @@ function listItems(session: Session, file: CheckedFile, context: CompletionConte
   if (choices) return choices;
   const next = new NextTokens(nextWords(file.text.slice(0, offset - context.prefix.length)));
   const names = (type?: string): CompletionItem[] => nameItems(file, declarations, offset, { parts: next.parts, type, context });
+  const ofParts = partItems(session, file, context, next, at);
+  if (ofParts) return ofParts;
   if (next.parts.has('Timing.model')) return wordItems(timingEntries, at);
   if (context.previousWord === 'solves') return problemItems;
   if (next.parts.has('OutcomeUse.name'))
     return context.previousWord === 'accept' && context.block !== 'change' ? [...outcomeItems, uncheckedItem] : outcomeItems;
-  if (next.parts.has('Accept.deployment')) return [...deploymentItems(file, offset), ...at.ofSystem('service').map(item)];
+  if (next.parts.has('Accept.deployment')) return [...deploymentItems(file, offset), ...at.ofSystem('service', 'copy').map(item)];
   if (next.parts.has('Change.deployment')) return deploymentItems(file, offset);
   if (next.parts.has('Exploration.start')) return at.ofSystem('scenario').map(item);
   if (isAtLabel(context, next)) return [...(context.previousWord === 'any' ? [] : next.keywords()), ...labelItems(context, at)];
   const ofChanges = changeItems(context, next, file, offset);
   if (ofChanges) return ofChanges;
-  const needed = serviceItems(context, next, at, deploymentItems(file, offset), offset);
+  const needed = serviceItems(context, next, at, [...deploymentItems(file, offset), ...at.ofSystem('copy').map(item)], offset);
   if (needed) return needed;
   if (next.parts.has('ImportedName.name')) return importedItems(session, file, offset);
   const stepKinds =
@@ -118,7 +126,8 @@ function listItems(session: Session, file: CheckedFile, context: CompletionConte
     return [...words, ...(context.block === 'statements' ? names() : []), ...keywords.map((word) => ({ ...word, sortText: fit.possible }))];
   }
   if (!next.takesName) return [...next.keywords(), ...(next.mayBeginWithName ? names() : [])];
-  if (next.takesType && context.previousWord !== 'as' && context.previousWord !== 'is') return [...typeItems, ...names()];
+  if (next.takesType && context.previousWord !== 'as' && context.previousWord !== 'is')
+    return [...typeItems, ...(context.statement === 'part' ? wiringTypes : []), ...names()];
   if (next.parts.has('RoleBinding.role')) {
     const protocol = protocolRunAt(file.text, offset, at);
     const product = productOf(session, file, protocol)?.product;
@@ -202,13 +211,17 @@ const uncheckedItem: CompletionItem = {
 };
 
 /** The deployments of the system around the cursor, by the names that `accept` uses. */
-function deploymentItems({ systems }: CheckedFile, offset: number): CompletionItem[] {
+function deploymentItems({ systems, declarations }: CheckedFile, offset: number): CompletionItem[] {
+  const part = declarations.find(({ kind, span }) => kind === 'part' && touches(span, offset));
+  if (part) return declarations.filter(({ kind, span }) => kind === 'run' && contains(part.span, span)).map(item);
   const runs = systems.findLast(({ span }) => span.start <= offset)?.runs ?? [];
-  return runs.map(({ called, protocol, product = protocol }) => ({
-    label: called,
-    kind: CompletionItemKind.Reference,
-    detail: `run ${product}`,
-  }));
+  return runs
+    .filter(({ span }) => span.copy === undefined)
+    .map(({ called, protocol, product = protocol }) => ({
+      label: called,
+      kind: CompletionItemKind.Reference,
+      detail: `run ${product}`,
+    }));
 }
 
 const typeItems: CompletionItem[] = [...simpleTypeNames, ...genericTypeNames].map((label) => ({ label, kind: CompletionItemKind.Class }));

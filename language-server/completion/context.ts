@@ -50,6 +50,7 @@ const word = /^[_a-zA-Z\u00a1-\uffff]/;
 
 const headBlocks: Record<string, BlockKind> = {
   system: 'system',
+  part: 'system',
   protocol: 'protocol',
   product: 'product',
   role: 'role',
@@ -117,7 +118,7 @@ export function completionContext(text: string, offset: number): CompletionConte
     else if (top.kind === 'braces' && !precedesName(last, top.statement) && beginsStatement(block, piece)) top.statement = piece;
     if (word.test(piece)) {
       if (startsHead(piece, block)) headWords = [];
-      headWords.push(piece);
+      headWords.push(last === '.' && headWords.includes('dependencies') ? `.${piece}` : piece);
     }
     last = piece;
     lastEnd = match.index + piece.length;
@@ -205,7 +206,7 @@ const bodied = new Set<BlockKind>(['protocol', 'role', 'adversary', 'specificati
 
 function startsHead(piece: string, block: BlockKind): boolean {
   if (block === 'statements') return bodyHeads.has(piece);
-  if (piece === 'product' || piece === 'lemmas') return block === 'file';
+  if (piece === 'product' || piece === 'lemmas' || piece === 'part') return block === 'file';
   if (piece === 'constraint') return block === 'exploration';
   if (piece === 'lemma' || piece === 'history') return block === 'lemmas';
   return Object.hasOwn(headBlocks, piece) || (bodyHeads.has(piece) && bodied.has(block));
@@ -213,8 +214,8 @@ function startsHead(piece: string, block: BlockKind): boolean {
 
 /** Nodes and scenarios can be called `service` too, so only the words directly before the brace count. */
 function serviceBlockOf(headWords: readonly string[], last: string, outer: BlockKind): BlockKind | null {
-  if (outer !== 'system' || last !== headWords.at(-1)) return null;
-  if (headWords.at(-3) === 'dependencies' && headWords.at(-2) === 'of') return 'dependencies';
+  if (outer !== 'system' || last !== headWords.at(-1)?.replace(/^\./, '')) return null;
+  if (/(?:^| )dependencies of \S+(?: \.\S+)*$/.test(headWords.slice(-7).join(' '))) return 'dependencies';
   if (/(?:^| )change \S+(?: of \S+(?: \S+)?)?(?: under \S+)?$/.test(headWords.slice(-7).join(' '))) return 'change';
   return headWords.at(-2) === 'service' && !Object.hasOwn(headBlocks, last) ? 'service' : null;
 }

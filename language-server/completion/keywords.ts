@@ -136,6 +136,7 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
   file: [
     word('import', 'Imports names from another file or the standard library.', 'import ${1:Name} from "${0:dsys/}"'),
     word('system', 'Nodes, links and faults, and the protocols that run on them.', 'system ${1:Name} {\n\t$0\n}'),
+    word('part', 'Lines of a system that are written once, and copied with arguments.', 'part ${1:Name}(${2:home}: ${3:Zone}) {\n\t$0\n}'),
     word('protocol', 'How nodes behave.', 'protocol ${1:Name}(${2}) {\n\t$0\n}'),
     word('external', 'A protocol that your own program implements.', 'external protocol ${1:Name} {\n\t$0\n}'),
     word(
@@ -166,6 +167,7 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
     word('const', 'A named value.', 'const ${1:name} = ${0}'),
     word('zone', 'Nodes that can fail together.', 'zone ${0:name}'),
     word('node', 'A group of nodes. To place it in zones, add `in [a, b, c]`.', 'node ${1:server}[${2:3}]'),
+    word('part', 'One copy of a part, or an array of copies. Each is a failure domain.', 'part ${1:name} = ${0:Part}'),
     word('domain', 'Nodes that share a risk across zones, such as an operator or a client.', 'domain ${1:operator} ${2:name} = ${0:nodes}'),
     word(
       'link',

@@ -16,10 +16,21 @@ export class NamesAt {
     private readonly offset: number,
   ) {}
 
-  /** The declarations of the enclosing system. */
+  /** The declarations of the enclosing system and its bases, or of the enclosing part. */
   ofSystem(...kinds: readonly DeclarationKind[]): Declaration[] {
     const around = this.systemAround();
-    return this.file.declarations.filter(({ kind, span }) => kinds.includes(kind) && (!around || contains(around.span, span)));
+    const own = this.file.declarations.filter(({ kind, span }) => kinds.includes(kind) && (!around || contains(around.span, span)));
+    return [...this.ofBases(...kinds), ...own];
+  }
+
+  /** The declarations that the enclosing variant has from its bases. Without `kinds`, all of them. */
+  ofBases(...kinds: readonly DeclarationKind[]): Declaration[] {
+    // The range of a variant without braces can end before the cursor while it is typed.
+    const last = this.file.declarations.findLast(({ kind, span }) => kind === 'system' && span.start <= this.offset);
+    const isInPart = this.systemAround()?.kind === 'part';
+    const { bases = [] } = (!isInPart && this.file.systems.find((code) => getDeclaredName(code) === last?.name)) || {};
+    const isWanted = ({ kind }: Declaration): boolean => (kinds.length === 0 ? kind !== 'system' : kinds.includes(kind));
+    return bases.flatMap((base) => this.declarations.filter((each) => isWanted(each) && contains(base.span, each.span)));
   }
 
   /** The declarations of the protocols that the system runs, or of all protocols in scope if it has no `run` yet. */
@@ -58,7 +69,7 @@ export class NamesAt {
   protocolCalled(name: string): Declaration | undefined {
     const run = this.file.systems
       .find((system) => getDeclaredName(system) === this.systemAround()?.name)
-      ?.runs.find(({ called }) => called === name);
+      ?.runs.find(({ called }) => called === name || called.endsWith(`.${name}`));
     return this.declarations.find((declaration) => declaration.kind === 'protocol' && declaration.name === run?.protocol);
   }
 
@@ -137,7 +148,7 @@ export class NamesAt {
   }
 
   private systemAround(): Declaration | undefined {
-    return this.file.declarations.find(({ kind, span }) => kind === 'system' && touches(span, this.offset));
+    return this.file.declarations.find(({ kind, span }) => (kind === 'system' || kind === 'part') && touches(span, this.offset));
   }
 
   private isImported(uri: string, name: string): boolean {

@@ -11,9 +11,9 @@ import { anyOf, nearestOf } from '../../src/language/frontend/elaborate/system-c
 import { touches } from '../host/convert.ts';
 import { declarationItem } from './arguments.ts';
 import { type CompletionContext, piecesOf } from './context.ts';
-
 import { type Expectation, fitOfName } from './expected.ts';
 import { recentNames, variablesInLine } from './line.ts';
+import { NamesAt } from './names.ts';
 import { type Fit, fit } from './ranking.ts';
 
 const itemKinds: Partial<Record<DeclarationKind, CompletionItemKind>> = {
@@ -36,6 +36,8 @@ const itemKinds: Partial<Record<DeclarationKind, CompletionItemKind>> = {
   timer: CompletionItemKind.Event,
   uses: CompletionItemKind.Module,
   run: CompletionItemKind.Module,
+  part: CompletionItemKind.Class,
+  copy: CompletionItemKind.Module,
   service: CompletionItemKind.Interface,
 };
 
@@ -55,6 +57,7 @@ const local = new Set<DeclarationKind>([
   'quorum',
   'zone',
   'domain',
+  'copy',
   'group',
   'fault-model',
   'invariant',
@@ -64,8 +67,8 @@ const local = new Set<DeclarationKind>([
   'run',
   'service',
 ]);
-const container = new Set<DeclarationKind>(['protocol', 'system', 'adversary', 'lemmas', 'specification', 'function']);
-const never = new Set<DeclarationKind>(['field', 'enum-member', 'workload', 'scenario', 'exploration', 'change', 'system']);
+const container = new Set<DeclarationKind>(['protocol', 'system', 'part', 'adversary', 'lemmas', 'specification', 'function']);
+const never = new Set<DeclarationKind>(['field', 'enum-member', 'workload', 'scenario', 'exploration', 'change', 'system', 'part']);
 
 /** Names that begin no value, or rarely do. */
 const notValues = new Set<DeclarationKind>([
@@ -117,6 +120,13 @@ export const wantedAfter: Record<string, readonly DeclarationKind[]> = {
   is: ['record', 'enum'],
 };
 
+/** After these words, a path can lead to what is wanted. */
+const leadsToCopies: ReadonlySet<string> = new Set(['call', 'under', 'vary']);
+
+function isInPart({ span }: Declaration, owners: readonly Declaration[]): boolean {
+  return owners.some((owner) => owner.kind === 'part' && contains(owner.span, span));
+}
+
 /** The names in scope, with the most recently used first. */
 export function nameItems(
   file: CheckedFile,
@@ -135,10 +145,13 @@ export function nameItems(
   const offered = (declaration: Declaration): CompletionItem => ({ ...item(declaration), sortText: fitOf(declaration) });
   const wanted = Object.hasOwn(wantedAfter, context.previousWord) ? wantedAfter[context.previousWord] : undefined;
   const owners = file.declarations.filter(({ kind }) => container.has(kind));
-  const visible = file.declarations.filter((declaration) => {
+  const inherited = new Set(new NamesAt(file, declarations, offset).ofBases());
+  const visible = [...new Set([...file.declarations, ...inherited])].filter((declaration) => {
     const { kind, span } = declaration;
-    if (never.has(kind) || (wanted && !wanted.includes(kind))) return false;
-    if (!local.has(kind)) return true;
+    if (never.has(kind) || (wanted && !wanted.includes(kind) && !(kind === 'copy' && leadsToCopies.has(context.previousWord))))
+      return false;
+    if (inherited.has(declaration)) return kind !== 'local';
+    if (!local.has(kind) && !isInPart(declaration, owners)) return true;
     // A member is in scope inside its enclosing declaration.
     const around = owners.filter((owner) => owner !== declaration && contains(owner.span, span));
     return around.every((owner) => touches(owner.span, offset));
@@ -164,7 +177,7 @@ export function nameItems(
     const usable = !settings || settings.has(settingAt(context)) || (symbol.name === 'own' && parts.has('Link.to'));
     return usable ? offered(declaration) : { ...item(declaration), sortText: fit.unusable };
   });
-  const fromImports = imported.filter(({ kind }) => !wanted || wanted.includes(kind));
+  const fromImports = imported.filter(({ kind }) => !never.has(kind) && (!wanted || wanted.includes(kind)));
   const bound = wanted || context.previousWord === 'in' ? [] : variablesInLine(file.text, offset);
   const variables = bound.map((label) => ({ label, kind: CompletionItemKind.Variable }));
   const named = [...[...visible, ...members, ...inLemma, ...inExploration, ...inSystem, ...fromImports].map(offered), ...others];

@@ -1,5 +1,6 @@
 import type { CheckWorkspaceResult } from '../../src/output/editor-api/messages.ts';
 import { statementLines } from '../../src/output/report/statement-lines.ts';
+import { showFindings } from '../../src/pipeline/copies/shown-findings.ts';
 import { summaryOf } from '../../src/pipeline/summary.ts';
 import type { Session } from '../runs/session.ts';
 
@@ -7,7 +8,7 @@ import type { Session } from '../runs/session.ts';
 export function checkWorkspace(session: Session): CheckWorkspaceResult {
   const uris = [...session.files()].sort();
   const files = uris.map((uri) => {
-    const { findings } = session.report(uri);
+    const findings = showFindings(session.report(uri));
     const count = (...severities: string[]) => findings.filter(({ severity }) => severities.includes(severity)).length;
     return { uri, errors: count('error'), warnings: count('warning'), infos: count('information', 'hint') };
   });

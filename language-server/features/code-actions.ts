@@ -2,11 +2,12 @@ import { type CodeAction, CodeActionKind, type Range, type WorkspaceEdit } from 
 import { acceptLines } from '../../src/analysis/harms/accept-lines.ts';
 import type { Finding, Fix } from '../../src/base/finding.ts';
 import { predicateOf } from '../../src/base/outcomes.ts';
-import { contains, type LineIndex, spanNear } from '../../src/base/source.ts';
+import { type LineIndex, spanNear } from '../../src/base/source.ts';
 import { uniqueBy } from '../../src/base/unique-by.ts';
 import { isLibraryUri } from '../../src/language/frontend/library.ts';
 import { type PreviewParams, previewCommand, repairCommand, simulateCommand } from '../../src/output/editor-api/messages.ts';
 import { forEditor, listMergedWith } from '../../src/output/report/brief-findings.ts';
+import { isInSystem } from '../../src/pipeline/copies/owners.ts';
 import { replayable } from '../../src/pipeline/replay/replays.ts';
 import { tryWithheldFixes } from '../../src/pipeline/withheld-fixes.ts';
 import { rankFixes } from '../../src/words/findings.ts';
@@ -58,7 +59,7 @@ function offerFix(session: Session, finding: Finding, fix: Fix): CodeAction | un
   const action = fixAction(session, fix, title);
   const { uri } = finding.span;
   if (!action || !fix.hasPrice || !session.hasPanel()) return action;
-  const system = session.workspace.check(uri).systems.find(({ span }) => contains(span, finding.span))?.name;
+  const system = session.workspace.check(uri).systems.find((code) => isInSystem(code, finding))?.name;
   const params: PreviewParams = { uri, system, preview: previewFix(session, uri, fix) };
   return { ...offerCommand(`${title}…`, previewCommand, params), isPreferred: fix.preferred };
 }

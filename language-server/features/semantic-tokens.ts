@@ -24,6 +24,8 @@ export const legend: SemanticTokensLegend = { tokenTypes: [...types], tokenModif
 const typeOf: Partial<Record<DeclarationKind, TokenType>> = {
   protocol: 'class',
   system: 'namespace',
+  part: 'class',
+  copy: 'namespace',
   adversary: 'class',
   lemmas: 'class',
   specification: 'interface',

@@ -5,6 +5,8 @@ import type { Session } from '../runs/session.ts';
 
 const kinds: Partial<Record<DeclarationKind, SymbolKind>> = {
   system: SymbolKind.Module,
+  part: SymbolKind.Class,
+  copy: SymbolKind.Object,
   protocol: SymbolKind.Class,
   adversary: SymbolKind.Class,
   lemmas: SymbolKind.Module,
@@ -42,6 +44,8 @@ export function documentSymbols(session: Session, uri: string): DocumentSymbol[]
   const declarations = session
     .file(uri)
     .declarations.filter((declaration) => kinds[declaration.kind] !== undefined)
+    // A label has the range of its first `part` line.
+    .filter((each, at, all) => each.kind !== 'copy' || all[at - 1]?.span.start !== each.span.start)
     .sort((a, b) => a.span.start - b.span.start || b.span.end - a.span.end);
   const roots: DocumentSymbol[] = [];
   const open: { symbol: DocumentSymbol; end: number }[] = [];

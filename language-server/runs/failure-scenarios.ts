@@ -4,7 +4,7 @@ import type { Explanation, Fact } from '../../src/base/explanation/explanation.t
 import { packInfinities } from '../../src/base/explanation/infinities.ts';
 import type { Finding } from '../../src/base/finding.ts';
 import { predictsHarm, type Replay } from '../../src/base/replay.ts';
-import { contains, sameSpan } from '../../src/base/source.ts';
+import { sameSpan } from '../../src/base/source.ts';
 import type { System } from '../../src/language/model/system.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import type {
@@ -17,6 +17,8 @@ import type {
 import { rangeIn } from '../../src/output/editor-api/system-view.ts';
 import { forEditor } from '../../src/output/report/brief-findings.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
+import { isInSystem } from '../../src/pipeline/copies/owners.ts';
+import { showFindings } from '../../src/pipeline/copies/shown-findings.ts';
 import { type ChosenScenario, chooseScenario, type SystemSource } from '../../src/pipeline/replay/choose-scenario.ts';
 import { failureScenarios } from '../../src/pipeline/replay/clicked-failure.ts';
 import { judgeReplay, limitEvents, listOffers, scenarioOfReplay } from '../../src/pipeline/replay/replays.ts';
@@ -33,8 +35,9 @@ import { furtherFaultsOf } from './further-faults.ts';
 import type { Session } from './session.ts';
 
 /** The request that replays a finding. Null if no run can show it. */
-export function replayParams(session: Session, uri: string, { replay, span, code, alternative }: Finding): FailureScenarioParams | null {
-  const system = session.file(uri).systems.find((each) => contains(each.span, span));
+export function replayParams(session: Session, uri: string, finding: Finding): FailureScenarioParams | null {
+  const { replay, span, code, alternative } = finding;
+  const system = session.file(uri).systems.find((each) => isInSystem(each, finding));
   if (!system || !replay || replay.measure.kind === 'none') return null;
   const same = ({ findings }: CheckedSystem): boolean =>
     findings.some((each) => sameSpan(each.span, span) && each.code === code && each.alternative === alternative);
@@ -53,7 +56,8 @@ export class FailureScenarios {
   /** The runs that a file offers without any scenario: its findings, and then the worst case of each fault model. */
   offers(uri: string): ReplaysResult {
     const { session } = this;
-    const { findings, systems } = session.report(uri);
+    const report = session.report(uri);
+    const [{ systems }, findings] = [report, showFindings(report)];
     const offers = [{ findings: true }, { worstCases: true }].flatMap((wanted) => listOffers(systems, forEditor(findings), wanted));
     return offers.flatMap(({ code, finding, replay }) => {
       if (finding) {

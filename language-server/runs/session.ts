@@ -9,6 +9,7 @@ import type { Pages } from '../../src/language/frontend/pages.ts';
 import type { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { CheckReport } from '../../src/pipeline/api.ts';
 import { type CheckOptions, type CheckStep, checkFile, checkInSteps } from '../../src/pipeline/check.ts';
+import { showFindings } from '../../src/pipeline/copies/shown-findings.ts';
 import type { ExplorationOutcome } from '../../src/pipeline/exploration-outcome.ts';
 import type { LinesOf } from '../host/convert.ts';
 import { toDiagnostic, touches } from '../host/convert.ts';
@@ -134,11 +135,11 @@ export class Session {
 
   /** All findings of a file, from its check and from the last runs of its scenarios. */
   findings(uri: string): readonly Finding[] {
-    const { findings, systems } = this.report(uri);
-    const ofRuns = systems.flatMap(({ code }) =>
+    const report = this.report(uri);
+    const ofRuns = report.systems.flatMap(({ code }) =>
       [...code.scenarios, ...code.explorations].flatMap(({ name }) => this.runOf(uri, code.name, name)?.findings ?? []),
     );
-    return [...findings, ...ofRuns];
+    return [...showFindings(report), ...ofRuns];
   }
 
   diagnosticOf(finding: Finding): Diagnostic | undefined {

@@ -4,6 +4,7 @@ import { sameEnds } from '../../src/base/same-ends.ts';
 import type { Span } from '../../src/base/source.ts';
 import { spanKey } from '../../src/language/model/span-key.ts';
 import { type CheckStep, languageFindings } from '../../src/pipeline/check.ts';
+import { showFindings } from '../../src/pipeline/copies/shown-findings.ts';
 import { type OpenRisk, openRisks } from '../features/risks.ts';
 import { toRange } from '../host/convert.ts';
 import type { Session } from '../runs/session.ts';
@@ -76,7 +77,7 @@ export class InterimChecks {
     const { session } = this;
     const file = session.file(uri);
     const ofLanguage = new Set(file.findings.map(keyOf));
-    const findings = session.report(uri).findings.filter((finding) => !ofLanguage.has(keyOf(finding)));
+    const findings = showFindings(session.report(uri)).filter((finding) => !ofLanguage.has(keyOf(finding)));
     this.checked.set(uri, { text: file.text, findings, risks: openRisks(session, uri) });
     this.given.delete(uri);
   }

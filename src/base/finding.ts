@@ -1,3 +1,4 @@
+import type { ArgumentChange } from './copy-arguments.ts';
 import type { Fact } from './explanation/explanation.ts';
 import { addAsides, type Explanation, moveExplanation } from './explanation/explanation.ts';
 import type { FindingCode } from './generated/finding-codes.ts';
@@ -47,6 +48,8 @@ type AuditTrigger = 'member' | 'primary' | 'machine' | 'rack' | 'zone' | 'drain'
 export interface TextEdit {
   readonly span: Span;
   readonly text: string;
+  /** Set if it gives copies of a part their own arguments. */
+  readonly arguments?: readonly ArgumentChange[];
 }
 
 /** A secondary location that explains a finding. */
@@ -138,6 +141,16 @@ export interface Finding {
   readonly operatedIn?: string;
   /** The title of the alternative that it is about, unless all have it. */
   readonly alternative?: string;
+  /** The system that it belongs to. Only set in a file with parts or variants, where its place doesn't say that. */
+  readonly system?: string;
+  /** Set on a finding as people see it: the copies of a part that have it, the first of which its words are about. */
+  readonly copies?: readonly string[];
+  /** What has the same finding: the other copies or their subjects, or one path for them all. */
+  readonly alike?: { readonly names: readonly string[]; readonly isAll?: true };
+  /** The systems that have it, if it is in the text of none of them. */
+  readonly within?: readonly string[];
+  /** The variants that have it too. */
+  readonly variants?: readonly string[];
   readonly labels?: readonly Label[];
   readonly witness?: Witness;
   /** Set on a finding about a harm: how a run shows it. */
@@ -203,7 +216,7 @@ export function movedFinding(finding: Finding, move: (span: Span) => Span): Find
     ...(finding.labels && { labels: finding.labels.map((label) => ({ ...label, span: move(label.span) })) }),
     ...(finding.untried && { untried: movedFinding(finding.untried, move) }),
     ...(finding.fixes && {
-      fixes: finding.fixes.map((fix) => ({ ...fix, edits: fix.edits.map((edit) => ({ ...edit, span: move(edit.span) })) })),
+      fixes: finding.fixes.map((fix) => ({ ...fix, edits: fix.edits.map(({ span, text }) => ({ span: move(span), text })) })),
     }),
   };
 }

@@ -1,3 +1,4 @@
+import type { CopyName } from './copy-names.ts';
 import type { FindingCode } from './finding.ts';
 import type { OutcomeName } from './outcomes.ts';
 
@@ -48,6 +49,8 @@ export interface PromiseTable {
   readonly system: string;
   readonly faultModels: readonly string[];
   readonly rows: readonly PromiseRow[];
+  /** The copies of parts, whose equal rows are shown as one. */
+  readonly copies?: readonly CopyName[];
 }
 
 /** These findings are about a goal, even if they name an outcome. */

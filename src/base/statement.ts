@@ -37,6 +37,8 @@ export interface Sentence<Kind extends string> {
   readonly text: string;
   /** A shorter text for the terminal. */
   readonly briefText?: string;
+  /** What the terminal says instead, for all the equal copies of a part. `path` is set if one names them all. */
+  readonly forTwins?: { readonly subject: string; readonly text: string; readonly path?: string };
   /** Set on a result whose text has the name of its system. */
   readonly namesSystem?: true;
   /** The system, scenario or workload that it is about; null for the whole file. */

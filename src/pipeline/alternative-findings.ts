@@ -1,12 +1,10 @@
-import type { Finding, FindingCode } from '../base/finding.ts';
+import type { Finding } from '../base/finding.ts';
 import { sameSpan } from '../base/source.ts';
 import { spanKey } from '../language/model/span-key.ts';
 import { nameAlternative } from '../words/findings.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
+import { aboutUselessLines, assignFindings, isOfOtherSystem } from './copies/owners.ts';
 import { keyOf } from './summary.ts';
-
-/** These call a line useless, which it isn't if one alternative needs it. */
-const aboutUselessLines: readonly FindingCode[] = ['DS2090', 'DS2091', 'DS2094'];
 
 function identify(finding: Finding): string {
   if (aboutUselessLines.includes(finding.code)) return `${finding.code} ${spanKey(finding.span)}`;
@@ -20,7 +18,7 @@ export function reconcileFindings(
   list: (system: CheckedSystem) => readonly Finding[],
 ): (readonly Finding[])[] {
   const lists = systems.map(list);
-  return systems.map(({ code: { alternative, runs } }, at) => {
+  const reconciled = systems.map(({ code: { alternative, runs } }, at) => {
     if (!alternative) return lists[at]!;
     const siblings = lists
       .filter((_, other) => systems[other]?.code.alternative?.system === alternative.system)
@@ -33,15 +31,17 @@ export function reconcileFindings(
       return isNamed ? finding : nameAlternative(finding, alternative.title);
     });
   });
+  return assignFindings(systems, reconciled);
 }
 
 export function reconcileSystems(systems: readonly CheckedSystem[]): readonly CheckedSystem[] {
   const findings = reconcileFindings(systems, (system) => system.findings);
-  return systems.map((system, at) => (system.code.alternative ? { ...system, findings: findings[at]! } : system));
+  return systems.map((system, at) => (findings[at] === system.findings ? system : { ...system, findings: findings[at]! }));
 }
 
-/** Whether a finding within a system's text belongs only to other alternatives. */
+/** Whether a finding within a system's text belongs only to other alternatives, or to a variant. */
 export function isOfSibling({ systems }: CheckReport, checked: CheckedSystem, finding: Finding): boolean {
   const has = ({ findings }: CheckedSystem): boolean => findings.some((each) => keyOf(each) === keyOf(finding));
+  if (isOfOtherSystem(checked.code, finding)) return true;
   return checked.code.alternative !== undefined && !has(checked) && systems.some(has);
 }

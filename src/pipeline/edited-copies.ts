@@ -1,7 +1,7 @@
 import type { ExpandEdited } from '../analysis/fixes/fixes.ts';
-import type { Finding } from '../base/finding.ts';
+import type { Finding, TextEdit } from '../base/finding.ts';
 import { once } from '../base/once.ts';
-import { soundSystems } from '../language/frontend/check-file.ts';
+import { type ElaboratedFile, soundSystems } from '../language/frontend/check-file.ts';
 import { allowances, editTexts, FixGate, type Texts } from '../language/frontend/try-fixes.ts';
 import { Workspace, type WorkspaceSnapshot } from '../language/frontend/workspace.ts';
 import { type Expansion, expand, type Overrides } from '../language/model/expand/expand.ts';
@@ -47,14 +47,21 @@ export function expandingEdits(getWorkspace: () => Workspace, code: SystemCode, 
   };
 }
 
+/** The code of a system after some edits. It is only valid until the next trial, and undefined if the edits cause an error. */
+export function elaborateEdited(workspace: Workspace, code: SystemCode, edits: readonly TextEdit[]): SystemCode | undefined {
+  const texts = editTexts(edits, (uri) => workspace.text(uri));
+  return texts ? findEdited(workspace.checkEdited(code.uri, texts), code.name) : undefined;
+}
+
+function findEdited([file]: readonly ElaboratedFile[], name: string): SystemCode | undefined {
+  return file && soundSystems(file).find((each) => each.name === name);
+}
+
 /** Its findings include those of syntax, names and types. */
 function expandCopy(workspace: Workspace, { uri, name }: SystemCode, overrides: Overrides, texts: Texts): Expansion {
   const files = workspace.checkEdited(uri, texts);
   const mistakes = files.flatMap(({ proposed }) => proposed);
-  const code = files
-    .slice(0, 1)
-    .flatMap(soundSystems)
-    .find((each) => each.name === name);
+  const code = findEdited(files, name);
   if (!code) return { system: null, findings: mistakes };
   const { system, findings } = expand(code, overrides);
   return { system, findings: [...mistakes, ...findings] };

@@ -11,6 +11,7 @@ import type { SystemCode } from '../language/model/system-code.ts';
 import { isOfSibling } from './alternative-findings.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
 import { type CheckOptions, checkSystem, reportOf } from './check.ts';
+import { isOfOtherSystem } from './copies/owners.ts';
 import { overviewsOf } from './services.ts';
 import { keyOf, systemSummary } from './summary.ts';
 
@@ -35,7 +36,8 @@ export function systemOverview(report: CheckReport, checked: CheckedSystem, opti
   const concerns = ({ span }: Finding): boolean =>
     system === null ? !others.some((other) => contains(other, span)) : [code, ...code.protocols].some((each) => contains(each.span, span));
   const reported = report.findings.filter(
-    (finding) => own.has(keyOf(finding)) || (concerns(finding) && !isOfSibling(report, checked, finding)),
+    (finding) =>
+      (own.has(keyOf(finding)) && !isOfOtherSystem(code, finding)) || (concerns(finding) && !isOfSibling(report, checked, finding)),
   );
   const statements = distinct([...systemSummary(report, checked, { scenarios: 'apart' }), ...behindTable(checked, reported)]);
   const { effort = 1, mostDowntimes = 3, skipsTopology } = options;
@@ -70,9 +72,9 @@ function behindTable({ code, system }: CheckedSystem, reported: readonly Finding
 }
 
 /** The findings of a system. Those that a comment or `dsys.json` accepts are marked like those that the system itself expects. */
-export function withAcceptedMarked(report: CheckReport, { findings }: CheckedSystem): Finding[] {
+export function withAcceptedMarked(report: CheckReport, { code, findings }: CheckedSystem): Finding[] {
   const accepted = [...report.findings.filter(({ expected }) => expected), ...report.lowered.map(({ finding }) => finding)];
-  const keys = new Set(accepted.map(keyOf));
+  const keys = new Set(accepted.filter((finding) => !isOfOtherSystem(code, finding)).map(keyOf));
   return findings.map((finding) =>
     !finding.expected && keys.has(keyOf(finding)) ? { ...finding, expected: {}, severity: 'information' } : finding,
   );

@@ -12,10 +12,10 @@ export function withSharedCausesOnce(findings: readonly Finding[]): readonly Fin
   const groups = new Map<string, Finding[]>();
   const leaders = new Map<readonly Finding[], Finding>();
   const ofServices = new Set(findings.flatMap(({ service, sharedCause }) => (service === undefined ? [] : [sharedCause])));
-  const groupOf = ({ sharedCause, expected, isExpectedByCode }: Finding): Finding[] | undefined => {
-    if (isExpectedByCode && ofServices.has(sharedCause)) return getOrInsert(groups, `expected ${sharedCause}`, () => []);
+  const groupOf = ({ sharedCause, expected, isExpectedByCode, system }: Finding): Finding[] | undefined => {
+    if (isExpectedByCode && ofServices.has(sharedCause)) return getOrInsert(groups, `expected ${system} ${sharedCause}`, () => []);
     if (sharedCause === undefined || expected !== undefined) return undefined;
-    return getOrInsert(groups, sharedCause, () => []);
+    return getOrInsert(groups, `${system} ${sharedCause}`, () => []);
   };
   for (const finding of findings) groupOf(finding)?.push(finding);
   return findings.flatMap((finding) => {

@@ -38,6 +38,9 @@ const ignoredKeys: ReadonlySet<string> = new Set([
   'skipsGoals',
   'storedFaultModels',
   'expectedInComments',
+  'slot',
+  'bases',
+  'isImplicit',
 ]);
 
 /** Whether a `shards` line can make runs differ from those with the constant `spread(role, copies).to_set()`. */
@@ -98,7 +101,10 @@ export class RunningCode {
       return undefined;
     };
     const faultModels = code.storedFaultModels ?? code.faultModels;
-    const running = JSON.stringify({ ...withoutUnsetSettings(code), faultModels, services: code.services.map(toStoredService) }, canonical);
+    const running = JSON.stringify(
+      { ...withoutUnsetSettings(code), copies: undefined, faultModels, services: code.services.map(toStoredService) },
+      canonical,
+    );
     // Only `lost_writes` and the downtime of a service read the `stores` lines, and only the latter reads requirements.
     const stores = countsLostWrites || measuresService ? code.protocols.map((protocol) => protocol.stores) : null;
     const requirements = measuresService

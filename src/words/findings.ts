@@ -1,8 +1,10 @@
 import type { Explanation, Fact } from '../base/explanation/explanation.ts';
 import { findDecisiveFact, findFact } from '../base/explanation/explanation.ts';
 import type { Finding, Fix, FurtherHarm, Label } from '../base/finding.ts';
+import { listed } from '../base/units.ts';
 import { describeFact, labelFact } from './facts.ts';
 import { labelFaultLine, phraseFaults } from './faults.ts';
+import { countAll } from './grammar.ts';
 import { describeUntoldFaults, phrasePredicate, writeHeadline, writeLine } from './headline.ts';
 
 /** The fields of a finding that follow from its explanation. */
@@ -14,8 +16,13 @@ export function tell(
 }
 
 /** A finding that describes no harm has only its message. */
-export function headlineOf({ explanation, message, alternative }: Pick<Finding, 'explanation' | 'message' | 'alternative'>): string {
-  return explanation ? `${introduce(alternative)}${writeHeadline(explanation)}` : message.replace(/\.$/, '');
+export function headlineOf({
+  explanation,
+  message,
+  alternative,
+  within,
+}: Pick<Finding, 'explanation' | 'message' | 'alternative' | 'within'>): string {
+  return explanation ? `${locate(within)}${introduce(alternative)}${writeHeadline(explanation)}` : message.replace(/\.$/, '');
 }
 
 /** For a view that shows nothing else of a finding. An author's sentence names the setting that the numbers are about. */
@@ -29,6 +36,24 @@ export function writeOneLine(finding: Finding): string {
 export function nameAlternative(finding: Finding, alternative: string): Finding {
   if (finding.alternative !== undefined || finding.explanation?.subject.name === alternative) return finding;
   return { ...finding, alternative, message: `${introduce(alternative)}${finding.message}` };
+}
+
+/** Says which systems a finding in a part or a base is about. */
+export function nameSystems(finding: Finding, within: readonly string[]): Finding {
+  return { ...finding, within, message: `${locate(within)}${finding.message}` };
+}
+
+function locate(systems: readonly string[] | undefined): string {
+  return systems === undefined ? '' : `In ${listed(systems, 3)}: `;
+}
+
+/** The copies and variants that have the same finding. */
+function describeTwins({ alike, copies = [], variants = [] }: Finding): string[] {
+  const ofCopies = alike?.isAll ? `${countAll(copies.length)} copies (${listed(alike.names)})` : alike && listed(alike.names);
+  return [
+    ...(ofCopies ? [`The same applies to ${ofCopies}.`] : []),
+    ...(variants.length > 0 ? [`The same applies to the ${variants.length > 1 ? 'variants' : 'variant'} ${listed(variants)}.`] : []),
+  ];
 }
 
 function introduce(alternative: string | undefined): string {
@@ -48,7 +73,8 @@ export function listReasons({ explanation }: Pick<Finding, 'explanation'>, isWan
 }
 
 /** What every view shows besides the reasons. An aside with a span is a label instead. */
-export function listRemarks({ explanation, affected = [], further = [] }: Finding): string[] {
+export function listRemarks(finding: Finding): string[] {
+  const { explanation, affected = [], further = [] } = finding;
   const { asides = [] } = explanation ?? {};
   const facts = asides.filter(({ span }) => span === undefined);
   const told = (explanation?.facts ?? []).flatMap((fact) => [
@@ -57,7 +83,13 @@ export function listRemarks({ explanation, affected = [], further = [] }: Findin
   ]);
   const names = affected.filter((name) => !told.includes(name));
   if (names.length > 0) facts.push({ kind: 'affected', names });
-  return [...new Set([...further.map((other) => describeOther(other, explanation as Explanation)), ...facts.map(describeFact)])];
+  return [
+    ...new Set([
+      ...further.map((other) => describeOther(other, explanation as Explanation)),
+      ...facts.map(describeFact),
+      ...describeTwins(finding),
+    ]),
+  ];
 }
 
 /** The remarks and the details. */

@@ -71,3 +71,8 @@ export function joined(parts: readonly string[]): string {
   if (parts.length <= 1) return parts[0] ?? '';
   return `${parts.slice(0, -1).join(', ')} and ${parts[parts.length - 1]}`;
 }
+
+/** "both", "all 5" */
+export function countAll(count: number): string {
+  return count === 2 ? 'both' : `all ${count}`;
+}

@@ -11,6 +11,7 @@ import type { Type } from '../../language/model/types.ts';
 import type { Value } from '../../language/model/values.ts';
 import { uncapitalised } from '../../words/grammar.ts';
 import { mentioned } from '../facts/mentions.ts';
+import { editConstant } from './copy-fixes.ts';
 import { goalsOf, isLeftAlone } from './goals.ts';
 
 /** Another value of a decision, for quick fixes and repairs alike: its edits, and how to apply it to the system for a trial. */
@@ -120,7 +121,7 @@ export function* constantFixes(system: System, code: ConstantCode): Generator<Fi
   for (const { changed, step } of numbersNear(value)) {
     yield {
       title: `Change \`${code.name}\` from ${value} to ${changed}`,
-      edits: isOverridden(system, code) ? [] : [{ span: code.value.span, text: String(changed) }],
+      edits: isOverridden(system, code) ? [] : editConstant(code, String(changed)),
       cost: step,
       key: `constant ${code.name} ${changed}`,
       overrides: { constants: { [code.name]: changed } },
@@ -207,7 +208,7 @@ function setting(code: SystemCode, system: System, deployment: Deployment, argum
   return {
     title: rest.length > 0 ? `Set ${first}, and with it ${rest.join(' and ')}` : `Set ${first}`,
     ...(rest.length > 0 && { action: `Set ${first}`, hasPrice: true }),
-    edits: [...edits, ...inConstants.map(({ constant, text }) => ({ span: constant.value.span, text }))].sort(compareEdits),
+    edits: [...edits, ...inConstants.flatMap(({ constant, text }) => editConstant(constant, text))].sort(compareEdits),
     cost: other.cost,
     key: keys.join(', '),
     overrides: {

@@ -1,3 +1,4 @@
+import { foldNames } from '../../base/copy-names.ts';
 import type { Fact } from '../../base/explanation/explanation.ts';
 import type { DownState } from '../../base/explanation/service-facts.ts';
 import { componentAt, leavesOf, type ServiceGraph } from './graph.ts';
@@ -83,7 +84,8 @@ export function listNodeNames(graph: ServiceGraph, nodes: readonly number[]): st
 
 /** The names of nodes, with that of a group in place of all of its nodes. */
 export function foldNodeNames(graph: ServiceGraph, nodes: readonly number[]): string[] {
-  return [...Map.groupBy(nodes, (node) => graph.nodes[node]?.group ?? '')].flatMap(([group, own]) =>
+  const names = [...Map.groupBy(nodes, (node) => graph.nodes[node]?.group ?? '')].flatMap(([group, own]) =>
     graph.nodes.filter((node) => node.group === group).length === own.length ? group : listNodeNames(graph, own),
   );
+  return [...foldNames(graph.partCopies, names)];
 }

@@ -1,3 +1,4 @@
+import type { CopyName } from '../../base/copy-names.ts';
 import type { ShareRule } from '../../base/exact-weights.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
@@ -159,6 +160,8 @@ export interface ServiceGraph {
   readonly copies?: readonly Copy[];
   /** What the weights of nodes stand for. */
   readonly weightName?: string;
+  /** The copies of parts, by which lists of names are folded. */
+  readonly partCopies?: readonly CopyName[];
   /** Set if workloads send requests along the needs, or a service has a goal for its load. */
   readonly traffic?: Traffic;
 }

@@ -1,4 +1,5 @@
-import { counted } from '../../base/units.ts';
+import { foldNames } from '../../base/copy-names.ts';
+import { counted, listed } from '../../base/units.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { joined } from '../../words/grammar.ts';
@@ -17,15 +18,37 @@ export function groupAndNodeNames(system: System, nodes: readonly number[]): str
   return [...byGroup].flatMap(([group, own]) => (own.length === group?.size ? [group.name] : nodeNames(system, own)));
 }
 
+/** Like `listed`, with one path such as `site.validator` for a name that all copies have. */
+export function listFolded({ copies }: Pick<System, 'copies'>, names: readonly string[], most?: number): string {
+  return listed(foldNames(copies, names), most);
+}
+
 /** A sentence names this many parts before it counts the rest. */
 const maxParts = 6;
 
 /** "`etcd`, `pg[1]` and 12 nodes of `web`" */
 export function groupsAndNodes(system: System, nodes: readonly number[]): string {
   const byGroup = Map.groupBy(new Set(nodes), (node) => system.groups[system.nodes[node]?.group ?? -1]);
-  const parts = [...byGroup].flatMap(([group, own]) => {
-    if (own.length === group?.size) return [`\`${group.name}\``];
-    return own.length > 3 ? [`${counted(own.length, 'node')} of \`${group?.name}\``] : nodeNames(system, own).map((name) => `\`${name}\``);
+  const phrases = new Set<string>();
+  const names = [...byGroup].flatMap(([group, own]) => {
+    if (own.length === group?.size) return [group.name];
+    if (own.length <= 3) return nodeNames(system, own);
+    const phrase = `${counted(own.length, 'node')} of \`${group?.name}\``;
+    phrases.add(phrase);
+    return [phrase];
   });
+  const parts = foldNames(system.copies, names).map((name) => (phrases.has(name) ? name : `\`${name}\``));
   return joined(parts.length > maxParts ? [...parts.slice(0, maxParts), `${parts.length - maxParts} more`] : parts);
+}
+
+/** The short names of some deployments, with one path such as `site.key` for those that all copies have. */
+export function nameDeployments(system: System, deployments: readonly Deployment[]): string[] {
+  const [ofCopies = [], others = []] = [true, false].map((isWanted) =>
+    deployments.filter(({ span }) => (span.copy !== undefined) === isWanted),
+  );
+  const paths = foldNames(
+    system.copies,
+    ofCopies.map(({ called }) => called),
+  );
+  return [...others.map((deployment) => shortName(system, deployment)), ...paths.map((path) => `\`${path}\``)];
 }

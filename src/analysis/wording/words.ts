@@ -1,3 +1,4 @@
+import { foldNames } from '../../base/copy-names.ts';
 import type { Finding } from '../../base/finding.ts';
 import type { Outcomes } from '../../base/outcomes.ts';
 import { counted, listed } from '../../base/units.ts';
@@ -22,7 +23,15 @@ export function deploymentName(system: System, deployment: Deployment, name: str
   const indices = new Set([...members].map((node) => system.nodes[node]?.group ?? -1));
   const groups = [...indices].sort((a, b) => a - b).flatMap((index) => system.groups[index] ?? []);
   const whole = groups.reduce((sum, group) => sum + group.size, 0) === members.size;
-  const where = whole && groups.length > 0 ? listed(groups.map((group) => group.name)) : counted(members.size, 'node');
+  const where =
+    whole && groups.length > 0
+      ? listed(
+          foldNames(
+            system.copies,
+            groups.map((group) => group.name),
+          ),
+        )
+      : counted(members.size, 'node');
   return `\`${name}\` on ${where}`;
 }
 

@@ -1,9 +1,9 @@
 import { openItem } from '../../base/gap-names.ts';
-import { contains } from '../../base/source.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import { isSelected } from '../../language/model/alternative.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { CheckedSystem, CheckReport } from '../../pipeline/api.ts';
+import { isInSystem } from '../../pipeline/copies/owners.ts';
 import type { SimulationPool } from '../../pipeline/workers/pool.ts';
 import { type Checker, suggestion } from './checker.ts';
 import { UsageError } from './exit-code.ts';
@@ -51,7 +51,7 @@ export function explorableSystems(checked: CheckReport, name: string | undefined
 }
 
 export function withTimingGaps(checked: CheckReport, code: SystemCode, results: readonly ScenarioResult[]): readonly ScenarioResult[] {
-  const isLate = checked.findings.some(({ code: found, span, expected }) => found === 'DS2104' && !expected && contains(code.span, span));
+  const isLate = checked.findings.some((finding) => finding.code === 'DS2104' && !finding.expected && isInSystem(code, finding));
   return isLate ? results.map(withLateMessages) : results;
 }
 

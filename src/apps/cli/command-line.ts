@@ -187,6 +187,8 @@ const ownCommands: Commands = {
       .argument('<old>', 'a file or folder, or a git revision such as main, main... or HEAD~1..HEAD')
       .argument('[new...]', 'the other file or folder; after a revision, the paths to compare')
       .option('--fail-if-worse', 'exit with 1 if anything got worse', false)
+      .option('--old <system>', 'compare two systems of one file: this one, such as a base')
+      .option('--new <system>', 'the system to compare with --old, such as a variant')
       .option('--render', 'run your helm and kustomize on both versions, without plugins or downloads')
       .addOption(new Option('--format <format>', 'output format').choices(['text', ...diffDocumentFormats]).default('text'))
       .option('--report <format=file>', 'also write a report to a file, such as markdown=diff.md (repeatable)', reports, [])

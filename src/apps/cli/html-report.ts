@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Finding } from '../../base/finding.ts';
-import { contains, type Span } from '../../base/source.ts';
+import type { Span } from '../../base/source.ts';
 import { type Statement, type StatementKind, wholeSystem } from '../../base/statement.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
@@ -24,6 +24,7 @@ import { markOfScenario } from '../../output/report/scenario-mark.ts';
 import type { SourceLocator } from '../../output/report/sources.ts';
 import { type CommandFailure, statementsOf } from '../../output/report/statements.ts';
 import type { CheckReport } from '../../pipeline/api.ts';
+import { isInSystem } from '../../pipeline/copies/owners.ts';
 import { type MappedOverview, mappedOverview, type ToldFinding, withFindings } from '../../pipeline/mapped-overview.ts';
 import { installed, toolVersion } from '../api/installation.ts';
 
@@ -81,7 +82,7 @@ export function testedSystems(report: Report, checks: readonly CheckReport[]): R
       const isMissing = (finding: Finding): boolean =>
         !check.findings.includes(finding) ||
         (system !== null &&
-          !check.systems.some((other) => contains(other.code.span, finding.span)) &&
+          !check.systems.some((other) => isInSystem(other.code, finding)) &&
           !checked.findings.some(({ message }) => message === finding.message));
       const { overview, ...drawn } = mappedOverview(check, checked);
       const tested = withFindings(overview, [...scenarios.flatMap(({ result }) => toldFindings(result)), ...findings.filter(isMissing)]);

@@ -49,6 +49,9 @@ export interface DiffOptions extends Pick<CommonOptions, 'verbose' | 'color'> {
   readonly failIfWorse: boolean;
   readonly render?: boolean;
   readonly comment?: CommentHost;
+  /** The names of two systems of one file. */
+  readonly old?: string;
+  readonly new?: string;
 }
 
 export interface FmtOptions {

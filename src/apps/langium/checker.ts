@@ -16,6 +16,7 @@ import { nodePages } from '../../language/frontend/node-pages.ts';
 import { Workspace } from '../../language/frontend/workspace.ts';
 import { thorough } from '../../pipeline/api.ts';
 import { checkFile } from '../../pipeline/check.ts';
+import { showFindings } from '../../pipeline/copies/shown-findings.ts';
 import { summaryOf } from '../../pipeline/summary.ts';
 import { withoutByteOrderMark } from './byte-order-mark.ts';
 
@@ -100,7 +101,7 @@ export class DocumentChecker {
     const { lines } = this.workspace.parse(own);
     // A diagnostic has no file of its own, so a finding in an imported file goes to the start of this one.
     const here = (span: Span): Span => (span.uri === own ? span : { uri: own, start: 0, end: 0 });
-    const findings = report.findings.flatMap((finding) => {
+    const findings = showFindings(report).flatMap((finding) => {
       const labels = [...(finding.span.uri === own ? [] : [{ span: finding.span, message: 'found here' }]), ...(finding.labels ?? [])];
       return (
         toDiagnostic({ ...finding, span: here(finding.span), labels }, (each) => this.workspace.parse(each).lines, this.pages, 'none') ?? []

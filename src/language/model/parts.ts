@@ -1,15 +1,11 @@
+import type { CopyName } from '../../base/copy-names.ts';
 import { contains, type Span } from '../../base/source.ts';
 import { fingerprintOf } from './fingerprint.ts';
 import type { Value } from './values.ts';
 
 /* What remains of parts and variants once their lines are written out. No engine reads it. */
 
-/** One copy of a part. Everything that it declares has a name that begins with its own, as in `site[0].key`. */
-export interface PartCopy {
-  /** `acme`, `site[0]` or `pod[1].rack[0]`. Its domain has this name too, if it has nodes. */
-  readonly name: string;
-  /** The path that names it together with its siblings: `site`, `pod.rack`. */
-  readonly family: string;
+export interface PartCopy extends CopyName {
   readonly part: string;
   /** The declaration of the part. */
   readonly body: Span;
@@ -17,6 +13,8 @@ export interface PartCopy {
   readonly span: Span;
   /** The name in that line. */
   readonly nameSpan: Span;
+  /** Set in an array whose count is a number, or a constant of the system that is one. `span` is that number. */
+  readonly count?: { readonly array: string; readonly value: number; readonly span: Span; readonly constant?: string };
 }
 
 export type Constants = Readonly<Record<string, Value>>;

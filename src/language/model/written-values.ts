@@ -2,7 +2,7 @@
 
 import type { Distribution } from '../../base/distribution.ts';
 import type { IgnoredValue, ValueOwner } from '../../base/ignored-value.ts';
-import { contains, fixedSpan } from '../../base/source.ts';
+import { fixedSpan } from '../../base/source.ts';
 import { withUnit } from './attributes.ts';
 import type { Bounds } from './bounds.ts';
 import { bounds } from './bounds.ts';
@@ -23,6 +23,7 @@ import { median } from './distributions.ts';
 import { systemEnvironment } from './environment.ts';
 import { evaluate } from './evaluate/evaluate.ts';
 import { canStrike } from './expand/change-states.ts';
+import { isWrittenFor } from './parts.ts';
 import type { System } from './system.ts';
 import type { AttributeCode, SystemCode } from './system-code.ts';
 import { isDistribution } from './value-operations.ts';
@@ -93,7 +94,7 @@ export function listWrittenValues(code: SystemCode, system: System): WrittenValu
     for (const attribute of list.attributes) {
       const word = list.words[attribute.name];
       const ends = word && findEnds(word, system, list.owner);
-      if (!ends || !contains(code.span, attribute.span)) continue;
+      if (!ends || attribute.span.uri !== code.uri || !isWrittenFor(code, attribute.span)) continue;
       values.push({ list, code: attribute, word, ends, described: describe(system, list, attribute) });
     }
     return list.attributes;

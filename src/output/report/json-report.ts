@@ -130,6 +130,10 @@ export interface Finding extends Location {
   readonly service: string | null;
   /** Set for the outage of a caller: its workload, or for `traffic` the name of the system. */
   readonly caller?: string;
+  /** In a file with parts or variants, the systems that have it. */
+  readonly systems?: readonly string[];
+  /** The copies of a part that have it. Its words and other fields are about the first. */
+  readonly copies?: readonly string[];
   readonly faultModel: string | null;
   /** What happens to the deployment, such as `stops` or `lost_writes`. */
   readonly outcomes: readonly string[];

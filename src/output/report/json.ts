@@ -112,6 +112,8 @@ function findingOf(finding: Finding, scenario: ScenarioResult | null, places: So
     deployment: finding.deployment ?? null,
     service: finding.service ?? null,
     ...(finding.caller !== undefined && { caller: finding.caller }),
+    ...(finding.system !== undefined && { systems: finding.within ?? [finding.system, ...(finding.variants ?? [])] }),
+    ...(finding.copies && { copies: finding.copies }),
     outcome: finding.outcome ?? null,
     outcomes: finding.outcomes ?? [],
     faultModel: finding.faultModel ?? null,

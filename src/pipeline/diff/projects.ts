@@ -1,5 +1,6 @@
 import { inBoth, type Versions } from '../../base/versions.ts';
 import type { Workspace } from '../../language/frontend/workspace.ts';
+import { isSelected } from '../../language/model/alternative.ts';
 import { checkFile } from '../check.ts';
 import { keyOf } from '../summary.ts';
 import { type Change, inOrder, paired } from './change.ts';
@@ -70,4 +71,19 @@ function newlyUnused(projects: Versions<Project>): Change[] {
     system: null,
     span: { uri: file.uri, start: 0, end: 0 },
   }));
+}
+
+/** The differences between two systems of one file, such as a base and its variant. */
+export function variantChanges(
+  workspace: Workspace,
+  { uri, path, settings }: ProjectFile,
+  names: Versions<string>,
+  effort: number,
+): Change[] {
+  const report = checkFile(workspace, uri, { effort, fixes: false, severities: settings.severity });
+  const versions = inBoth(names, (name) => {
+    const systems = report.systems.filter(({ code }) => isSelected(code, name));
+    return [{ path, settings, protocols: [], report: { ...report, systems } }];
+  });
+  return inOrder(specificationChanges(versions, effort));
 }

@@ -8,6 +8,7 @@ import type { SystemCode } from '../../language/model/system-code.ts';
 import { isOfSibling } from '../alternative-findings.ts';
 import type { CheckReport } from '../api.ts';
 import { reportOf } from '../check.ts';
+import { isInSystem, isOfOtherSystem } from '../copies/owners.ts';
 import { withSeverities } from '../expected-findings.ts';
 import { keyOf, systemSummary } from '../summary.ts';
 import { type Change, type LocalChange, paired } from './change.ts';
@@ -112,7 +113,9 @@ function contentsOf(files: readonly Specification[]): Contents {
       const { code, system } = each;
       const own = new Set(each.findings.map(keyOf));
       const findings = all.filter(
-        ({ finding }) => own.has(keyOf(finding)) || (contains(code.span, finding.span) && !isOfSibling(report, each, finding)),
+        ({ finding }) =>
+          (own.has(keyOf(finding)) && !isOfOtherSystem(code, finding)) ||
+          (isInSystem(code, finding) && !isOfSibling(report, each, finding)),
       );
       for (const found of findings) owned.add(found);
       const checked = system && {

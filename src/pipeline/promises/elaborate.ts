@@ -21,11 +21,13 @@ export function elaborateRuns(source: SystemSource, system: System, runs: readon
   const lines = runs.flatMap(({ scenario }) => scenario.lines);
   const file = source.fileAs(withScenario(text, original, { name: '', lines }));
   const errors = file.findings.filter(({ severity }) => severity === 'error');
-  const isSound = ({ span }: ScenarioCode): boolean =>
-    span.start >= original.span.end - 1 && !errors.some((error) => span.start <= error.span.start && error.span.start < span.end);
+  const own = new Set(original.scenarios.map(({ name }) => name));
+  const isSound = ({ name, span }: ScenarioCode): boolean =>
+    !own.has(name) && !errors.some((error) => span.start <= error.span.start && error.span.start < span.end);
   const written = file.systems.find(({ name }) => name === original.name)?.scenarios.filter(isSound) ?? [];
   const measuredGoals = original.measuredGoals?.filter((goal) => findGoalObstacle(system, goal) === null) ?? [];
-  const code: SystemCode = { ...original, scenarios: written, explorations: [], measuredGoals };
+  const { shapes: _, ...unvaried } = original;
+  const code: SystemCode = { ...unvaried, scenarios: written, explorations: [], measuredGoals };
   const expanded = expand(code, { constants, isForRuns: true }).system;
   const isAllowed = ({ faults, actions }: Scenario): boolean =>
     faults === null || excessOf(system, system.faultModels[faults]!, actions).length === 0;

@@ -12,6 +12,7 @@ import type { Goal } from '../../language/model/service-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { CheckedSystem, CheckReport } from '../api.ts';
+import { isOfOtherSystem } from '../copies/owners.ts';
 import { keyOf } from '../summary.ts';
 
 /** A reason why a promise has no ✓. */
@@ -24,7 +25,9 @@ export interface Limitation extends Promised {
 }
 
 export function listLimitations(report: CheckReport, checked: CheckedSystem, system: System): Limitation[] {
-  const reported = new Map(report.findings.map((finding) => [keyOf(finding), finding]));
+  const reported = new Map(
+    report.findings.filter((each) => !isOfOtherSystem(checked.code, each)).map((finding) => [keyOf(finding), finding]),
+  );
   const lowered = new Set(report.lowered.map(({ finding }) => keyOf(finding)));
   const ofFindings = checked.findings.flatMap((finding) => {
     const key = keyOf(finding);

@@ -60,7 +60,13 @@ export function buildPromiseTable(
       return { ...promise, cells: columns.map((column) => judge.cellOf(promise, column)) };
     });
   const rest: PromiseRow = { subject: system.name, kind: 'rest', cells: judge.judgeRest(rows, faultModels) };
-  return { system: checked.code.name, faultModels, rows: [...rows, rest].filter(({ cells }) => cells.some(Boolean)) };
+  const copies = system.copies?.map(({ name, siblings, family }) => ({ name, siblings, family }));
+  return {
+    system: checked.code.name,
+    faultModels,
+    rows: [...rows, rest].filter(({ cells }) => cells.some(Boolean)),
+    ...(copies && { copies }),
+  };
 }
 
 class CellJudge {

@@ -1,5 +1,6 @@
 import { mentioned, withDependencies } from '../../analysis/facts/mentions.ts';
 import { argumentFixes, type FixCandidate, groupsOf } from '../../analysis/fixes/candidates.ts';
+import { copyOf, listCopyGrowth, spreadChange } from '../../analysis/fixes/copy-fixes.ts';
 import { linkEachOther } from '../../analysis/fixes/new-links.ts';
 import { Regions } from '../../analysis/fixes/regions.ts';
 import { listHubGroups } from '../../analysis/fixes/relay-fixes.ts';
@@ -9,6 +10,7 @@ import { literalOf, type Value } from '../../analysis/fixes/values.ts';
 import { goalKinds } from '../../analysis/goals/index.ts';
 import { componentOf, serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { Outage } from '../../analysis/services/what-if.ts';
+import { findCopy } from '../../base/copy-names.ts';
 import type { TextEdit } from '../../base/finding.ts';
 import { once } from '../../base/once.ts';
 import { contains } from '../../base/source.ts';
@@ -17,6 +19,7 @@ import type { Deployment, NodeGroup, System } from '../../language/model/system.
 import type { ConstantCode, SystemCode } from '../../language/model/system-code.ts';
 import type { Decision, Option } from './decision.ts';
 import { groupDecision, reserveCapacity } from './group-decisions.ts';
+import type { Version } from './trials.ts';
 
 /* What a repair may change. Goals, fault models, needs, `accept` lines and facts, such as capacities, aren't among it. */
 
@@ -39,7 +42,8 @@ const stakeMargin = 0.1;
 const costOfUsualChoice = 0.9;
 
 /** @param shared the constants that other systems or files need as they are. */
-export function decisionsOf(code: SystemCode, system: System, shared: ReadonlySet<string>): Decision[] {
+export function decisionsOf({ checked: { code }, system, errors, risks }: Version, shared: ReadonlySet<string>): Decision[] {
+  const failing = [...errors, ...risks].flatMap((problem) => copyOf(code, problem)?.name ?? []);
   const regions = new Regions(code, system);
   const ofGoals = goalKinds.service.flatMap((kind) => kind.listDecisions?.(code, system) ?? []);
   const all = [
@@ -48,19 +52,25 @@ export function decisionsOf(code: SystemCode, system: System, shared: ReadonlySe
     ...ofGoals.map((listValues) => decision(listValues, ({ isOfService }) => (isOfService ? 0 : null))),
     ...system.groups.flatMap((group) => capacityDecision(code, group)),
     ...linkDecisions(code, system),
+    ...copyDecisions(code, system),
   ];
   const fixed = [...fixedConstants(code), ...code.constants.filter(({ name }) => shared.has(name))];
   const isFree = ({ span }: TextEdit): boolean => span.uri === code.uri && !fixed.some(({ value }) => contains(value.span, span));
   return all.map((each) => ({
     ...each,
-    options: once(() => each.options().filter(({ edits }) => edits.length > 0 && edits.every(isFree))),
+    options: once(() =>
+      each
+        .options()
+        .map((option) => spreadChange(code, option, failing))
+        .filter(({ edits }) => edits.length > 0 && edits.every(isFree)),
+    ),
   }));
 }
 
 /** The constants that anything but sizes and settings depends on. */
 function fixedConstants(code: SystemCode): ConstantCode[] {
   const { constants, groups } = code;
-  const free = { runs: null, scenarios: null, explorations: null, protocols: null, adversaries: null, specifications: null };
+  const free = { shapes: null, runs: null, scenarios: null, explorations: null, protocols: null, adversaries: null, specifications: null };
   const names = mentioned(
     { ...code, ...free, groups: groups.map(({ attributes }) => attributes), constants: constants.map(({ value }) => value) },
     'constant',
@@ -136,6 +146,25 @@ function linkDecisions(code: SystemCode, system: System): Decision[] {
     decision(
       () => [linkEachOther(code, system, group)],
       ({ groups }) => (groups.has(group.index) ? 0 : null),
+    ),
+  );
+}
+
+/** The most copies that a repair adds to an array. */
+const maxAddedCopies = 6;
+
+/** One decision for each array whose copies have single nodes. */
+function copyDecisions(code: SystemCode, system: System): Decision[] {
+  const growing = system.groups.filter(({ index }) => listCopyGrowth(code, system, index, 1).length > 0);
+  return [...Map.groupBy(growing, ({ name }) => findCopy(code.copies, name)?.count).values()].map((own) =>
+    decision(
+      () =>
+        listCopyGrowth(code, system, own[0]?.index ?? -1, maxAddedCopies).map(({ title, edits, added }) => ({
+          title,
+          edits,
+          cost: 2 * added,
+        })),
+      ({ groups }) => (own.some(({ index }) => groups.has(index)) ? 0 : null),
     ),
   );
 }

@@ -1,4 +1,5 @@
 import { type FixCandidate, resizing } from '../../analysis/fixes/candidates.ts';
+import { editConstant } from '../../analysis/fixes/copy-fixes.ts';
 import {
   findPlacementConstant,
   haveWeights,
@@ -142,7 +143,8 @@ function sizesOf(
 
 /** Null if an expression or a map decides the size. */
 function resize({ code, shared }: Context, written: GroupCode, group: NodeGroup, size: number): (FixCandidate & Value) | null {
-  if (written.map) return null;
+  // A single node of a part grows by further copies.
+  if (written.map || (written.size === null && written.span.copy !== undefined)) return null;
   if (written.size === null) {
     const span = spanAfter(written.nameSpan);
     return { ...resizing(group, span, size), edits: [{ span, text: `[${size}]` }] };
@@ -154,6 +156,7 @@ function resize({ code, shared }: Context, written: GroupCode, group: NodeGroup,
   if (constant === undefined) return written.size.kind === 'literal' ? inPlace : null;
   const { kind, span } = constant.value;
   if (kind !== 'literal') return null;
+  if (constant.slot) return { ...inPlace, edits: [...editConstant(constant, `${size}`), ...inPlace.edits.slice(1)] };
   if (span.uri !== code.uri)
     return { ...inPlace, title: `${inPlace.title} (\`${name}\` in \`${fileNameOf(span.uri)}\`)`, isProposal: true };
   if (shared.has(constant.name)) return { ...inPlace, title: `${inPlace.title} (\`${name}\` stays, because other systems rely on it)` };

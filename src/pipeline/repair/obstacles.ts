@@ -5,8 +5,9 @@ import { findRecoveryObstacles, type Obstacle, type TrappedNodes } from '../../a
 import { withEdits } from '../../base/edits.ts';
 import { isLoss } from '../../base/outcomes.ts';
 import type { ForbiddingFigure } from '../../base/repair.ts';
-import { contains, type Span } from '../../base/source.ts';
+import type { Span } from '../../base/source.ts';
 import { ifDecided } from '../../base/work.ts';
+import { isWrittenFor } from '../../language/model/parts.ts';
 import type { Store } from '../../language/model/service.ts';
 import type { AttributeCode, NeedCode, SystemCode } from '../../language/model/system-code.ts';
 import { goneNodes } from '../../theory/quorums/fault-sets.ts';
@@ -86,7 +87,7 @@ export function locateFigure(code: SystemCode, { figure, owner }: ForbiddingFigu
     'yearly-failovers': [],
     availability: [],
   };
-  return spans[figure].filter((span) => contains(code.span, span));
+  return spans[figure].filter((span) => span.uri === code.uri && isWrittenFor(code, span));
 }
 
 function nameStore({ runs, services }: SystemCode, store: Store): string | undefined {

@@ -163,7 +163,7 @@ export class PartRepairer {
         findObstacles(version).filter((each) => !isRare(each)),
       );
     if (more) return yield* this.propose({ ...more, proposals: [...addition.proposals, ...more.proposals] }, undefined, round + 1);
-    const decisions = decisionsOf(version.checked.code, version.system, this.shared);
+    const decisions = decisionsOf(version, this.shared);
     const openings = failed && zoneOpenings(failed, version, decisions);
     const found = yield* this.search(new Trials(subject, version), halve(budgetFor(version.system)), 'any', decisions, openings);
     return found.best.errors.length === 0 ? { repairs: [yield* this.describe(found, addition.proposals)], edits: [] } : null;
@@ -189,7 +189,7 @@ export class PartRepairer {
     trials: Trials,
     budget: Budget,
     reach: 'local' | 'any',
-    decisions: readonly Decision[] = decisionsOf(trials.start.checked.code, trials.start.system, this.shared),
+    decisions: readonly Decision[] = decisionsOf(trials.start, this.shared),
     openings?: Openings,
   ): Steps<Found> {
     const search = new Search(trials, decisions, budget, reach, openings);

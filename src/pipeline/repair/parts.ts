@@ -5,6 +5,7 @@ import { contains, fixedSpan, type Span } from '../../base/source.ts';
 import { strongComponents } from '../../base/strong-components.ts';
 import { spanOf } from '../../language/frontend/syntax.ts';
 import type { System } from '../../language/model/system.ts';
+import { sharesLines } from '../copies/owners.ts';
 import { problemsOf } from './search.ts';
 import { subjectOf, suspectsOf } from './suspects.ts';
 import type { Subject, Version } from './trials.ts';
@@ -33,7 +34,8 @@ export function divideSystem({ workspace, uri, text, name }: Subject, version: V
   const problems = problemsOf(version);
   const declared = workspace.check(uri).ast.declarations.find((each) => each.$type === 'System' && each.name === name);
   if (declared?.$type !== 'System' || !system.network.complete || system.deployments.some(({ goal }) => goal)) return [];
-  if (problems.some((problem) => subjectOf(system, problem) < 0)) return [];
+  // Lines can only be cut out of a system that has them all in its own text.
+  if (sharesLines([version.checked]) || problems.some((problem) => subjectOf(system, problem) < 0)) return [];
   const members = new Members(
     text,
     system,

@@ -6,6 +6,7 @@ import type { Workspace } from '../../language/frontend/workspace.ts';
 import { getDeclaredName } from '../../language/model/alternative.ts';
 import type { RunReport, RunRequest } from '../api.ts';
 import { errorsIn } from '../check.ts';
+import { sharesLines } from '../copies/owners.ts';
 import { serveCallers } from './callers.ts';
 import type { RepairSteps } from './confirm.ts';
 import { findSharedConstants } from './importers.ts';
@@ -75,15 +76,14 @@ export function* repairOf(request: RepairRequest, stopper?: Stopper): RepairStep
   workspace.setText(own, request.text);
   const file = workspace.check(own);
   const systems: SystemRepair[] = [];
+  const isShared = sharesLines(file.systems.map((code) => ({ code })));
   let { text } = request;
   for (const { name, alternative } of errorsIn(file.findings) > 0 ? [] : file.systems) {
     const subject = { workspace, uri: own, text, name, severities, stopper };
     const first = yield* repairSystem(subject, new Set());
     const shared = findSharedConstants(uri, subject, first.text, request.listNeighbors);
     const found = shared.size > 0 ? yield* repairSystem(subject, shared) : first;
-    const siblings = alternative
-      ? file.systems.filter((other) => other.name !== name && getDeclaredName(other) === alternative.system)
-      : [];
+    const siblings = file.systems.filter((other) => other.name !== name && (isShared || getDeclaredName(other) === alternative?.system));
     const isHarmful = found.text !== text && siblings.some((other) => addsProblem({ ...subject, name: other.name }, found.text));
     systems.push(isHarmful ? createRepair(name, 'impossible') : joinRepairs(found.repairs));
     if (!isHarmful) text = found.text;
@@ -91,7 +91,7 @@ export function* repairOf(request: RepairRequest, stopper?: Stopper): RepairStep
   return { text, systems };
 }
 
-/** Alternatives share their nodes, so the repair of one can harm another. */
+/** Alternatives share their nodes, and variants and copies their lines, so the repair of one can harm another. */
 function addsProblem(subject: Subject, text: string): boolean {
   const before = versionOf(subject);
   const after = versionOf({ ...subject, text });

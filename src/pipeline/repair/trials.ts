@@ -10,8 +10,8 @@ import { fateOf } from '../../base/gap-fates.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { once } from '../../base/once.ts';
 import type { RepairGoal } from '../../base/repair.ts';
-import { contains } from '../../base/source.ts';
 import type { Workspace } from '../../language/frontend/workspace.ts';
+import { isWrittenFor } from '../../language/model/parts.ts';
 import { leavesRange } from '../../language/model/setting-ranges.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
@@ -110,7 +110,7 @@ function isError({ severity }: Finding): boolean {
 
 /** The comments of other declarations expect findings that this check doesn't make. */
 function isAbout(code: SystemCode, { findings }: CheckedSystem, span: Finding['span']): boolean {
-  return contains(code.span, span) || findings.some((each) => each.span.uri === span.uri && each.span.start === span.start);
+  return isWrittenFor(code, span) || findings.some((each) => each.span.uri === span.uri && each.span.start === span.start);
 }
 
 export function goalOf({ name }: System, { service, deployment, caller, faultModel, code }: Finding): RepairGoal {

@@ -1,6 +1,8 @@
+import { joinArguments } from '../../base/copy-arguments.ts';
 import { overlap } from '../../base/edits.ts';
 import type { TextEdit } from '../../base/finding.ts';
 import { fixedSpan } from '../../base/source.ts';
+import { textKey } from '../../language/model/span-key.ts';
 import type { Choice } from './decision.ts';
 
 const comment = /\/\/.*|\/\*[\s\S]*?\*\//g;
@@ -8,7 +10,11 @@ const comment = /\/\/.*|\/\*[\s\S]*?\*\//g;
 /** The edits of a choice, which keep comments and line breaks. Null if they contradict each other. */
 export function listEdits(source: string, choice: Choice): TextEdit[] | null {
   const edits: TextEdit[] = [];
-  for (const edit of [...choice.values()].flatMap((option) => option.edits)) {
+  const written = new Set<string>();
+  for (const edit of joinArguments([...choice.values()].flatMap((option) => option.edits))) {
+    // The decisions of several copies can make the same change to their part.
+    if (edit.span.copy !== undefined && written.has(`${textKey(edit.span)} ${edit.text}`)) continue;
+    written.add(`${textKey(edit.span)} ${edit.text}`);
     if (edits.some((other) => overlap(edit, other))) return null;
     // Two settings of a `run` without arguments each bring their own parentheses.
     const at = edits.findIndex(({ span, text }) => span.start === edit.span.start && text.startsWith('(') && edit.text.startsWith('('));

@@ -1,4 +1,5 @@
 import type { ReplayFault, Subject } from '../../base/replay.ts';
+import type { Span } from '../../base/source.ts';
 import { durationLiteral } from '../../base/units.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
@@ -51,7 +52,13 @@ export function linesOf({ name, under, start, duration, seeds, options, actions 
 
 /** Adds the scenario without a line break, so that all other lines keep their numbers. */
 export function withScenario(text: string, { span }: Pick<SystemCode, 'span'>, { lines, imports = [] }: WrittenScenario): string {
-  return `${text.slice(0, span.end - 1)} ${lines.join(' ')} ${[text.slice(span.end - 1), ...imports].join('\n')}`;
+  const { end, open, close } = findEnd(text, span);
+  return `${text.slice(0, end)}${open} ${lines.join(' ')} ${close}${[text.slice(end), ...imports].join('\n')}`;
+}
+
+/** Where lines are added to a system, and the braces that a variant may lack. */
+function findEnd(text: string, { end }: Span): { readonly end: number; readonly open: string; readonly close: string } {
+  return text[end - 1] === '}' ? { end: end - 1, open: '', close: '' } : { end, open: ' {', close: '}' };
 }
 
 export interface Insertion {
@@ -63,11 +70,13 @@ export interface Insertion {
 /** The edit that saves scenarios at the end of their system, and their imports after it. */
 export function insertionOf(text: string, { span }: Pick<SystemCode, 'span'>, scenarios: readonly WrittenScenario[]): Insertion {
   const added = scenarios.map(({ lines }) => `\n${lines.map((line) => `  ${line}\n`).join('')}`);
-  const start = text.slice(0, span.end - 1).trimEnd().length;
+  const { end, open, close } = findEnd(text, span);
+  const start = text.slice(0, end).trimEnd().length;
+  const body = `${open || '\n'}${added.join('')}`;
   const present = new Set(text.split('\n'));
   const missing = [...new Set(scenarios.flatMap(({ imports = [] }) => imports))].filter((line) => !present.has(line));
-  if (missing.length === 0) return { start, end: span.end - 1, text: `\n${added.join('')}` };
-  return { start, end: span.end, text: `\n${added.join('')}}\n\n${missing.join('\n')}` };
+  if (missing.length === 0) return { start, end, text: `${body}${close}` };
+  return { start, end: span.end, text: `${body}}\n\n${missing.join('\n')}` };
 }
 
 /** The argument of a metric that measures the subject. */

@@ -1,3 +1,4 @@
+import { foldNames } from '../../../base/copy-names.ts';
 import type { Fact } from '../../../base/explanation/explanation.ts';
 import { noTrigger } from '../../../base/explanation/trigger.ts';
 import type { Finding } from '../../../base/finding.ts';
@@ -13,13 +14,18 @@ import { type DoubtfulRelay, findNeededRelays, type NeededRelays } from './neede
 /** DS3303: a pass needs nodes to forward that may well be hosts. Other such nodes are named as an assumption. */
 export function unstatedRelays({ code, report, notChecked, assumedHere }: SystemUnderCheck): Finding[] {
   const needs = findNeededRelays(report.card);
-  const likely = [...new Set(needs.flatMap((need) => need.likely))].sort((a, b) => a.index - b.index).map(({ name }) => name);
+  const groups = [...new Set(needs.flatMap((need) => need.likely))].sort((a, b) => a.index - b.index);
+  const likely = foldNames(
+    code.copies,
+    groups.map(({ name }) => name),
+  );
   if (likely.length > 0) assumedHere(`${listed(likely)} ${likely.length === 1 ? 'forwards' : 'forward'} messages (\`forwards: true\`)`);
   return needs.flatMap((need) => {
     const { subject, doubtful } = need;
     const names = doubtful.map(({ group }) => group.name);
     if (names.length === 0) return [];
-    const text = `whether ${listed(names)} ${names.length === 1 ? 'forwards' : 'forward'} the messages of \`${subject.name}\`; say so with \`forwards\``;
+    const paths = foldNames(code.copies, names);
+    const text = `whether ${listed(paths)} ${paths.length === 1 ? 'forwards' : 'forward'} the messages of \`${subject.name}\`; say so with \`forwards\``;
     notChecked(gapId('unstated-relays', [subject.name, ...names]), text);
     const certain = doubtful.filter(({ isCertain }) => isCertain);
     return certain.length > 0 ? reportRelays(code, need, certain) : [];

@@ -1,6 +1,7 @@
 /* The words of the first screen of a system with a table of promises. The terminal, Markdown and the panel only lay them out. */
 
 import { alignColumns } from '../../../base/columns.ts';
+import { familyOf, foldNames } from '../../../base/copy-names.ts';
 import { fateOf } from '../../../base/gap-fates.ts';
 import { identifyGap } from '../../../base/gap-names.ts';
 import { isOpenPromise, markSigns } from '../../../base/mark.ts';
@@ -97,21 +98,22 @@ export function listShownRows({ table, reasons }: Reasoned): ShownRow[] {
   const bySubject = [...Map.groupBy(table.rows, ({ subject }) => subject).values()];
   const keyOf = (rows: readonly PromiseRow[]): string => {
     const isSound = rows.every(({ cells }) => cells.every((cell) => cell === null || cell.mark === 'holds'));
-    const family = isSound && table.rows.length > maxRows ? '' : rows[0]!.subject.replace(/\d+/g, '0');
+    const family = isSound && table.rows.length > maxRows ? '' : familyOf(table.copies, rows[0]!.subject).replace(/\d+/g, '0');
     const looks = rows.map((row) => [row.kind, row.detail, describeFigures(row), row.cells.map((cell) => cell && signOf(cell))]);
     return JSON.stringify([family, looks]);
   };
-  return [...Map.groupBy(bySubject, keyOf).values()].flatMap((same) => mergeRows(same, reasons));
+  return [...Map.groupBy(bySubject, keyOf).values()].flatMap((same) => mergeRows(same, reasons, table));
 }
 
 /** @param same the rows of subjects that differ only in their names and reasons. */
-function mergeRows(same: readonly (readonly PromiseRow[])[], reasons: Reasoned['reasons']): ShownRow[] {
+function mergeRows(same: readonly (readonly PromiseRow[])[], reasons: Reasoned['reasons'], { copies }: PromiseTable): ShownRow[] {
   const subjects = same.map((rows) => rows[0]!.subject);
+  const names = foldNames(copies, subjects);
   return same[0]!.map((row, at) => ({
     subjects,
     kind: row.kind,
-    name: at === 0 ? nameSubjects(subjects) : '',
-    phrase: phrase(row, subjects.length > 1),
+    name: at === 0 ? nameSubjects(names) : '',
+    phrase: phrase(row, names.length > 1),
     cells: row.cells.map((cell, column) => {
       const ids = same.map((rows) => rows[at]!.cells[column]).flatMap((each) => (each?.mark === 'open' ? each.reasons : []));
       const own = reasons.flatMap((reason, index) => (reason.ids.some((id) => ids.includes(id)) ? index : []));

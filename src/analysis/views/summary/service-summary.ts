@@ -37,6 +37,8 @@ export interface ServiceSummary {
   readonly code?: FindingCode;
   /** What has been established, in the same form. Null if nothing has. */
   readonly claim: string | null;
+  /** The claim without the name. Only set in a copy of a part, whose claim can stand for those of its twins. */
+  readonly predicate?: string;
   /** Whether it survives every fault model, comes back by itself and meets its goals. */
   readonly holds: Answer;
   /** Set unless it meets all of its goals, to the gaps that the summary lists for it. */
@@ -107,11 +109,13 @@ export function summarizeService(card: Scorecard, service: Service, remarks: Rem
   };
   const claims = listClaims(answers, remarks.claims);
   const uncounted = remarks.claims.length > 0 ? describeUncounted(card, service, answers) : '';
-  const claim = claims.length > 0 ? `${name} ${claims.join('. It ')}${uncounted}` : null;
+  const predicate = `${claims.join('. It ')}${uncounted}`;
+  const claim = claims.length > 0 ? `${name} ${predicate}` : null;
+  const isInCopy = claim !== null && service.span.copy !== undefined;
   const errors = remarks.findings.filter(({ severity }) => severity === 'error');
   const worst = errors.find(({ code }) => code === 'DS3905') ?? errors[0] ?? remarks.findings[0];
   const headline = worst?.message.replace(/\.$/, '') ?? claim ?? `It is unknown whether ${name} stays up`;
-  return { ...answers, claim, headline, ...(worst?.explanation && { code: worst.code }) };
+  return { ...answers, claim, ...(isInCopy && { predicate }), headline, ...(worst?.explanation && { code: worst.code }) };
 }
 
 type Answers = Omit<ServiceSummary, 'claim' | 'headline'>;

@@ -1,7 +1,6 @@
 import type { Finding } from '../../../base/finding.ts';
 import { isHint, markOf } from '../../../base/mark.ts';
 import { printableLine } from '../../../base/printable.ts';
-import { contains } from '../../../base/source.ts';
 import type { ByKind, Statement } from '../../../base/statement.ts';
 import { isSelected } from '../../../language/model/alternative.ts';
 import { expand } from '../../../language/model/expand/expand.ts';
@@ -23,6 +22,8 @@ import { paintedLines } from '../../../output/report/statement-text.ts';
 import { failureOfMark, markOfFailure, strictFailure, strictFailureOf } from '../../../output/report/statements.ts';
 import { type CheckedSystem, type CheckReport, type DeploymentCard, type GrowingCard, thorough } from '../../../pipeline/api.ts';
 import { type CheckOptions, errorsIn } from '../../../pipeline/check.ts';
+import { isInSystem } from '../../../pipeline/copies/owners.ts';
+import { showFindings } from '../../../pipeline/copies/shown-findings.ts';
 import type { MappedOverview } from '../../../pipeline/mapped-overview.ts';
 import { advisedOverview, type SystemOverview, systemOverview } from '../../../pipeline/overview.ts';
 import type { ServiceOverview } from '../../../pipeline/services.ts';
@@ -132,7 +133,7 @@ class Analysis {
     const hasTable = ({ name }: SystemCode): boolean => overviews.some(({ system, rows }) => system === name && rows.length > 0);
     const { services, cards } = await this.details(isPicture ? [] : systems.filter((code) => isDetailed(options) || !hasTable(code)));
     const checked = early ?? (await this.check(uri));
-    const errors = checked ? errorsIn(checked.findings) : checker.languageErrorsOf(uri);
+    const errors = checked ? errorsIn(showFindings(checked)) : checker.languageErrorsOf(uri);
     const names = new Set<string | null>([null, ...[...wanted].map(({ name }) => name)]);
     const summary = checked ? summaryOf(checked, { scenarios: 'apart', isImported: () => checker.isImported(uri) }) : [];
     const statements = addWaysOut(summary).filter(
@@ -148,9 +149,9 @@ class Analysis {
     const hasRuns = systems.some(({ scenarios, explorations }) => scenarios.length + explorations.length > 0);
     if (isText && hasRuns && !isDetailed(options)) terminal.print(`${terminal.style(options.color).dim(notRun)}\n`);
     this.files.push({ uri, errors, overviews, services, cards, statements });
-    const findings = checked?.findings ?? checker.languageFindingsOf(uri);
-    const isInOverview = ({ span }: Finding): boolean =>
-      isText && checker.systemsOf(uri).some((code) => contains(code.span, span) && overviews.some(({ system }) => system === code.name));
+    const findings = checked ? showFindings(checked) : checker.languageFindingsOf(uri);
+    const isInOverview = (finding: Finding): boolean =>
+      isText && checker.systemsOf(uri).some((code) => isInSystem(code, finding) && overviews.some(({ system }) => system === code.name));
     showErrors(
       terminal,
       checker,

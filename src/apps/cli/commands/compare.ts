@@ -1,9 +1,10 @@
 import { printableLine } from '../../../base/printable.ts';
-import { contains, sameSpan } from '../../../base/source.ts';
+import { sameSpan } from '../../../base/source.ts';
 import { isSelected } from '../../../language/model/alternative.ts';
 import { type Alternative, renderComparison } from '../../../output/report/comparison.ts';
 import { strictFailure } from '../../../output/report/statements.ts';
 import { isOfSibling } from '../../../pipeline/alternative-findings.ts';
+import { isInSystem } from '../../../pipeline/copies/owners.ts';
 import { systemOverview } from '../../../pipeline/overview.ts';
 import { systemSummary } from '../../../pipeline/summary.ts';
 import { suggestion } from '../../api/checker.ts';
@@ -45,13 +46,13 @@ export function compare(terminal: Terminal, paths: readonly string[], options: A
     checker.override(settings);
     const report = checker.check(uri, options.effort);
     const checked = report.systems[checker.systemsOf(uri).findIndex(({ name }) => name === code.name)] as (typeof report.systems)[number];
-    const others = report.systems.filter((other) => !sameSpan(other.code.span, checked.code.span)).map((other) => other.code.span);
+    const others = report.systems.filter((other) => !sameSpan(other.code.span, checked.code.span)).map((other) => other.code);
     const alternative: Alternative = {
       path: checker.sources.pathOf(uri),
       settings,
       groups: checked.system?.groups ?? null,
       findings: report.findings.filter(
-        (finding) => !others.some((other) => contains(other, finding.span)) && !isOfSibling(report, checked, finding),
+        (finding) => !others.some((other) => isInSystem(other, finding)) && !isOfSibling(report, checked, finding),
       ),
       overview: systemOverview(report, checked, { effort: options.effort }),
     };

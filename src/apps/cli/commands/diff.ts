@@ -1,10 +1,14 @@
-import { inBoth } from '../../../base/versions.ts';
+import { resolve } from 'node:path';
+import { inBoth, type Versions } from '../../../base/versions.ts';
+import { isSpecification } from '../../../language/frontend/library.ts';
 import { nodeLibrary } from '../../../language/frontend/node-library.ts';
+import { isSelected } from '../../../language/model/alternative.ts';
 import { type DiffReport, renderDiffJson, renderDiffMarkdown, renderDiffText } from '../../../output/report/diff.ts';
 import { SourceLocator } from '../../../output/report/sources.ts';
 import { thorough } from '../../../pipeline/api.ts';
 import { type Change, inOrder } from '../../../pipeline/diff/change.ts';
-import { addFixes, projectChanges } from '../../../pipeline/diff/projects.ts';
+import { addFixes, projectChanges, variantChanges } from '../../../pipeline/diff/projects.ts';
+import { suggestion } from '../../api/checker.ts';
 import { ExitCode, UsageError } from '../../api/exit-code.ts';
 import { displayPath, repositoryPath } from '../../api/files.ts';
 import { installed, toolVersion } from '../../api/installation.ts';
@@ -14,17 +18,18 @@ import type { Terminal } from '../terminal.ts';
 import { tools } from '../tools.ts';
 import { writeWhole } from '../whole-file.ts';
 
-/** `dsys diff OLD NEW` and `dsys diff REVISION [PATH…]` */
+/** `dsys diff OLD NEW`, `dsys diff REVISION [PATH…]` and `dsys diff FILE --old A --new B` */
 export async function diff(terminal: Terminal, args: readonly string[], options: DiffOptions): Promise<void> {
   const library = nodeLibrary(installed('package.json'));
-  const infrastructure = await tools.find(({ loadDiff }) => loadDiff)?.loadDiff?.();
-  const versions = versionsOf(args, infrastructure);
+  const systems = readSystemNames(args, options);
+  const infrastructure = systems ? undefined : await tools.find(({ loadDiff }) => loadDiff)?.loadDiff?.();
+  const versions = versionsOf(systems ? args.flatMap((path) => [resolve(path), resolve(path)]) : args, infrastructure);
   const { old, now } = versions;
   const hasData = [old, now].some(({ data, skipped }) => data.length + skipped.length > 0);
   if (!hasData && old.files.length + now.files.length === 0) throw new UsageError('neither version has a .dsys file or a manifest');
   const data = await infrastructure?.compare(versions, args, options.render === true, library);
   const isIncomplete = data?.isIncomplete ?? false;
-  const ofProjects = addFixes(now, projectChanges(versions, thorough), thorough);
+  const ofProjects = addFixes(now, systems ? compareSystems(now, systems) : projectChanges(versions, thorough), thorough);
   // What a model's own values break is reported once.
   const ofSources = (data?.ofModels ?? []).filter((change) => !ofProjects.some((other) => isSameChange(change, other)));
   const changes = inOrder([...ofSources, ...ofProjects, ...(data?.changes ?? [])]);
@@ -35,7 +40,7 @@ export async function diff(terminal: Terminal, args: readonly string[], options:
   });
   const report: DiffReport = {
     version: toolVersion(),
-    names: inBoth(versions, ({ name }) => name),
+    names: systems ?? inBoth(versions, ({ name }) => name),
     changes: changes.map((change) => ({ ...change, location: change.span && places.of(data?.locate(change.span) ?? change.span) })),
     uncompared: [...(data?.uncompared ?? [])],
     hasEditedManifests: data?.hasEditedManifests ?? false,
@@ -54,6 +59,26 @@ export async function diff(terminal: Terminal, args: readonly string[], options:
   if (data?.hasFailed) process.exitCode = ExitCode.usage;
   if (options.comment)
     await (await import('../diff/comment.ts')).postComment(terminal, options.comment, report, args.slice(1), process.env);
+}
+
+function readSystemNames([file = '', ...rest]: readonly string[], { old, new: now }: DiffOptions): Versions<string> | null {
+  if (old === undefined && now === undefined) return null;
+  if (old === undefined || now === undefined) throw new UsageError('--old and --new belong together: each names a system');
+  if (rest.length > 0 || !isSpecification(file))
+    throw new UsageError('--old and --new compare two systems of one .dsys file, so name only that');
+  return { old, now };
+}
+
+function compareSystems({ workspace, files: [file] }: Version, names: Versions<string>): Change[] {
+  const systems = file ? workspace.check(file.uri).systems : [];
+  const unknown = [names.old, names.now].find((name) => !systems.some((code) => isSelected(code, name)));
+  if (file && unknown === undefined) return variantChanges(workspace, file, names, thorough);
+  throw new UsageError(
+    `unknown system \`${unknown}\`${suggestion(
+      unknown ?? '',
+      systems.map(({ name }) => name),
+    )}`,
+  );
 }
 
 function isSameChange(a: Change, b: Change): boolean {

@@ -25,7 +25,11 @@ export function elaborateConstant(
   const value = written ? elaborateExpression(node.value, written, inner, context) : elaborateValue(node.value, null, inner, context);
   const type = written ?? value.type;
   const detail = node.isParameter ? textOf(node) : `const ${node.name}: ${typeToString(type)} = ${textOf(node.value)}`;
-  return { code: { name: node.name, value, span: declared.span, nameSpan: declared.nameSpan }, type, detail };
+  return {
+    code: { name: node.name, value, span: declared.span, nameSpan: declared.nameSpan, ...(node.slot && { slot: node.slot }) },
+    type,
+    detail,
+  };
 }
 
 /** Replaces references to constants with their values, so that the expression can be used in any file. */

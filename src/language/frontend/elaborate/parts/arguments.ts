@@ -8,6 +8,7 @@ import { type Frame, failed, hasKind, type Item, isPlural, type Meaning, one, qu
 import type { MarkedConst } from './marks.ts';
 import { classifyParameter, type ParameterKind } from './parameters.ts';
 import { findOnlyRun, type Paths, type Writing } from './paths.ts';
+import { findSlot } from './slots.ts';
 import type { Template } from './template.ts';
 
 /** An argument, or the default of a parameter, for one copy. */
@@ -136,7 +137,13 @@ export class Arguments {
     if (!value) return failed;
     const name = qualify(copy.name, parameter.name);
     const type = copy.trees.rebuild(parameter.type, (child) => child, { arguments: parameter.type.arguments.map(detach) });
-    const node = copy.trees.makeLike<MarkedConst>('Const', parameter, { name, type, value, isParameter: true });
+    const node = copy.trees.makeLike<MarkedConst>('Const', parameter, {
+      name,
+      type,
+      value,
+      isParameter: true,
+      slot: findSlot(parameter, given.value, value, copy),
+    });
     this.addConstant(node);
     return one({ kind: 'thing', name, nodes: [node], frame: copy });
   }

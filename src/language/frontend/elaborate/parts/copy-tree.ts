@@ -169,7 +169,7 @@ export class CopyTree {
     for (let at = 0; at < count; at++) {
       if (!this.hasRoom(count - at, line, outer)) return null;
       const name = qualify(outer.name, line.size ? `${line.name}[${at}]` : line.name);
-      const origin = { line, outer };
+      const origin = { line, outer, at, count };
       const copy: Frame = {
         name,
         family,

@@ -12,8 +12,8 @@ export interface Frame {
   readonly template: Template;
   /** Whether its lines are the text that is being checked, rather than that of a part or a base. */
   readonly isOwn: boolean;
-  /** The `part` line that creates it, and the frame of that line. Null for the system. */
-  readonly origin: { readonly line: ast.Copy; readonly outer: Frame } | null;
+  /** The `part` line that creates it, the frame of that line, and its place among the line's copies. Null for the system. */
+  readonly origin: { readonly line: ast.Copy; readonly outer: Frame; readonly at: number; readonly count: number } | null;
   readonly names: Map<string, Entry>;
   /** The copies of its own `part` lines. Null after an error. */
   readonly copies: Map<ast.Copy, readonly Frame[] | null>;

@@ -1,3 +1,4 @@
+import type { ArgumentSlot } from '../../../../base/copy-arguments.ts';
 import type { Type } from '../../../model/types.ts';
 import type { Const, Domain, Expression, Parenthesized } from '../../generated/ast.ts';
 
@@ -10,6 +11,7 @@ export type MarkedConst = Const & {
   readonly isZoneList?: true;
   /** Set if it stands for a parameter. While the part itself is checked, it can lack a value. */
   readonly isParameter?: true;
+  readonly slot?: ArgumentSlot | undefined;
 };
 
 export type MarkedDomain = Domain & { readonly isImplicit?: true };

@@ -1,0 +1,38 @@
+import type { TextEdit } from './finding.ts';
+import type { Span } from './source.ts';
+
+/** The place in a `part` line where one copy gets its own value for a parameter. */
+export interface ArgumentSlot {
+  /** The written argument. For a default, it is the empty place where the argument goes. */
+  readonly span: Span;
+  /** The text around a new argument, such as `, stake: `. */
+  readonly before: string;
+  readonly after: string;
+  /** Set if the copies of an array share the value, with its text and the place of this copy among them. */
+  readonly shared?: { readonly text: string; readonly at: number; readonly count: number };
+}
+
+/** The new value for the parameter of one copy. */
+export interface ArgumentChange {
+  /** The copy's constant, such as `site[0].stake`. */
+  readonly constant: string;
+  readonly slot: ArgumentSlot;
+  readonly text: string;
+}
+
+/** One edit for each argument. Copies that shared a value get a list, unless they all change alike. */
+export function writeArguments(changes: readonly ArgumentChange[]): TextEdit[] {
+  const places = Map.groupBy(changes, ({ slot: { span, before } }) => `${span.uri} ${span.start} ${span.end} ${before}`);
+  return [...places.values()].map((same): TextEdit => {
+    const [{ slot, text }] = same as [ArgumentChange];
+    const values = Array.from({ length: slot.shared?.count ?? 1 }, () => slot.shared?.text ?? text);
+    for (const each of same) values[each.slot.shared?.at ?? 0] = each.text;
+    const written = new Set(values).size === 1 ? values[0] : `[${values.join(', ')}]`;
+    return { span: slot.span, text: `${slot.before}${written}${slot.after}`, arguments: same };
+  });
+}
+
+/** Joins the edits that give several copies of one array their own values, which would otherwise overlap. */
+export function joinArguments(edits: readonly TextEdit[]): TextEdit[] {
+  return [...edits.filter((edit) => !edit.arguments), ...writeArguments(edits.flatMap((edit) => edit.arguments ?? []))];
+}

@@ -1,0 +1,89 @@
+import { copyOf } from '../../analysis/fixes/copy-fixes.ts';
+import { findCopy, foldNames } from '../../base/copy-names.ts';
+import type { Finding } from '../../base/finding.ts';
+import { WeakMemo } from '../../base/memo.ts';
+import { contains, fixedSpan, writtenSpan } from '../../base/source.ts';
+import { getDeclaredName } from '../../language/model/alternative.ts';
+import type { PartCopy } from '../../language/model/parts.ts';
+import type { SystemCode } from '../../language/model/system-code.ts';
+import { nameSystems } from '../../words/findings.ts';
+import type { CheckReport } from '../api.ts';
+import { groupTwins, identifyProblem } from './twins.ts';
+
+/*
+ * A report has a finding for each copy and variant, because verdicts are about single subjects. People see the equal ones once, in a line
+ * of their own file. No verdict may read the result.
+ */
+
+const shown = new WeakMemo<readonly Finding[], readonly Finding[]>();
+
+/** The findings of a report, or some of them, as people see them. */
+export function showFindings(
+  report: Pick<CheckReport, 'systems' | 'findings'>,
+  findings: readonly Finding[] = report.findings,
+): readonly Finding[] {
+  if (!findings.some(({ system }) => system !== undefined)) return findings;
+  return shown.get(findings, () => fold(new Map(report.systems.map(({ code }) => [getDeclaredName(code), code])), findings));
+}
+
+function fold(codes: ReadonlyMap<string, SystemCode>, findings: readonly Finding[]): Finding[] {
+  const leaders = new Map<Finding, Finding>();
+  for (const [name, own] of Map.groupBy(findings, ({ system }) => system)) {
+    const code = codes.get(name ?? '');
+    for (const twins of code ? groupTwins(code, own) : own.map((each) => [each])) {
+      const [first] = twins as [Finding];
+      leaders.set(first, code ? moveIntoFile(code, nameCopies(code, twins)) : first);
+    }
+  }
+  const once = findings.flatMap((finding) => leaders.get(finding) ?? []);
+  const keyOf = (each: Finding): Finding | string => (each.system ? `${identifyProblem(each)} ${each.message} ${each.alike?.names}` : each);
+  return [...Map.groupBy(once, keyOf).values()].map((same) =>
+    codes.size > 1 || same[0]?.system ? nameOwners(codes, same) : (same[0] as Finding),
+  );
+}
+
+function nameCopies(code: SystemCode, twins: readonly Finding[]): Finding {
+  const [first] = twins as [Finding];
+  const copies = [...new Set(twins.flatMap((each) => copyOf(code, each)?.name ?? []))];
+  if (copies.length < 2) return copies.length === 0 ? first : { ...first, copies };
+  const subjects = twins.flatMap(({ deployment, service, caller }) => deployment ?? service ?? caller ?? []);
+  const isOfSubjects = subjects.length === twins.length && new Set(subjects).size === subjects.length;
+  const all = isOfSubjects ? subjects : copies;
+  const folded = foldNames(code.copies, all);
+  const alike = folded.length === 1 ? { names: folded, isAll: true as const } : { names: foldNames(code.copies, all.slice(1)) };
+  return { ...first, copies, alike };
+}
+
+/** A finding in the text of another file appears at the `part` line, or at the name of the variant. */
+function moveIntoFile(code: SystemCode, finding: Finding): Finding {
+  const { span, labels = [] } = finding;
+  if (span.uri === code.uri) return finding;
+  const copy =
+    code.copies?.find(({ body }) => contains(body, span)) &&
+    (copyOf(code, finding) ?? code.copies.find(({ body }) => contains(body, span)));
+  const base = code.bases?.find((each) => contains(each.span, span));
+  if (!copy && !base) return finding;
+  const line = fixedSpan(writtenSpan(findOwnLine(code, copy)?.nameSpan ?? code.nameSpan));
+  return {
+    ...finding,
+    span: line,
+    labels: [{ span: writtenSpan(span), message: `in this line of \`${copy?.part ?? base?.name}\`` }, ...labels],
+  };
+}
+
+/** The innermost copy around this one whose `part` line is in the system's file. */
+function findOwnLine(code: SystemCode, copy: PartCopy | undefined): PartCopy | undefined {
+  if (!copy || copy.span.uri === code.uri) return copy;
+  return findOwnLine(code, findCopy(code.copies, copy.name.slice(0, Math.max(0, copy.name.lastIndexOf('.')))));
+}
+
+/** A finding in the text of its own system needs no name. */
+function nameOwners(codes: ReadonlyMap<string, SystemCode>, same: readonly Finding[]): Finding {
+  const [first] = same as [Finding];
+  if (codes.size < 2 || first.system === undefined) return first;
+  const isAtHome = ({ system = '', span }: Finding): boolean => contains((codes.get(system) ?? first).span, span);
+  const home = same.find(isAtHome);
+  const others = [...new Set(same.flatMap((each) => (each.system === home?.system ? [] : (each.system ?? []))))];
+  if (!home) return nameSystems(first, others);
+  return others.length > 0 ? { ...home, variants: others } : home;
+}

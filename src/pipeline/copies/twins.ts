@@ -1,0 +1,25 @@
+import { copyOf } from '../../analysis/fixes/copy-fixes.ts';
+import type { Finding } from '../../base/finding.ts';
+import { textKey } from '../../language/model/span-key.ts';
+import type { SystemCode } from '../../language/model/system-code.ts';
+
+/** Equal for findings with the same code, line, fault model and figures. */
+export function identifyProblem(finding: Finding): string {
+  const { code, severity, span, faultModel, outcomes, requirementIndex, numbers, figures, expected, alternative } = finding;
+  return JSON.stringify([code, severity, textKey(span), faultModel, outcomes, requirementIndex, numbers, figures, expected, alternative]);
+}
+
+/** Groups the findings of one system that say the same about different copies, in the order of their first members. */
+export function groupTwins(code: SystemCode, findings: readonly Finding[]): Finding[][] {
+  const seen = new Map<string, number>();
+  const keyOf = (finding: Finding): string => {
+    const problem = identifyProblem(finding);
+    const copy = copyOf(code, finding);
+    if (!copy) return `${problem} ${finding.message}`;
+    // A copy can have several such findings, which differ only in their words.
+    const place = `${problem} ${copy.name}`;
+    seen.set(place, (seen.get(place) ?? 0) + 1);
+    return `${problem} ${textKey(copy.body)} ${seen.get(place)}`;
+  };
+  return [...Map.groupBy(findings, keyOf).values()];
+}
