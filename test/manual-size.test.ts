@@ -25,6 +25,7 @@ const named: readonly Part[] = [
   { name: 'the index and the one page', pages: ['README.md', ...references('systems')], budget: 1_600 },
   { name: 'the guides', pages: guides, budget: 25_000, excess: 6_000 },
   { name: 'language', pages: references('language'), budget: 4_200, excess: 700 },
+  { name: 'parts', pages: references('parts'), budget: 1_000 },
   { name: 'protocols', pages: references('protocols'), budget: 3_200 },
   { name: 'authors', pages: references('authors'), budget: 2_800 },
   { name: 'calculations', pages: references('calculations'), budget: 4_500, excess: 2_000 },

@@ -15,12 +15,12 @@ import { item } from './scope.ts';
 export function copyMembers(session: Session, file: CheckedFile, dot: number): CompletionItem[] | null {
   const end = dot - (/\[[^[\]]*\]$/.exec(file.text.slice(Math.max(0, dot - 100), dot))?.[0].length ?? 0);
   const copy = file.uses.find(({ span, declaration }) => span.end === end && declaration.kind === 'copy')?.declaration;
-  const part =
-    copy && session.file(copy.uri).uses.find(({ span, declaration }) => declaration.kind === 'part' && contains(copy.span, span));
+  const fileOf = (uri: string): CheckedFile => (uri === file.uri ? file : session.file(uri));
+  const part = copy && fileOf(copy.uri).uses.find(({ span, declaration }) => declaration.kind === 'part' && contains(copy.span, span));
   if (!part) return null;
-  const members = session
-    .file(part.declaration.uri)
-    .declarations.filter((each) => each !== part.declaration && contains(part.declaration.span, each.span));
+  const members = fileOf(part.declaration.uri).declarations.filter(
+    (each) => each !== part.declaration && contains(part.declaration.span, each.span),
+  );
   const size: CompletionItem = {
     label: 'size',
     kind: CompletionItemKind.Property,

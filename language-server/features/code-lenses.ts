@@ -1,9 +1,11 @@
 import type { CodeLens, Command, Range } from 'vscode-languageserver';
 import type { Finding } from '../../src/base/finding.ts';
 import type { OutcomeName } from '../../src/base/outcomes.ts';
+import type { LineIndex } from '../../src/base/source.ts';
 import type { Statement } from '../../src/base/statement.ts';
 import { counted } from '../../src/base/units.ts';
 import type { Alternative } from '../../src/language/model/alternative.ts';
+import type { Declared } from '../../src/language/model/declared.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { lensCommands } from '../../src/output/editor-api/messages.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
@@ -45,12 +47,14 @@ export function codeLenses(session: Session, analysis: BackgroundAnalysis, uri: 
         command: { title: '$(type-hierarchy) System view', command: lensCommands.showTopology, arguments: [uri, code.name] },
       },
     ];
+    const isInFile = ({ span }: Declared): boolean => span.uri === uri;
+    const ofSystem = lenses.length;
     const runLens = (scenario: string, range: Range, title: string): CodeLens => ({
       range,
       command: { title, command: lensCommands.run, arguments: [uri, { system: code.name, scenario }] },
     });
     // The result of an exploration appears as an inlay hint, so it needs no lens.
-    for (const { name, nameSpan } of code.explorations) {
+    for (const { name, nameSpan } of code.explorations.filter(isInFile)) {
       const range = toRange(nameSpan, lines);
       lenses.push(runLens(name, range, '$(play) Explore'));
       lenses.push({
@@ -59,7 +63,7 @@ export function codeLenses(session: Session, analysis: BackgroundAnalysis, uri: 
       });
     }
     const shared: CodeLens[] = [];
-    for (const scenario of code.scenarios) {
+    for (const scenario of code.scenarios.filter(isInFile)) {
       const range = toRange(scenario.nameSpan, lines);
       const compared = listComparable(session.file(uri), code.alternative?.system, scenario.name);
       if (compared[0]?.name === code.name) shared.push({ range, command: offerComparison(compared, scenario.name) });
@@ -71,7 +75,8 @@ export function codeLenses(session: Session, analysis: BackgroundAnalysis, uri: 
         lenses.push({ range, command: { title, command: lensCommands.showProblems, arguments: [uri, code.name] } });
       }
     }
-    return code.alternative ? [...shared, ...nameLenses(lenses, code.alternative)] : lenses;
+    const named = lenses.map((lens, at) => (at < ofSystem || !isInherited(code, lens.range, lines) ? lens : nameLens(lens, code.name)));
+    return code.alternative ? [...shared, ...nameLenses(lenses, code.alternative)] : named;
   });
 }
 
@@ -86,8 +91,19 @@ function nameLenses(lenses: readonly CodeLens[], { title, index }: Alternative):
   return lenses.flatMap((lens) => {
     const command = lens.command!;
     if (command.command === lensCommands.showTopology) return index === 0 ? lens : [];
-    return { ...lens, command: { ...command, title: command.title.replace(' ', () => ` ${title}: `) } };
+    return nameLens(lens, title);
   });
+}
+
+function nameLens(lens: CodeLens, name: string): CodeLens {
+  const command = lens.command!;
+  return { ...lens, command: { ...command, title: command.title.replace(' ', () => ` ${name}: `) } };
+}
+
+/** A variant runs the scenarios of its base too, so their lenses name it. */
+function isInherited({ span }: SystemCode, { start }: Range, lines: LineIndex): boolean {
+  const offset = lines.offset({ line: start.line, column: start.character });
+  return offset < span.start || offset > span.end;
 }
 
 /** Lenses for an editor that has no icons for `$(play)`, and no panel. */

@@ -1,5 +1,7 @@
 import type { InlayHint, Range } from 'vscode-languageserver';
+import { contains, type Span } from '../../src/base/source.ts';
 import { formatUptime } from '../../src/base/units.ts';
+import type { ServiceCode, SystemCode } from '../../src/language/model/system-code.ts';
 import { markdownText } from '../../src/output/report/markdown.ts';
 import type { CheckedSystem, DeploymentCard } from '../../src/pipeline/api.ts';
 import { toRange } from '../host/convert.ts';
@@ -21,11 +23,7 @@ export function inlayHints(session: Session, analysis: BackgroundAnalysis, uri: 
   if (!lines) return [];
   const { cards } = analysis.cards(uri);
   const { text, systems } = session.report(uri);
-  const figures = systems.flatMap((checked) => [
-    ...listMargins(checked, cards, uri),
-    ...listUptimes(checked, text),
-    ...listEstimates(checked),
-  ]);
+  const figures = systems.flatMap((checked) => [...listMargins(checked, cards), ...listUptimes(checked, text), ...listEstimates(checked)]);
   const hints = figures.flatMap(({ offset, label, sentence }): InlayHint[] => {
     const position = toRange({ start: offset, end: offset }, lines).start;
     if (label.length > limits.hint || position.line < range.start.line || position.line > range.end.line) return [];
@@ -35,12 +33,12 @@ export function inlayHints(session: Session, analysis: BackgroundAnalysis, uri: 
 }
 
 /** What each deployment survives, if it holds under every fault model. The previous cards stay while an edit is analyzed. */
-function listMargins({ code, system, cards: verdicts }: CheckedSystem, cards: readonly DeploymentCard[], uri: string): Figure[] {
+function listMargins({ code, system, cards: verdicts }: CheckedSystem, cards: readonly DeploymentCard[]): Figure[] {
   // One line has no room for the hints of several alternatives.
   if (code.alternative) return [];
   // Runs and deployments are in the same order.
   return (system?.deployments ?? code.runs).flatMap(({ span }, deployment) => {
-    if (span.uri !== uri || verdicts.some((each) => each.deployment === deployment && each.survives !== true)) return [];
+    if (!isOwnLine(code, span) || verdicts.some((each) => each.deployment === deployment && each.survives !== true)) return [];
     const own = cards.filter((card) => card.system === code.name && card.deployment === deployment);
     const sections = own.map((card) => card.sections.find(({ hint }) => hint !== undefined));
     const { hint, headline = '' } = sections[0] ?? {};
@@ -52,16 +50,25 @@ function listMargins({ code, system, cards: verdicts }: CheckedSystem, cards: re
 function listUptimes({ code, services }: CheckedSystem, text: string): Figure[] {
   return services.flatMap(({ service, availability, claim }) => {
     if (availability?.holds !== true || !availability.isComplete) return [];
-    const from = code.services[service]?.nameSpan.end ?? 0;
+    const { nameSpan } = code.services[service] as ServiceCode;
+    if (!isOwnLine(code, nameSpan)) return [];
+    const from = nameSpan.end;
     const offset = from + text.slice(from, from + 1_000).search(/\s*?(?:\r?\n|$)/);
     const down = availability.down.high;
     return { offset, label: `${formatUptime({ up: 1 - down, down })} available`, sentence: claim ?? '' };
   });
 }
 
-function listEstimates({ system, estimates = [] }: CheckedSystem): Figure[] {
+function listEstimates({ code, system, estimates = [] }: CheckedSystem): Figure[] {
   return estimates.flatMap(({ scenario, line, verdict, brief, text, advice }) => {
     const span = system?.scenarios.find(({ name }) => name === scenario)?.expectations[line]?.span;
-    return span && verdict !== 'fails' ? { offset: span.end, label: brief, sentence: advice ? `${text}. ${advice}.` : `${text}.` } : [];
+    return span && isOwnLine(code, span) && verdict !== 'fails'
+      ? { offset: span.end, label: brief, sentence: advice ? `${text}. ${advice}.` : `${text}.` }
+      : [];
   });
+}
+
+/** A line of a part or a base has no room for the figures of all that share it. */
+function isOwnLine(code: SystemCode, span: Span): boolean {
+  return span.copy === undefined && contains(code.span, span);
 }

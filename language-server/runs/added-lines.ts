@@ -31,6 +31,6 @@ function findScenario(
   const systems = session.file(uri).systems.filter(({ name }) => system === undefined || name === system);
   const span = systems.flatMap(({ scenarios }) => scenarios).find(({ name }) => name === scenario)?.span;
   const text = session.workspace.text(uri) ?? '';
-  if (!span || text[span.end - 1] !== '}') throw refuse(`this file has no scenario ${scenario} to add to`);
+  if (span?.uri !== uri || text[span.end - 1] !== '}') throw refuse(`this file has no scenario ${scenario} to add to`);
   return { text, start: span.start, brace: span.end - 1 };
 }

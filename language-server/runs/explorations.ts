@@ -1,5 +1,6 @@
 import type { InlayHint, Range } from 'vscode-languageserver';
 import type { Span } from '../../src/base/source.ts';
+import { contains } from '../../src/base/source.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { markdownText } from '../../src/output/report/markdown.ts';
 import { caveatsOf, type ExplorationOutcome, outcomesIn } from '../../src/pipeline/exploration-outcome.ts';
@@ -36,7 +37,7 @@ export function explorationHints(session: Session, analysis: BackgroundAnalysis,
   return session.report(uri).systems.flatMap(({ code, runnable }) =>
     code.explorations.flatMap(({ name, nameSpan }) => {
       const { line } = lines.position(nameSpan.start);
-      if (!runnable || nameSpan.uri !== uri || line < range.start.line || line > range.end.line) return [];
+      if (!runnable || !contains(code.span, nameSpan) || line < range.start.line || line > range.end.line) return [];
       const known = stateOf(session, analysis, uri, code, name);
       if (known === undefined) return [];
       const position = { line, character: lines.line(line).length };

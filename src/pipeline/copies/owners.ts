@@ -48,7 +48,7 @@ export function assignFindings(systems: readonly CheckedSystem[], lists: readonl
   );
 }
 
-function callsLineUseless({ code, tags }: Finding): boolean {
+export function callsLineUseless({ code, tags }: Finding): boolean {
   return aboutUselessLines.includes(code) || code === 'DS2013' || tags?.includes('unnecessary') === true;
 }
 

@@ -1,4 +1,5 @@
 import { copyOf } from '../../analysis/fixes/copy-fixes.ts';
+import { familyOf, findCopy } from '../../base/copy-names.ts';
 import type { Finding } from '../../base/finding.ts';
 import { textKey } from '../../language/model/span-key.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
@@ -13,8 +14,11 @@ export function identifyProblem(finding: Finding): string {
 export function groupTwins(code: SystemCode, findings: readonly Finding[]): Finding[][] {
   const seen = new Map<string, number>();
   const keyOf = (finding: Finding): string => {
-    const problem = identifyProblem(finding);
     const copy = copyOf(code, finding);
+    const { faultModel = '' } = finding;
+    // Each copy has its own version of a fault model that the part declares.
+    const isOwnModel = copy !== undefined && findCopy(code.copies, faultModel) === copy;
+    const problem = identifyProblem(isOwnModel ? { ...finding, faultModel: familyOf(code.copies, faultModel) } : finding);
     if (!copy) return `${problem} ${finding.message}`;
     // A copy can have several such findings, which differ only in their words.
     const place = `${problem} ${copy.name}`;

@@ -149,8 +149,7 @@ function droppedDependencies({ systems: { old, now }, versions }: SystemMatch): 
 function changedSides(match: SystemMatch, { old, now }: Versions<Service>): LocalChange[] {
   const isSame = (before: readonly number[] | null, after: readonly number[] | null): boolean =>
     `${before && match.nodesInOther('old', before)}` === `${after?.toSorted((a, b) => a - b) ?? null}`;
-  const sourceIn = ({ span }: PartitionGoal<unknown>, side: 'old' | 'now'): string =>
-    onOneLine(match.versions[side].text.slice(span.start, span.end));
+  const sourceIn = ({ span }: PartitionGoal<unknown>, side: 'old' | 'now'): string => onOneLine(match.versions[side].textOf(span));
   const sides = (old.partitionGoals ?? []).filter(
     (before) =>
       !now.partitionGoals?.some(

@@ -33,7 +33,7 @@ export function faultModelChanges(match: SystemMatch): LocalChange[] {
     if (!after)
       return [{ effect: 'worse', kind: 'declaration', text: `The fault model \`${model.name}\` was deleted`, span: now.nameSpan }];
     return lost(model, after).map((line) => {
-      const source = onOneLine(match.versions.old.text.slice(line.span.start, line.span.end));
+      const source = onOneLine(match.versions.old.textOf(line.span));
       const isReached = linesOf(after).some((other) => other.kind === line.kind && missedNodes(match, line, other).length === 0);
       const missed = linesOf(after).flatMap((other) =>
         other.kind === line.kind && !isReached ? [missedNodes(match, line, other)] : [],

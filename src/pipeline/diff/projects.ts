@@ -37,6 +37,7 @@ export function projectChanges(projects: Versions<Project>, effort: number): Cha
     files.map(({ uri, path, settings }) => ({
       path,
       settings,
+      workspace,
       protocols: workspace.check(uri).protocols,
       report: checkFile(workspace, uri, { effort, fixes: false, severities: settings.severity }),
     }));
@@ -83,7 +84,7 @@ export function variantChanges(
   const report = checkFile(workspace, uri, { effort, fixes: false, severities: settings.severity });
   const versions = inBoth(names, (name) => {
     const systems = report.systems.filter(({ code }) => isSelected(code, name));
-    return [{ path, settings, protocols: [], report: { ...report, systems } }];
+    return [{ path, settings, workspace, protocols: [], report: { ...report, systems } }];
   });
   return inOrder(specificationChanges(versions, effort));
 }

@@ -182,8 +182,8 @@ class TestComparison {
     return this.match.systems[side].constants.findLast(({ name }) => name === wanted)?.value;
   }
 
-  private source(side: Side, { start, end }: Span): string {
-    return `\`${onOneLine(this.match.versions[side].text.slice(start, end))}\``;
+  private source(side: Side, span: Span): string {
+    return `\`${onOneLine(this.match.versions[side].textOf(span))}\``;
   }
 
   /** A line is the same if it still names the same nodes, or still the same positions in their groups. */

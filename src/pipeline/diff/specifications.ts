@@ -1,7 +1,8 @@
 import type { Finding, Severities } from '../../base/finding.ts';
-import { contains } from '../../base/source.ts';
+import { contains, type Span } from '../../base/source.ts';
 import { listed } from '../../base/units.ts';
 import { inBoth, type Versions } from '../../base/versions.ts';
+import type { Workspace } from '../../language/frontend/workspace.ts';
 import { getDeclaredName } from '../../language/model/alternative.ts';
 import type { ProtocolCode } from '../../language/model/code.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
@@ -25,6 +26,7 @@ export interface Specification {
   /** The same for the same file in both versions. */
   readonly path: string;
   readonly report: CheckReport;
+  readonly workspace: Workspace;
   /** The protocols that it declares. */
   readonly protocols: readonly ProtocolCode[];
   /** From the `dsys.json` that applies to it. */
@@ -121,7 +123,7 @@ function contentsOf(files: readonly Specification[]): Contents {
       const checked = system && {
         code,
         system,
-        text: report.text,
+        textOf: ({ uri, start, end }: Span): string => file.workspace.text(uri)?.slice(start, end) ?? '',
         findings,
         statements: systemSummary(report, each, { scenarios: 'apart' }),
       };

@@ -6,6 +6,7 @@ import type { Span } from '../../base/source.ts';
 import { inBoth, type Versions } from '../../base/versions.ts';
 import { zonesOfBudget } from '../../language/model/domains.ts';
 import { fingerprintOf } from '../../language/model/fingerprint.ts';
+import { isWrittenFor } from '../../language/model/parts.ts';
 import { displayName } from '../../language/model/product.ts';
 import type { System, SystemNode } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
@@ -16,8 +17,8 @@ import { matchGraphs, type Vertex } from './graph-match.ts';
 export interface SystemVersion {
   readonly code: SystemCode;
   readonly system: System;
-  /** The text of its file. */
-  readonly text: string;
+  /** The source of one of its lines, which can be in the file of a part or a base. */
+  readonly textOf: (span: Span) => string;
 }
 
 /** The lists of `System` whose items are matched as declarations. */
@@ -110,7 +111,7 @@ export function nameOfItem(item: System[DeclarationList][number]): string {
 }
 
 /** The graph of a system's declarations, each with its index in its list. */
-export function verticesOf({ code, system, text }: SystemVersion): Map<Vertex, number> {
+export function verticesOf({ code, system, textOf }: SystemVersion): Map<Vertex, number> {
   const indices = new Map<Vertex, number>();
   const lists = new Map<string, Vertex[]>();
   const add = (kind: string, name: string | null, label: string, isLoose: boolean): Vertex => {
@@ -128,8 +129,8 @@ export function verticesOf({ code, system, text }: SystemVersion): Map<Vertex, n
   };
   const names = new Set(declarationLists.flatMap((list) => system[list].map(nameOfItem)));
   /** The two ends of a link count as two lines, so that the groups of one end aren't mistaken for those of the other. */
-  const linesOf = ({ uri, start, end }: Span): string[][] =>
-    (uri === code.uri ? text.slice(start, end) : '')
+  const linesOf = (span: Span): string[][] =>
+    (span.uri === code.uri || isWrittenFor(code, span) ? textOf(span) : '')
       .replace(/"(?:[^"\\\n]|\\.)*"|\/\/.*|\/\*[\s\S]*?\*\/|\[\d+\]/g, '')
       .split(/\n|--|->/)
       .map((line) => line.match(/[\p{L}\p{N}_.]+?(?=\.\p{L}|[^\p{L}\p{N}_.]|$)/gu)?.map((word) => word.replace(/^\./, '')) ?? []);

@@ -33,8 +33,10 @@ export function chooseScenario(
   const { text, code } = source;
   const file = source.fileAs(text);
   const squeezed = (part: string): string => part.replace(/\s+/g, '');
-  const own = squeezed(text.slice(code.span.start, code.span.end));
-  const isTaken = ({ name }: WrittenScenario): boolean => taken.has(name) || file.declarations.some((each) => each.name === name);
+  const spans = [code, ...(code.bases ?? [])].flatMap(({ span }) => (span.uri === code.uri ? span : []));
+  const own = squeezed(spans.map(({ start, end }) => text.slice(start, end)).join(''));
+  const isTaken = ({ name }: WrittenScenario): boolean =>
+    taken.has(name) || [...file.declarations, ...code.scenarios].some((each) => each.name === name);
   for (let copy = 1; ; copy++) {
     const candidates = candidatesFor(copy > 1 ? `${copy}` : '').map((each) => limitToAlternative(each, code));
     const saved = candidates.find(({ lines }) => own.includes(squeezed(lines.join(''))));
@@ -53,6 +55,7 @@ export function limitToAlternative(scenario: WrittenScenario, { alternative }: S
 export function findScenario({ text, code }: SystemSource, name: string): ChosenScenario {
   const span = code.scenarios.find((each) => each.name === name)?.span;
   if (!span) return { kind: 'none', error: null };
+  if (span.uri !== code.uri) return { kind: 'saved', scenario: { name, lines: [] }, code };
   const indentation = new RegExp(`\\r?\\n[ \\t]{0,${span.start - text.lastIndexOf('\n', span.start) - 1}}`);
   return { kind: 'saved', scenario: { name, lines: text.slice(span.start, span.end).split(indentation) }, code };
 }

@@ -84,8 +84,7 @@ export class Paths {
   sizeOf(receiver: Meaning): number | null {
     if (!isPlural(receiver)) return null;
     if (receiver.items[0]?.kind === 'zone') return receiver.items.length;
-    const copies = listCopies(receiver);
-    return copies.length === 0 || copies.some(({ names }) => names.has('size')) ? null : copies.length;
+    return listCopies(receiver).length || null;
   }
 
   private read(entry: Entry, span: Span, frame: Frame): Meaning {
