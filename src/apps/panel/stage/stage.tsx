@@ -1,10 +1,10 @@
 // The stage of a run or a prediction: one picture, one timeline, and the state of a node beside them.
 
-import { Copies } from './copies/copies.tsx';
 import { render, type VNode } from 'preact';
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { PictureName } from '../../../output/diagram/pictures.ts';
 import { onThemeChange } from '../shared/theme.ts';
+import { Copies } from './copies/copies.tsx';
 import { Decisions } from './decisions/decisions.tsx';
 import type { Target } from './fault-lines.ts';
 import type { Film } from './film.ts';

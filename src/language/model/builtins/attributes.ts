@@ -159,8 +159,7 @@ export const nodeAttributes = {
   },
   virtual: {
     takes: 'Bool',
-    summary:
-      'Whether the nodes stand for something that is no machine, such as a ledger. They fail or lie only through their `dependencies`.',
+    summary: 'Whether the nodes fail or lie only through their `dependencies`, as a ledger does.',
     otherwise: 'false',
     example: 'true',
   },

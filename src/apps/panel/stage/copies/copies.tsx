@@ -69,7 +69,8 @@ function blockOfZone(scene: Scene, contents: Holder & { readonly zone: number },
   const inside = shelveContents(scene, contents, undefined, most - 2 * padding);
   if (name === undefined && zones.length === 0) return { ...inside, draw: () => <>{drawShelves(inside)}</> };
   const isDown = scene.moment.faults.bands.some(({ kind, domain }) => kind === 'outage' && domain === name);
-  const title = name === undefined ? { text: 'in no zone', target: null } : { text: `zone ${name}`, target: { kind: 'zone', zone } as const };
+  const title =
+    name === undefined ? { text: 'in no zone', target: null } : { text: `zone ${name}`, target: { kind: 'zone', zone } as const };
   return frame(scene, { ...title, look: 'zone', condition: isDown && name !== undefined ? 'crash' : undefined }, inside);
 }
 
@@ -158,7 +159,7 @@ function blockOfStack({ open }: Scene, { array, copies }: Holder['stacks'][numbe
   const sheet = { width: measure(text, fonts.strong) + 3 * padding, height: 2 * titleHeight };
   const label = `${copies.length} copies of ${array}: show each`;
   const onKeyDown = (event: KeyboardEvent): unknown => event.key === 'Enter' && open(array);
-  const button = { role: 'button', tabindex: 0, 'aria-label': label, onClick: () => open(array), onKeyDown };
+  const button = { role: 'button', tabindex: 0, 'aria-label': label, onClick: () => open(array), onKeyDown } as const;
   const draw = (): VNode => (
     <g class="stack" {...button}>
       <title>{label}</title>
