@@ -147,11 +147,18 @@ export function queuedSystem(
   const campaign = resolve(`/${'queue/'.repeat(Math.max(...sources.map(({ path }) => path.split('/').length)))}campaign`);
   const uri = uriFrom(campaign, file);
   const { checker, rewritten } = openStored(uri, storedFiles(campaign, sources), tool);
-  const code = checker.systemsOf(uri).find(({ name }) => name === system);
-  if (!code) throw new Error(`there is no system \`${system}\` in it`);
+  // Each setting can change which copies of parts exist.
+  const findCode = (): SystemCode => {
+    const code = checker.systemsOf(uri).find(({ name }) => name === system);
+    if (!code) throw new Error(`there is no system \`${system}\` in it`);
+    return code;
+  };
   // A command with several files may set constants that only other systems declare.
-  const own = settings.filter((setting) => code.constants.some(({ name }) => name === /^\s*([^\s=]+)/.exec(setting)?.[1]));
-  return { code, constants: checker.override(own, true), rewritten };
+  let constants = checker.override([]);
+  for (const setting of settings) {
+    if (findCode().constants.some(({ name }) => name === /^\s*([^\s=]+)/.exec(setting)?.[1])) constants = checker.override([setting], true);
+  }
+  return { code: findCode(), constants, rewritten };
 }
 
 function systemOf(checker: Checker, header: CampaignHeader, path: string): Omit<CampaignSpecification, 'isCurrent' | 'today'> | null {
@@ -159,7 +166,9 @@ function systemOf(checker: Checker, header: CampaignHeader, path: string): Omit<
   const found = checker.check(uri).systems.find(({ code }) => code.name === header.system);
   if (!found?.code.scenarios.some(({ name }) => name === header.scenario)) return null;
   const constants = checker.override(header.settings, true);
-  return found.runnable ? { checker, uri, path, code: found.code, constants } : null;
+  // The settings can change which copies of parts exist.
+  const code = checker.systemsOf(uri).find(({ name }) => name === header.system);
+  return found.runnable && code ? { checker, uri, path, code, constants } : null;
 }
 
 function uriFrom(campaign: string, path: string): string {

@@ -10,6 +10,7 @@ import { SourceLocator } from '../../../output/report/sources.ts';
 import { plain } from '../../../output/report/style.ts';
 import { type RunRequest, thorough } from '../../../pipeline/api.ts';
 import { errorsIn } from '../../../pipeline/check.ts';
+import { showFindings } from '../../../pipeline/copies/shown-findings.ts';
 import type { SimulatedStep } from '../../../pipeline/simulate-change.ts';
 import { Checker, suggestion } from '../../api/checker.ts';
 import { ExitCode, UsageError } from '../../api/exit-code.ts';
@@ -117,11 +118,15 @@ function chosenChanges(
   const checker = new Checker([singleFile(file, stdinFilename)]);
   const [uri = ''] = checker.uris;
   const constants = checker.override(set);
-  const { systems, findings } = checker.check(uri, 1);
+  const report = checker.check(uri, 1);
+  const { systems, findings } = report;
   const all = systems.flatMap(({ code, system }) => (code.changes ?? []).map((change) => ({ code, system, change })));
   const isOfChange = ({ code, span }: (typeof findings)[number]): boolean =>
     code.startsWith('DS395') && all.some(({ change }) => contains(change.span, span));
-  const errors = findings.filter((finding) => finding.severity === 'error' && !isOfChange(finding));
+  const errors = showFindings(
+    report,
+    findings.filter((finding) => finding.severity === 'error' && !isOfChange(finding)),
+  );
   for (const finding of errors) terminal.complain(renderFinding(finding, new SourceLocator(checker.sources), plain));
   if (errors.length > 0) fail(ExitCode.specification);
   const wanted = all.filter(({ code, change }) => name === undefined || name === change.name || name === `${code.name}.${change.name}`);
