@@ -75,17 +75,15 @@ function listItems(session: Session, file: CheckedFile, context: CompletionConte
   const places = regionItems(file.text.slice(0, offset));
   if (places) return places;
   if (context.dot >= 0) {
+    const ofCopy = copyMembers(session, file, new NamesAt(file, declarationsFor(session, file), offset), context.dot);
+    if (ofCopy) return ofCopy;
     // The checker skips `x.` as a syntax error, so check a copy of the text with `x.name` instead.
     const named = `${file.text.slice(0, offset)}${context.prefix ? '' : 'name'}${file.text.slice(offset)}`;
     const membersIn = (text: string): CompletionItem[] => {
       const complete = session.fileAs(file.uri, text);
       const declarations = declarationsFor(session, complete);
       const at = new NamesAt(complete, declarations, offset);
-      return (
-        copyMembers(session, complete, context.dot) ??
-        runMembers(file.text, context, at) ??
-        members(complete, at, declarations, context.dot)
-      );
+      return runMembers(file.text, context, at) ?? members(complete, at, declarations, context.dot);
     };
     const found = membersIn(named);
     const finished = found.length === 0 ? withFinishedLine(named, offset) : null;

@@ -11,24 +11,33 @@ import type { NextTokens } from './next.ts';
 import { fit } from './ranking.ts';
 import { item } from './scope.ts';
 
-/** What a copy, an array or a label has after its dot. Null if something else precedes the dot. */
-export function copyMembers(session: Session, file: CheckedFile, dot: number): CompletionItem[] | null {
-  const end = dot - (/\[[^[\]]*\]$/.exec(file.text.slice(Math.max(0, dot - 100), dot))?.[0].length ?? 0);
-  const copy = file.uses.find(({ span, declaration }) => span.end === end && declaration.kind === 'copy')?.declaration;
-  const fileOf = (uri: string): CheckedFile => (uri === file.uri ? file : session.file(uri));
-  const part = copy && fileOf(copy.uri).uses.find(({ span, declaration }) => declaration.kind === 'part' && contains(copy.span, span));
-  if (!part) return null;
-  const members = fileOf(part.declaration.uri).declarations.filter(
-    (each) => each !== part.declaration && contains(part.declaration.span, each.span),
-  );
+/** What a copy, an array or a label has after its dot. It reads the path from the text, because the line may not parse yet. */
+export function copyMembers(session: Session, file: CheckedFile, at: NamesAt, dot: number): CompletionItem[] | null {
+  const [path = ''] = /[\p{L}\p{N}_]+(?:\[[^[\]\n]*\]|\.[\p{L}\p{N}_]+)*$/u.exec(file.text.slice(Math.max(0, dot - 200), dot)) ?? [];
+  let members = at.ofSystem('copy');
+  let copy: Declaration | undefined;
+  for (const step of path.replace(/\[[^[\]]*\]/g, '').split('.')) {
+    copy = members.find(({ kind, name }) => kind === 'copy' && name === step);
+    if (!copy) return null;
+    members = listMembers(session, copy);
+  }
   const size: CompletionItem = {
     label: 'size',
     kind: CompletionItemKind.Property,
     detail: 'The number of copies.',
     sortText: fit.possible,
   };
-  const isArray = end === dot && /^part\s+\S+\s*(?:…|\[)|^part\s+\w+\s+\w+\s*\[/.test(copy.detail);
-  return [...members.filter(({ kind }) => kind !== 'local').map(item), ...(isArray ? [size] : [])];
+  const isPlural = !path.endsWith(']') && /^[^=]*[…[]/.test(copy?.detail ?? '');
+  return [...members.filter(({ name }) => !isPlural || name !== size.label).map(item), ...(isPlural ? [size] : [])];
+}
+
+/** The declarations of the part that a `part` line names. */
+function listMembers(session: Session, copy: Declaration): Declaration[] {
+  const part = session
+    .file(copy.uri)
+    .uses.find(({ span, declaration }) => declaration.kind === 'part' && contains(copy.span, span))?.declaration;
+  if (!part) return [];
+  return session.file(part.uri).declarations.filter(({ kind, span }) => kind !== 'part' && kind !== 'local' && contains(part.span, span));
 }
 
 /** The parts, bases, parameters and constants that a `part` line or a variant can name at the cursor. Null elsewhere. */

@@ -23,7 +23,7 @@ const leftOut: Readonly<Record<string, readonly string[]>> = {
   'they are parsed only to get an error with a quick fix': ['RegionPart', 'RegionUse.parts', "RegionUse '-'"],
   'they only compute or type a constant, of which the analysis sees the value': [
     ...['Lambda', 'LambdaParameter', 'Quantifier', 'Binding', 'BoundVariable'],
-    ...['Unary', 'Carried', 'Member', 'NoneLiteral', 'BraceLiteral', 'BraceEntry', 'Conditional'],
+    ...['Unary', 'Carried', 'Member.arguments', 'NoneLiteral', 'BraceLiteral', 'BraceEntry', 'Conditional'],
     ...'leads_to implies == != < > in mod ^'.split(' ').map((operator) => `Binary.operator=${operator}`),
     ...['Type.qualifier', 'Type.arguments', 'Type.optional', "Type '.'", "Type '<'", "Type ','", "Type '>'"],
   ],

@@ -1,9 +1,11 @@
 // A copy of a part means the part's lines, written out, and a variant means its base with other constants.
+
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withEdits } from '../../src/base/edits.ts';
 import type { Finding } from '../../src/base/finding.ts';
 import { isSpan } from '../../src/base/source.ts';
+import { soundSystems } from '../../src/language/frontend/check-file.ts';
 import { nodeLibrary } from '../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import { expand } from '../../src/language/model/expand/expand.ts';
@@ -130,6 +132,23 @@ test(
       const places = (systems: typeof after): string =>
         JSON.stringify(systems.map((code) => ({ ...code, protocols: null, adversaries: null })));
       expect(places(edited.check(uri).systems)).toBe(places(after));
+    }
+  }),
+);
+
+test(
+  'a text that is cut off or lacks a word never crashes the front end, and has no system with a hidden error',
+  law(1, (design) => {
+    const { text } = design;
+    const workspace = open(text, design);
+    for (const { 0: word, index } of text.matchAll(/\w+|\S/g).filter((_, at) => (at + text.length) % 4 === 0)) {
+      for (const edited of [text.slice(0, index), text.slice(0, index) + text.slice(index + word.length)]) {
+        workspace.setText(uri, edited);
+        const sound = soundSystems(workspace.check(uri));
+        expect(JSON.stringify(sound.map((code) => ({ ...code, protocols: null, adversaries: null }))), edited).not.toContain(
+          '"kind":"Error"',
+        );
+      }
     }
   }),
 );

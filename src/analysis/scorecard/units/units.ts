@@ -9,7 +9,7 @@ import { fingerprintOf } from '../../../language/model/fingerprint.ts';
 import { payloadBytesOf } from '../../../language/model/payloads.ts';
 import type { System } from '../../../language/model/system.ts';
 import { serviceGraphOf } from '../../needs/service-graph.ts';
-import { cutOut } from './cut.ts';
+import { cutOut, emptyZonesOf } from './cut.ts';
 import { listLinks } from './links.ts';
 import { canCopy } from './renumber.ts';
 
@@ -54,6 +54,8 @@ function divide(system: System): ReadonlyMap<number, () => Unit> {
   const parts = canDivide(system) ? groupParts(listLinks(system)) : [];
   if (parts.length < 2) return units;
   const declarations = [...system.services, ...system.deployments, ...system.groups];
+  const { zones: empty } = emptyZonesOf(system);
+  const emptyKey = once(() => fingerprintOf(empty));
   for (const part of parts) {
     const unit = once((): Unit => {
       const own = [...part].sort((a, b) => a - b).map((at) => declarations[at]!);
@@ -62,9 +64,10 @@ function divide(system: System): ReadonlyMap<number, () => Unit> {
         deployments: own.filter((each) => 'members' in each),
         groups: own.filter((each) => 'size' in each),
       });
+      const zones = [emptyKey(), copy.zones.filter((zone, index) => zone !== empty[index])];
       return {
         system: copy,
-        key: fingerprintOf({ ...copy, protocols: copy.protocols.map((each) => protocolKeys.get(each, fingerprintOf)) }),
+        key: fingerprintOf({ ...copy, zones, protocols: copy.protocols.map((each) => protocolKeys.get(each, fingerprintOf)) }),
       };
     });
     for (const each of part) if (!units.has(each)) units.set(each, unit);

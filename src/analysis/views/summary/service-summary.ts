@@ -1,3 +1,4 @@
+import { type CopyName, foldNames } from '../../../base/copy-names.ts';
 import type { FindingCode } from '../../../base/finding.ts';
 import type { GapId } from '../../../base/gap-names.ts';
 import { gapId } from '../../../base/gap-names.ts';
@@ -180,7 +181,12 @@ function ownClaim({ name, claim, risky, recovery, unmetGoals }: ServiceSummary):
 }
 
 /** What holds for the services of a system. If there are many, those without any problem share one sentence. */
-export function serviceClaims(verdicts: readonly ServiceSummary[]): ServiceClaim[] {
+export function serviceClaims(verdicts: readonly ServiceSummary[], copies?: readonly CopyName[]): ServiceClaim[] {
+  const fold = (some: readonly ServiceSummary[]): readonly string[] =>
+    foldNames(
+      copies,
+      some.map(({ name }) => name),
+    );
   const sound =
     verdicts.length > maxClaims
       ? verdicts.filter(
@@ -193,8 +199,8 @@ export function serviceClaims(verdicts: readonly ServiceSummary[]): ServiceClaim
   const rest = verdicts.flatMap((verdict) => (sound.includes(verdict) ? [] : ownClaim(verdict)));
   const exposed = sound.filter(({ externals }) => externals);
   const externals = [...new Set(exposed.flatMap((each) => each.externals ?? []))];
-  const but = exposed.length > 0 ? `, but ${listed(exposed.map(({ name }) => name))} can go down with ${listed(externals)}` : '';
+  const but = exposed.length > 0 ? `, but ${listed(fold(exposed))} can go down with ${listed(externals)}` : '';
   const exception = apartFrom([...new Set(sound.flatMap(({ risky }) => risky ?? []))]);
-  const text = `${listed(sound.map(({ name }) => name))} stay up under every fault model${exception}${goals}${but}`;
+  const text = `${fold(sound).length === 1 ? 'All copies of ' : ''}${listed(fold(sound))} stay up under every fault model${exception}${goals}${but}`;
   return [{ text, excludesRisks: sound.some(({ risky }) => risky) }, ...rest];
 }
