@@ -120,6 +120,5 @@ it('the packages for a queue have the same major versions everywhere', () => {
   const majors = (versions: Record<string, string>) =>
     ['bullmq', 'ioredis'].map((name) => `${name}@${/\d+/.exec(versions[name] ?? '')}`).join(' ');
   expect(majors(devDependencies)).toBe(majors(peerDependencies));
-  for (const text of [installCommand, read('Dockerfile'), read('../docs/guides/queue.md')])
-    expect(text).toContain(majors(peerDependencies));
+  for (const text of [installCommand, read('Dockerfile'), read('../docs/guides/ci.md')]) expect(text).toContain(majors(peerDependencies));
 });

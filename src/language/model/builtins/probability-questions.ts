@@ -49,7 +49,7 @@ export const probabilityQuestions = {
     signature: 'committee_failure(pool: Int, faulty: Int, size: Int, most: Int, committees?: Int): Real',
     unit: 'ratio',
     summary:
-      'The probability that a random committee of `size` members from `pool` has more than `most` of the `faulty` ones. With `committees`, the probability that this happens to at least one of that many committees. The result is exact for disjoint committees, or an upper bound if the exact computation takes too long.',
+      'The probability that a random committee of `size` members from `pool` has more than `most` of the `faulty` ones. With `committees`, that at least one of so many does. It is exact for disjoint committees, or an upper bound if that takes too long.',
     example: 'requires safety committee_failure(100, faulty: 20, size: 40, most: 19) < 0.1%',
   },
   double_spend: {

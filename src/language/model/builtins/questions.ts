@@ -118,7 +118,7 @@ export const quorumQuestions = {
   capacity: {
     signature: 'capacity(quorum: Quorum, writes?: Quorum, reads?: Real): Rate',
     summary:
-      'How many operations per second the nodes can handle with no faults, if quorums are chosen optimally. An operation costs each node of its quorum one message of its mean `cpu`, unless the node has a `read_capacity` and a `write_capacity`; the capacity has no value if it is unlimited, because the nodes of some quorum have no `cpu`. `writes` and `reads` work as in `load`.',
+      'The throughput without faults, if quorums are chosen optimally. An operation costs each node of its quorum one message of its mean `cpu`, unless the node has a `read_capacity` and a `write_capacity`. The result has no value if some quorum has no `cpu`. `writes` and `reads` work as in `load`.',
     example: 'requires liveness capacity(Majority) >= 1000/s',
   },
   splitting: {
@@ -181,7 +181,7 @@ export const timeQuestions = {
   transfer_time: {
     signature: 'transfer_time(size: Size, quorum?: Quorum): Duration',
     summary:
-      'The time that bandwidth adds to the latency until a broadcast of this size has reached a quorum, or else over half of the weight. A requirement is judged with a lower and an upper bound, and is not checked if they disagree. A pause uses the upper bound.',
+      'The time that bandwidth adds to the latency until a broadcast of this size has reached a quorum, or else over half of the weight. A requirement is judged at two bounds, and not checked if they disagree. A pause uses the upper bound.',
     example: 'requires liveness transfer_time(1MB, Majority) < 1s',
   },
   rival_share: {
@@ -194,7 +194,7 @@ export const timeQuestions = {
   election_time: {
     signature: 'election_time(timeouts: Range<Duration>, candidates: Int, spare: Int, quantile?: Real): Duration',
     summary:
-      'The mean time, or this quantile, from the last heartbeat until the winner of a randomized election times out. It includes rounds that are repeated after a split vote. `spare` is the number of votes that the winner can do without.',
+      'The mean time, or this quantile, from the last heartbeat until the winner of a randomized election times out. It includes repeats after split votes. `spare` is how many votes the winner can do without.',
     example: 'requires liveness election_time(150ms..300ms, candidates: n - 1, spare: 0, quantile: 99%) <= 1s',
   },
   rounds: {
