@@ -2,6 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { constructsOfBuiltIns, constructsOfGrammar, constructsOfText, unlistedTables } from './constructs.ts';
+import { partsDesigns } from './draw-parts.ts';
 import { networks } from './networks.ts';
 import { textOf } from './print.ts';
 import { comparisons, drafts } from './systems.ts';
@@ -22,7 +23,7 @@ const leftOut: Readonly<Record<string, readonly string[]>> = {
   'they are parsed only to get an error with a quick fix': ['RegionPart', 'RegionUse.parts', "RegionUse '-'"],
   'they only compute or type a constant, of which the analysis sees the value': [
     ...['Lambda', 'LambdaParameter', 'Quantifier', 'Binding', 'BoundVariable'],
-    ...['Unary', 'Carried', 'Member', 'NoneLiteral', 'BraceLiteral', 'BraceEntry', 'Conditional'],
+    ...['Unary', 'Carried', 'Member.arguments', 'NoneLiteral', 'BraceLiteral', 'BraceEntry', 'Conditional'],
     ...'leads_to implies == != < > in mod ^'.split(' ').map((operator) => `Binary.operator=${operator}`),
     ...['Type.qualifier', 'Type.arguments', 'Type.optional', "Type '.'", "Type '<'", "Type ','", "Type '>'"],
   ],
@@ -35,6 +36,7 @@ const texts = [
   ...(await fc.sample(drafts, { numRuns: 1500, seed: 1 })).map(textOf),
   ...(await fc.sample(networks, { numRuns: 300, seed: 1 })).map(({ text }) => text),
   ...(await fc.sample(comparisons, { numRuns: 1, seed: 1 })).map(({ text }) => text),
+  ...(await fc.sample(partsDesigns, { numRuns: 60, seed: 1 })).flatMap(({ text, print }) => [text, print({ copies: 'named' })]),
 ];
 const generated = new Set(texts.flatMap(constructsOfText));
 

@@ -49,6 +49,8 @@ export interface Group extends Fallible {
   readonly weight: number | null;
 }
 
+export const isVirtual = ({ extras }: Group) => extras.includes('virtual: true');
+
 /** A link in both directions. Domains and cuts name it. */
 export interface Cable {
   readonly from: string;
@@ -195,6 +197,8 @@ export interface Budget {
     | 'loss'
     | 'duplicate';
   readonly count: number;
+  /** A percentage of the weight of its groups, which then limits the faults besides `count`. */
+  readonly stake?: number;
   /** Whether it counts zones, domains and external services rather than nodes. */
   readonly isOfPlaces: boolean;
   /** Without any, it is about all nodes or all innermost zones. */

@@ -6,6 +6,7 @@ import type { Budget, CutBudget } from '../../language/model/budget.ts';
 import { canCut, linksAmong } from '../../language/model/cut-links.ts';
 import { endsOf } from '../../language/model/network/link-id.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
+import { takeFitting } from '../../language/model/stake.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { describeParts, findPureClients, listClasses } from './node-classes.ts';
@@ -67,7 +68,8 @@ export class FaultChoices {
     };
   }
 
-  private listPicks({ nodes, count, whole }: NodeBudget): Pick[] {
+  private listPicks(budget: NodeBudget): Pick[] {
+    const { nodes, count, whole } = budget;
     const allowed = nodes.filter((node) => !this.clients.has(node));
     if (whole) {
       const inside = (zones: readonly number[]): Set<number> => new Set(zones.flatMap((zone) => this.system.zones[zone]!.nodes));
@@ -80,11 +82,7 @@ export class FaultChoices {
     return ends.map((own) => {
       const { group } = this.system.nodes[own[0]!]!;
       const order = new Set([...own, ...allowed.filter((node) => this.system.nodes[node]!.group === group), ...allowed]);
-      return (hit) =>
-        [...order]
-          .filter((node) => !hit.has(node))
-          .slice(0, count)
-          .sort((a, b) => a - b);
+      return (hit) => takeFitting(budget, [...order.difference(hit)]).sort((a, b) => a - b);
     });
   }
 

@@ -1,3 +1,4 @@
+import type { CopyName } from '../../base/copy-names.ts';
 import type { ShareRule } from '../../base/exact-weights.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
@@ -133,6 +134,8 @@ export interface GraphNode extends Reliability {
   /** The longest wait before it rejects a request, in ns. */
   readonly queue?: number;
   readonly refuses?: true;
+  /** Set if it fails only through its dependencies. */
+  readonly isVirtual?: true;
   /** The component with the dependencies of its group, or -1. */
   readonly component: number;
 }
@@ -159,6 +162,8 @@ export interface ServiceGraph {
   readonly copies?: readonly Copy[];
   /** What the weights of nodes stand for. */
   readonly weightName?: string;
+  /** The copies of parts, by which lists of names are folded. */
+  readonly partCopies?: readonly CopyName[];
   /** Set if workloads send requests along the needs, or a service has a goal for its load. */
   readonly traffic?: Traffic;
 }

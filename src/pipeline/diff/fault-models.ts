@@ -6,6 +6,7 @@ import { findMttr, type StopBudget, timeToRepair } from '../../language/model/cr
 import { canCut, linksAmong } from '../../language/model/cut-links.ts';
 import { isDomain, isEmptyZone, isZoneWithin, zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
 import type { StoreFault } from '../../language/model/service.ts';
+import { countAlwaysFitting } from '../../language/model/stake.ts';
 import type { FaultModel, System, Timing, Zone } from '../../language/model/system.ts';
 import { nameBudget } from '../../language/model/text/fault-verbs.ts';
 import { onOneLine } from '../../words/grammar.ts';
@@ -33,7 +34,7 @@ export function faultModelChanges(match: SystemMatch): LocalChange[] {
     if (!after)
       return [{ effect: 'worse', kind: 'declaration', text: `The fault model \`${model.name}\` was deleted`, span: now.nameSpan }];
     return lost(model, after).map((line) => {
-      const source = onOneLine(match.versions.old.text.slice(line.span.start, line.span.end));
+      const source = onOneLine(match.versions.old.textOf(line.span));
       const isReached = linesOf(after).some((other) => other.kind === line.kind && missedNodes(match, line, other).length === 0);
       const missed = linesOf(after).flatMap((other) =>
         other.kind === line.kind && !isReached ? [missedNodes(match, line, other)] : [],
@@ -52,6 +53,7 @@ export function faultModelChanges(match: SystemMatch): LocalChange[] {
 
 function reach(system: System, line: Line): readonly number[] {
   if (line.kind === 'outage') return [...new Set(line.zones.flatMap((zone) => system.zones[zone]?.nodes ?? []))];
+  if ('stake' in line && line.stake) return line.stake.holders;
   return ('nodes' in line && line.nodes) || [...system.nodes.keys()];
 }
 
@@ -68,8 +70,8 @@ function allows(match: SystemMatch, old: Line, now: Line): boolean {
   if (old.kind === 'cut' && now.kind === 'cut' && !cutsAsMuch(match, old, now)) return false;
   if (!lastsAsLong(match, old, now)) return false;
   if (!listSlowExternals(old).every((name) => listSlowExternals(now).includes(name))) return false;
-  const isByShare = 'share' in old && 'share' in now;
-  const [before, after] = [strengthsOf(old, isByShare), strengthsOf(now, isByShare)];
+  const [oldCount, newCount] = compareCounts(old, now);
+  const [before, after] = [strengthsOf(old, oldCount), strengthsOf(now, newCount)];
   const zones = inBoth({ old, now }, (line) => (line.kind === 'cut' ? [] : zonesOfBudget(line)));
   const all = match.systems.now.zones;
   const isListed = (before: number): boolean => {
@@ -118,11 +120,19 @@ function listSlowExternals(line: Line): readonly string[] {
   return (line.kind === 'timing' && line.externals?.names) || [];
 }
 
+/** How much each line lets fail, in a unit that both have. Against a number of nodes, a new stake budget has those that always fit. */
+function compareCounts(old: Line, now: Line): readonly [number, number] {
+  if (!('count' in old) || !('count' in now)) return [0, 0];
+  if ('share' in old && 'share' in now) return [old.share!, now.share!];
+  if (!('stake' in now) || !now.stake) return [old.count, now.count];
+  if ('stake' in old && old.stake) return [old.stake.share, now.stake.share];
+  return [old.count, countAlwaysFitting(now.stake)];
+}
+
 /** The attributes of a line, as numbers of which more allows more. */
-function strengthsOf(line: Line, isByShare: boolean): readonly number[] {
+function strengthsOf(line: Line, count: number): readonly number[] {
   if (line.kind === 'partition') return [line.for ?? Infinity, Number(!line.delays)];
   if (!('count' in line)) return [line.probability];
-  const count = isByShare && 'share' in line ? line.share! : line.count;
   const certainty = 'risk' in line ? 1 - line.risk! : 1;
   if (line.kind === 'cut') return [count, certainty];
   const common = [[undefined, 'unsynced', 'all'].indexOf(line.loses), Number(line.isPermanent === true), Number(!line.isRolling)];

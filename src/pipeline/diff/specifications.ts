@@ -1,13 +1,15 @@
 import type { Finding, Severities } from '../../base/finding.ts';
-import { contains } from '../../base/source.ts';
+import { contains, type Span } from '../../base/source.ts';
 import { listed } from '../../base/units.ts';
 import { inBoth, type Versions } from '../../base/versions.ts';
+import type { Workspace } from '../../language/frontend/workspace.ts';
 import { getDeclaredName } from '../../language/model/alternative.ts';
 import type { ProtocolCode } from '../../language/model/code.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { isOfSibling } from '../alternative-findings.ts';
 import type { CheckReport } from '../api.ts';
 import { reportOf } from '../check.ts';
+import { isInSystem, isOfOtherSystem } from '../copies/owners.ts';
 import { withSeverities } from '../expected-findings.ts';
 import { keyOf, systemSummary } from '../summary.ts';
 import { type Change, type LocalChange, paired } from './change.ts';
@@ -24,6 +26,7 @@ export interface Specification {
   /** The same for the same file in both versions. */
   readonly path: string;
   readonly report: CheckReport;
+  readonly workspace: Workspace;
   /** The protocols that it declares. */
   readonly protocols: readonly ProtocolCode[];
   /** From the `dsys.json` that applies to it. */
@@ -112,13 +115,15 @@ function contentsOf(files: readonly Specification[]): Contents {
       const { code, system } = each;
       const own = new Set(each.findings.map(keyOf));
       const findings = all.filter(
-        ({ finding }) => own.has(keyOf(finding)) || (contains(code.span, finding.span) && !isOfSibling(report, each, finding)),
+        ({ finding }) =>
+          (own.has(keyOf(finding)) && !isOfOtherSystem(code, finding)) ||
+          (isInSystem(code, finding) && !isOfSibling(report, each, finding)),
       );
       for (const found of findings) owned.add(found);
       const checked = system && {
         code,
         system,
-        text: report.text,
+        textOf: ({ uri, start, end }: Span): string => file.workspace.text(uri)?.slice(start, end) ?? '',
         findings,
         statements: systemSummary(report, each, { scenarios: 'apart' }),
       };

@@ -1,5 +1,5 @@
 /* Every set of faults that a fault model allows, and what it reaches. */
-import { type Budget, type Design, innermostZones, type Model, named, namesOf, nodesOf, reachable } from '../design.ts';
+import { type Budget, type Design, innermostZones, isVirtual, type Model, named, namesOf, nodesOf, reachable } from '../design.ts';
 
 /** A time in seconds that is longer than any goal. */
 export const long = 10_000;
@@ -19,6 +19,7 @@ export interface Disaster {
 }
 
 export const allNodes = (design: Design) => design.groups.flatMap(nodesOf);
+export const allMachines = (design: Design) => design.groups.filter((group) => !isVirtual(group)).flatMap(nodesOf);
 
 function remembered<Value>(compute: (design: Design, name: string) => Value): typeof compute {
   const known = new WeakMap<Design, Map<string, Value>>();
@@ -86,13 +87,23 @@ function faultOf(design: Design, { kind, recovers, loses, length }: Budget, targ
 }
 
 function candidatesOf(design: Design, { kind, isOfPlaces, targets }: Budget): readonly string[] {
-  if (targets.length === 0) return isOfPlaces ? innermostZones(design) : allNodes(design);
+  if (targets.length === 0) return isOfPlaces ? innermostZones(design) : allMachines(design);
   return isOfPlaces || kind === 'corrupt' ? targets : targets.flatMap((target) => nodesIn(design, target));
 }
 
 export function subsets<Item>(items: readonly Item[], most: number): Item[][] {
   if (most === 0) return [[]];
   return [[], ...items.flatMap((item, at) => subsets(items.slice(at + 1), most - 1).map((rest) => [item, ...rest]))];
+}
+
+/** The sets of failures that a budget allows. */
+export function listAllowed<Item>(design: Design, budget: Budget, items: readonly Item[], nodeOf: (item: Item) => string): Item[][] {
+  const { count, stake, targets } = budget;
+  if (stake === undefined) return subsets(items, count);
+  const weightOf = (node: string) => design.groups.find((group) => nodesOf(group)[0] === node)?.weight ?? 1;
+  const weigh = (nodes: readonly string[]) => nodes.reduce((sum, node) => sum + weightOf(node), 0);
+  const total = weigh(targets.flatMap((target) => nodesIn(design, target)));
+  return subsets(items, items.length).filter((set) => 100 * weigh(set.map(nodeOf)) <= stake * total);
 }
 
 /** A budget lets all nodes of its places freeze, lie or drop messages, so any of them may also keep working. */
@@ -119,7 +130,7 @@ export function disastersOf(design: Design, model: Model): { disasters: Disaster
   let sets: Fault[][] = [[]];
   for (const budget of model.budgets) {
     const faults = candidatesOf(design, budget).flatMap((target) => faultOf(design, budget, target) ?? []);
-    const choices = subsets(faults, budget.count).flatMap((chosen) => partsOf(design, budget, chosen));
+    const choices = listAllowed(design, budget, faults, ({ target }) => target).flatMap((chosen) => partsOf(design, budget, chosen));
     sets = sets.flatMap((set) => choices.map((more) => [...set, ...more]));
   }
   const all = partitionsOf(design, model).flatMap((partition) => sets.map((faults) => ({ faults, partition })));

@@ -9,6 +9,7 @@ import { networkOf } from '../../../language/model/network/carriers.ts';
 import { zonesAround } from '../../../language/model/placement.ts';
 import { nodesOfQuorum } from '../../../language/model/quorum-values.ts';
 import { clausesOfRisk } from '../../../language/model/risk-clauses.ts';
+import { groupByStake } from '../../../language/model/stake.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import type { Type } from '../../../language/model/types.ts';
 import { isQuorum, nodesOf } from '../../../language/model/value-operations.ts';
@@ -31,6 +32,7 @@ export function labelsOf({ system, deployment, model }: Facts, isQuantitative: b
   const sets = [
     ...named,
     ...budgets.map((budget) => ('nodes' in budget ? (budget.nodes ?? []) : [])),
+    ...budgets.flatMap(groupByStake),
     // Domains aren't part of the tree of zones, so they label their nodes.
     ...system.zones.flatMap((zone) => (isDomain(zone) ? [zone.nodes] : [])),
     ...budgets.flatMap((budget) => (isDomainBudget(budget) ? budget.whole.zones.map((zone) => system.zones[zone]?.nodes ?? []) : [])),

@@ -3,8 +3,10 @@ import { counted, pluralOf } from '../../../base/units.ts';
 import { linksAmong } from '../../../language/model/cut-links.ts';
 import { sharedNoun, zoneNoun, zonesOfBudget } from '../../../language/model/domains.ts';
 import { spellLink } from '../../../language/model/network/link-names.ts';
+import { takeFitting } from '../../../language/model/stake.ts';
 import type { Budget, FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
+import { isVirtual } from '../../../language/model/virtual-nodes.ts';
 import { listOf, noFaults } from '../../../theory/quorums/fault-sets.ts';
 import type { FaultWitness } from '../../engine/index.ts';
 import { boundReroute } from '../../facts/links.ts';
@@ -84,7 +86,7 @@ export function columnsOf(system: System, { components }: ServiceGraph): ColumnP
     budget.kind === 'crash' || budget.kind === 'outage' || budget.kind === 'byzantine' ? [{ model, budget }] : [],
   );
   const planned = new Set(crashes.flatMap(({ budget }) => targetsOf(system, budget) ?? []));
-  const unplanned = nodes.filter((node) => !planned.has(node));
+  const unplanned = nodes.filter((node) => !planned.has(node) && !isVirtual(system, node));
   const some = nodes.filter((node) => planned.has(node));
   const groups = Map.groupBy(some, (node) => system.groups[system.nodes[node]?.group ?? -1]);
   const lead = [...groups].some(([group, { length }]) => length > 3 && length !== group?.size) ? 'one of' : 'a node of';
@@ -130,7 +132,7 @@ function budgetTitle(system: System, budget: Budget, nodes: readonly number[]): 
     const count = Math.min(budget.count, budget.zones.length);
     return count === 1 ? null : `any ${count} ${pluralOf(sharedNoun(system, budget.zones))}${lossOf(budget)}`;
   }
-  if (budget.kind === 'crash' && !budget.whole) {
+  if (budget.kind === 'crash' && !budget.whole && !budget.stake) {
     if (budget.count === 1 && budget.loses === undefined) return null;
     const inside = new Set(budget.nodes);
     const where = nodes.every((node) => inside.has(node)) ? '' : ` in ${groupsAndNodes(system, budget.nodes)}`;
@@ -187,7 +189,8 @@ export function typicalFaults(system: System, { budgets, cuts = [] }: FaultModel
     } else if ('countSpan' in budget) {
       const whole = budget.whole && new Set(nodesOf(firstZones(budget.whole)));
       const free = budget.nodes.filter((node) => !taken.has(node) && (whole?.has(node) ?? true));
-      const chosen = first(free, budget.count, (node) => own.has(node));
+      const ownFirst = first(free, free.length, (node) => own.has(node));
+      const chosen = takeFitting(budget, ownFirst);
       for (const node of chosen) taken.add(node);
       faults = { ...faults, [listOf[budget.kind]]: [...faults[listOf[budget.kind]], ...chosen] };
     }

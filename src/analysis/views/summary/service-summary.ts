@@ -1,3 +1,4 @@
+import { type CopyName, foldNames } from '../../../base/copy-names.ts';
 import type { FindingCode } from '../../../base/finding.ts';
 import type { GapId } from '../../../base/gap-names.ts';
 import { gapId } from '../../../base/gap-names.ts';
@@ -37,6 +38,8 @@ export interface ServiceSummary {
   readonly code?: FindingCode;
   /** What has been established, in the same form. Null if nothing has. */
   readonly claim: string | null;
+  /** The claim without the name. Only set in a copy of a part, whose claim can stand for those of its twins. */
+  readonly predicate?: string;
   /** Whether it survives every fault model, comes back by itself and meets its goals. */
   readonly holds: Answer;
   /** Set unless it meets all of its goals, to the gaps that the summary lists for it. */
@@ -107,11 +110,13 @@ export function summarizeService(card: Scorecard, service: Service, remarks: Rem
   };
   const claims = listClaims(answers, remarks.claims);
   const uncounted = remarks.claims.length > 0 ? describeUncounted(card, service, answers) : '';
-  const claim = claims.length > 0 ? `${name} ${claims.join('. It ')}${uncounted}` : null;
+  const predicate = `${claims.join('. It ')}${uncounted}`;
+  const claim = claims.length > 0 ? `${name} ${predicate}` : null;
+  const isInCopy = claim !== null && service.span.copy !== undefined;
   const errors = remarks.findings.filter(({ severity }) => severity === 'error');
   const worst = errors.find(({ code }) => code === 'DS3905') ?? errors[0] ?? remarks.findings[0];
   const headline = worst?.message.replace(/\.$/, '') ?? claim ?? `It is unknown whether ${name} stays up`;
-  return { ...answers, claim, headline, ...(worst?.explanation && { code: worst.code }) };
+  return { ...answers, claim, ...(isInCopy && { predicate }), headline, ...(worst?.explanation && { code: worst.code }) };
 }
 
 type Answers = Omit<ServiceSummary, 'claim' | 'headline'>;
@@ -176,7 +181,12 @@ function ownClaim({ name, claim, risky, recovery, unmetGoals }: ServiceSummary):
 }
 
 /** What holds for the services of a system. If there are many, those without any problem share one sentence. */
-export function serviceClaims(verdicts: readonly ServiceSummary[]): ServiceClaim[] {
+export function serviceClaims(verdicts: readonly ServiceSummary[], copies?: readonly CopyName[]): ServiceClaim[] {
+  const fold = (some: readonly ServiceSummary[]): readonly string[] =>
+    foldNames(
+      copies,
+      some.map(({ name }) => name),
+    );
   const sound =
     verdicts.length > maxClaims
       ? verdicts.filter(
@@ -189,8 +199,8 @@ export function serviceClaims(verdicts: readonly ServiceSummary[]): ServiceClaim
   const rest = verdicts.flatMap((verdict) => (sound.includes(verdict) ? [] : ownClaim(verdict)));
   const exposed = sound.filter(({ externals }) => externals);
   const externals = [...new Set(exposed.flatMap((each) => each.externals ?? []))];
-  const but = exposed.length > 0 ? `, but ${listed(exposed.map(({ name }) => name))} can go down with ${listed(externals)}` : '';
+  const but = exposed.length > 0 ? `, but ${listed(fold(exposed))} can go down with ${listed(externals)}` : '';
   const exception = apartFrom([...new Set(sound.flatMap(({ risky }) => risky ?? []))]);
-  const text = `${listed(sound.map(({ name }) => name))} stay up under every fault model${exception}${goals}${but}`;
+  const text = `${fold(sound).length === 1 ? 'All copies of ' : ''}${listed(fold(sound))} stay up under every fault model${exception}${goals}${but}`;
   return [{ text, excludesRisks: sound.some(({ risky }) => risky) }, ...rest];
 }

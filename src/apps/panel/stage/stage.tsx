@@ -4,6 +4,7 @@ import { render, type VNode } from 'preact';
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { PictureName } from '../../../output/diagram/pictures.ts';
 import { onThemeChange } from '../shared/theme.ts';
+import { Copies } from './copies/copies.tsx';
 import { Decisions } from './decisions/decisions.tsx';
 import type { Target } from './fault-lines.ts';
 import type { Film } from './film.ts';
@@ -31,6 +32,7 @@ const zoomStep = 1.4;
 
 const pictures: Readonly<Record<PictureName, (props: PictureProps) => VNode>> = {
   Members,
+  Parts: Copies,
   Services,
   Network,
   Workers,

@@ -157,6 +157,12 @@ export const nodeAttributes = {
     otherwise: 'they do, and a pass that needs it says so',
     example: 'false',
   },
+  virtual: {
+    takes: 'Bool',
+    summary: 'Whether the nodes fail or lie only through their `dependencies`, as a ledger does.',
+    otherwise: 'false',
+    example: 'true',
+  },
   nat: {
     takes: 'Bool',
     summary: 'Whether the nodes are hosts that only dial out, so that no two of them have a link.',
