@@ -1,4 +1,4 @@
-import type { ArgumentChange } from './copy-arguments.ts';
+import type { ArgumentChange } from './argument-slot.ts';
 import type { Fact } from './explanation/explanation.ts';
 import { addAsides, type Explanation, moveExplanation } from './explanation/explanation.ts';
 import type { FindingCode } from './generated/finding-codes.ts';

@@ -104,6 +104,11 @@ export function sameSpan(a: Span, b: Span): boolean {
   return a.start === b.start && a.end === b.end && a.uri === b.uri && a.copy === b.copy;
 }
 
+/** Whether two spans begin at the same place of the same copy, whatever their length. */
+export function sameStart(a: Span, b: Span): boolean {
+  return a.start === b.start && a.uri === b.uri && a.copy === b.copy;
+}
+
 /** A zero-based position in a text. `column` is in UTF-16 code units, as LSP and SARIF require. */
 export interface Position {
   readonly line: number;

@@ -39,6 +39,8 @@ export interface Sentence<Kind extends string> {
   readonly briefText?: string;
   /** What the terminal says instead, for all the equal copies of a part. `path` is set if one names them all. */
   readonly forTwins?: { readonly subject: string; readonly text: string; readonly path?: string };
+  /** Set if another statement's `forTwins` covers it. */
+  readonly isTwin?: true;
   /** Set on a result whose text has the name of its system. */
   readonly namesSystem?: true;
   /** The system, scenario or workload that it is about; null for the whole file. */

@@ -77,7 +77,7 @@ function replacement(
   };
   const errors = (of: SystemCode): Finding[] =>
     checkSystem(of, { ...options, effort: 1, fixes: false }).findings.filter(({ severity }) => severity === 'error');
-  const keyOf = ({ code: finding, span }: Finding): string => `${finding}/${span.start}`;
+  const keyOf = ({ code: finding, span }: Finding): string => `${finding}/${span.start} ${span.copy}`;
   const known = new Set(errors(code).map(keyOf));
   const breaks = errors(changed).filter((finding) => !known.has(keyOf(finding)));
   if (breaks.length > 0) return { edits: [], breaks: breaks.map(({ message }) => message) };

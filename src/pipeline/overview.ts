@@ -12,6 +12,7 @@ import { isOfSibling } from './alternative-findings.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
 import { type CheckOptions, checkSystem, reportOf } from './check.ts';
 import { isOfOtherSystem } from './copies/owners.ts';
+import { showFindings } from './copies/shown-findings.ts';
 import { overviewsOf } from './services.ts';
 import { keyOf, systemSummary } from './summary.ts';
 
@@ -42,7 +43,8 @@ export function systemOverview(report: CheckReport, checked: CheckedSystem, opti
   const statements = distinct([...systemSummary(report, checked, { scenarios: 'apart' }), ...behindTable(checked, reported)]);
   const { effort = 1, mostDowntimes = 3, skipsTopology } = options;
   const goals = listStatedGoals(checked, statements);
-  return buildOverview({ code, system, findings, services, reported, statements, goals, effort, mostDowntimes, skipsTopology });
+  const shown = showFindings({ systems: [checked], findings: reported });
+  return buildOverview({ code, system, findings, services, reported: shown, statements, goals, effort, mostDowntimes, skipsTopology });
 }
 
 /** Those in doubt come first, and then those that have a picture. */

@@ -47,6 +47,12 @@ function locate(systems: readonly string[] | undefined): string {
   return systems === undefined ? '' : `In ${listed(systems, 3)}: `;
 }
 
+/** For a view without remarks: " (the same for `cell[1].Api`)", or nothing. */
+export function mentionTwins({ alike, copies = [] }: Finding): string {
+  if (!alike) return '';
+  return alike.isAll ? ` (the same in ${countAll(copies.length)} copies)` : ` (the same for ${listed(alike.names, 3)})`;
+}
+
 /** The copies and variants that have the same finding. */
 function describeTwins({ alike, copies = [], variants = [] }: Finding): string[] {
   const ofCopies = alike?.isAll ? `${countAll(copies.length)} copies (${listed(alike.names)})` : alike && listed(alike.names);

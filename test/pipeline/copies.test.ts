@@ -121,6 +121,7 @@ describe('fixes and repairs', () => {
     ['the part', store('2') + cells('part cell[3] = Cell'), 'node store[3]'],
     ['a default', store('size') + cells('part cell[3] = Cell'), 'Cell(size: 3)'],
     ['the items of a list', store('size') + cells('part cell[3] = Cell(size: [2, 5, 2])'), 'Cell(size: [3, 5, 3])'],
+    ['a constant with a list', store('size') + cells('const sizes = [3, 2]  part cell[sizes.size] = Cell(sizes)'), 'sizes = [3, 3]'],
     ['named copies', store('size') + cells('part cell a = Cell()  part cell b = Cell(2)'), 'a = Cell(size: 3)  part cell b = Cell(3)'],
     [
       'a shared argument',

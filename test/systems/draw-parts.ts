@@ -117,6 +117,7 @@ export function drawParts(dice: Dice): PartsDesign {
   const [site, system] = [drawSite(dice, racks > 0), drawSystem(dice, racks > 0)];
   const changed = { ...(dice.chance(70) && { sites: dice.between(2, 4) }), replicas: dice.between(2, 4) };
   const isListed = changed.sites === undefined;
+  const listed = dice.pick(['stakes', `[${stakes.join(', ')}]`]);
   const copies = Array.from({ length: count }, (_, at) => at);
   const parameters = 'home: Zone, zones: List<Zone>, stake: Int, auth: Service, loss: Faults, peers: Set<Node>, size: Int = 3';
   const block = (head: string, lines: readonly string[]): string => `${head} {\n${lines.map((line) => `  ${line}\n`).join('')}}\n`;
@@ -171,7 +172,8 @@ export function drawParts(dice: Dice): PartsDesign {
           };
     const lines = {
       array: () => [
-        `part site[sites] = ${writeArguments('home: homes', isListed ? `[${stakes.join(', ')}]` : '1')}`,
+        `part site[sites] = ${writeArguments('home: homes', isListed ? listed : '1')}`,
+        `const stakes = [${stakes.join(', ')}]`,
         `const homes = [${homes.join(', ')}]`,
       ],
       named: () => copies.map((at) => `part site site_${at} = ${writeArguments(homes[at % homes.length]!, `${stakeOf(at)}`)}`),

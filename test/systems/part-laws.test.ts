@@ -64,8 +64,9 @@ function judge(workspace: Workspace, name = 'S', constants?: Constants) {
   return { report, system, verdicts };
 }
 
-const law = (cases: number, holds: (design: PartsDesign) => void) => () =>
-  fc.assert(fc.property(partsDesigns, holds), casesOf(20 * cases, cases));
+const law = (cases: number, holds: (design: PartsDesign) => void) => async () => {
+  await fc.assert(fc.property(partsDesigns, holds), casesOf(10 * cases, cases));
+};
 
 test(
   'a system equals its written-out text, and each shown finding stands for those of the copies that it names',

@@ -1,3 +1,4 @@
+import { sameStart } from '../../base/source.ts';
 import { durationLiteral } from '../../base/units.ts';
 import type { System } from '../../language/model/system.ts';
 import type { CallCode } from '../../language/model/system-code.ts';
@@ -35,7 +36,7 @@ export function* longerTimeouts({ code }: Pick<FixTrials, 'code'>, call: Workloa
 }
 
 function codeOf(calls: readonly CallCode[], { span }: WorkloadCall): CallCode | undefined {
-  return calls.find((call) => call.span.start === span.start && call.span.uri === span.uri);
+  return calls.find((call) => sameStart(call.span, span));
 }
 
 /** Finds the same call in a modified system. Its span may have moved. */

@@ -1,4 +1,5 @@
-import { type ArgumentChange, writeArguments } from '../../base/copy-arguments.ts';
+import type { ArgumentChange } from '../../base/argument-slot.ts';
+import { writeArguments } from '../../base/copy-arguments.ts';
 import { findCopy, foldNames } from '../../base/copy-names.ts';
 import type { Finding, Fix, TextEdit } from '../../base/finding.ts';
 import { contains } from '../../base/source.ts';
@@ -54,7 +55,7 @@ function describeReach(
     ...(edited.length > 1 ? [`in ${countAll(edited.length)} copies`] : []),
     ...(twins.length > 0
       ? [
-          `and likewise ${listed(
+          `and the same for ${listed(
             foldNames(
               copies,
               twins.map(({ constant }) => constant),

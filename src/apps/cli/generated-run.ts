@@ -1,9 +1,8 @@
-import { fileURLToPath } from 'node:url';
 import { insertionOf, withScenario } from '../../pipeline/replay/scenario-text.ts';
 import type { Checker } from '../api/checker.ts';
 import { UsageError } from '../api/exit-code.ts';
 import type { RunOptions } from './options.ts';
-import { rewrite } from './rewrite.ts';
+import { saveScenarios } from './save-scenarios.ts';
 import type { Terminal } from './terminal.ts';
 
 /** If the name is that of a generated scenario, adds it to the text that the checker has, and with `--save` to the file. */
@@ -23,7 +22,7 @@ export async function addGeneratedRun(terminal: Terminal, checker: Checker, name
   if (options.stdinFilename !== undefined) throw new UsageError("--save can't write to standard input");
   const { start, end, text: added } = insertionOf(text, found.code, [found.scenario]);
   const saved = text.slice(0, start) + added + text.slice(end);
-  rewrite(fileURLToPath(uri), text, saved);
+  saveScenarios(checker, uri, text, saved);
   checker.replaceText(uri, saved);
   terminal.complain('dsys: saved 1 new scenario\n');
   return true;

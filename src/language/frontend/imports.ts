@@ -7,7 +7,7 @@ import type { File, Import } from './generated/ast.ts';
 import { importPath } from './library.ts';
 import type { LibraryName } from './library-names.ts';
 import type { ParsedFile } from './parser.ts';
-import { didYouMean, nearest } from './suggestions.ts';
+import { didYouMean, nearest, type Suggestions } from './suggestions.ts';
 import { nameSpanOf, placeOf, spanOf, spanOfProperty } from './syntax.ts';
 
 /** The result of resolving an import in the workspace. */
@@ -20,15 +20,6 @@ export type ImportTarget = { readonly path: string; readonly uri: string | undef
   /** `cycle` lists the URIs along the import cycle, starting and ending with the importing file. */
   | { readonly outcome: 'cycle'; readonly cycle: readonly string[] }
 );
-
-/** Queries about other files in the workspace, for suggestions. */
-export interface Suggestions {
-  /** Paths that an import could name. */
-  files(): readonly string[];
-  /** The path of a file that declares the name. */
-  exporting(name: string): string | undefined;
-  libraryNames(): readonly LibraryName[];
-}
 
 /** The imports of a file, resolved. */
 export interface ResolvedImports {

@@ -5,6 +5,7 @@ import { down } from '../../analysis/services/status-words.ts';
 import { Outage } from '../../analysis/services/what-if.ts';
 import { listGoalLimits } from '../../analysis/views/overview/goal-limits.ts';
 import type { Span } from '../../base/source.ts';
+import { sameStart } from '../../base/source.ts';
 import { counted, formatQuantity, formatShare, formatSpacedHours } from '../../base/units.ts';
 import type { RunResult, ScenarioResult, Violation } from '../../execution/simulator/result.ts';
 import { leftOutDeployments } from '../../execution/simulator/services/simulated-deployments.ts';
@@ -319,7 +320,7 @@ class RunStory {
     const { result, shown } = this;
     const limits = this.limits();
     return result.verdicts.flatMap(({ text, span, passed, notChecked, isNote }): Ending | [] => {
-      const limited = limits.find((each) => each.span.uri === span.uri && each.span.start === span.start);
+      const limited = limits.find((each) => sameStart(each.span, span));
       const { held = passed, measured = null } = shown.expectations[limited?.at ?? -1] ?? {};
       if (isNote) return [];
       if (notChecked && !passed && measured === null) return { tone: 'unknown', text: `\`${text}\` is not checked` };

@@ -5,7 +5,7 @@
 import { moveExplanation } from '../../base/explanation/explanation.ts';
 import { packInfinities } from '../../base/explanation/infinities.ts';
 import type { Span } from '../../base/source.ts';
-import { contains } from '../../base/source.ts';
+import { contains, sameStart } from '../../base/source.ts';
 import { counted } from '../../base/units.ts';
 import type { Cause } from '../../execution/simulator/cause/cause.ts';
 import { isOpen, type ScenarioResult, type Verdict } from '../../execution/simulator/result.ts';
@@ -212,7 +212,7 @@ function findViolation(
   { span, kind, deployment }: Verdict,
 ): { readonly time: number; readonly property: string } | undefined {
   const expectations = [...system.scenarios, ...system.explorations].find(({ name }) => name === scenario)?.expectations ?? [];
-  const index = expectations.findIndex((candidate) => candidate.span.uri === span.uri && candidate.span.start === span.start);
+  const index = expectations.findIndex((candidate) => sameStart(candidate.span, span));
   const expect = expectations[index]?.expect;
   const time = shown?.expectations[index]?.at;
   if (expect?.kind === 'history') return time === undefined ? undefined : { time, property: 'consistency' };

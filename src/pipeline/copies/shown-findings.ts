@@ -37,9 +37,7 @@ function fold(codes: ReadonlyMap<string, SystemCode>, findings: readonly Finding
   }
   const once = findings.flatMap((finding) => leaders.get(finding) ?? []);
   const keyOf = (each: Finding): Finding | string => (each.system ? `${identifyProblem(each)} ${each.message} ${each.alike?.names}` : each);
-  return [...Map.groupBy(once, keyOf).values()].map((same) =>
-    codes.size > 1 || same[0]?.system ? nameOwners(codes, same) : (same[0] as Finding),
-  );
+  return [...Map.groupBy(once, keyOf).values()].map((same) => nameOwners(codes, same));
 }
 
 function nameCopies(code: SystemCode, twins: readonly Finding[]): Finding {

@@ -48,7 +48,7 @@ export function foldTwins({ code: { copies }, services }: CheckedSystem, stateme
       ...first,
       forTwins: { subject, text: `${subject} ${predicate}`, ...(names.length === 1 && { path: names[0] as string }) },
     });
-    for (const other of others) folded.set(other, { ...other, isDetail: true });
+    for (const other of others) folded.set(other, { ...other, isDetail: true, isTwin: true });
   }
   return statements.map((statement) => folded.get(statement) ?? statement);
 }

@@ -1,4 +1,4 @@
-import type { CheckedFile } from '../../language/frontend/check-file.ts';
+import { type CheckedFile, listErrorsThatConcern } from '../../language/frontend/check-file.ts';
 import { expand } from '../../language/model/expand/expand.ts';
 import { excessOf } from '../../language/model/fault-budget.ts';
 import { withoutGoals } from '../../language/model/measured-goal.ts';
@@ -61,13 +61,15 @@ export function findScenario({ text, code }: SystemSource, name: string): Chosen
 }
 
 function firstSound(source: SystemSource, file: CheckedFile, candidates: readonly WrittenScenario[]): ChosenScenario {
-  const known = errorsOf(file);
+  const known = errorsOf({ findings: file.proposed });
   let error: string | null = null;
   for (const scenario of candidates) {
     const longer = source.fileAs(withScenario(source.text, source.code, scenario));
     const found = longer.systems.find(({ name }) => name === source.code.name);
     const code = found && withoutGoals(found);
-    error = errorsOf(longer).find((each) => !known.includes(each)) ?? null;
+    // A variant inherits the scenario, and may lack what it names.
+    error =
+      errorsOf({ findings: found ? listErrorsThatConcern(longer, found) : longer.proposed }).find((each) => !known.includes(each)) ?? null;
     if (error !== null || code === undefined) continue;
     const { system, findings } = expand(code, { constants: source.constants ?? {}, isForRuns: true });
     error = errorsOf({ findings })[0] ?? null;

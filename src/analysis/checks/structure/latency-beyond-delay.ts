@@ -26,7 +26,7 @@ export function latencyBeyondDelay(system: System, withFixes: WithFixes): Findin
     const example = examples[index];
     if (!example) return;
     const span = attributes.span ?? timing.span ?? system.nameSpan;
-    const key = `${span.uri}#${span.start}`;
+    const key = `${span.uri}#${span.start} ${span.copy}`;
     if (seen.has(key)) return;
     const most = supremum(attributes.latency);
     const [from, to] = nodeNames(system, [example.from, example.to]);

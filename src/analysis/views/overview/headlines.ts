@@ -4,9 +4,10 @@ import type { Finding } from '../../../base/finding.ts';
 import type { GapId } from '../../../base/gap-names.ts';
 import type { OutcomeName } from '../../../base/outcomes.ts';
 import { predicateOf } from '../../../base/outcomes.ts';
+import { sameSpan, sameStart } from '../../../base/source.ts';
 import type { Statement } from '../../../base/statement.ts';
 import { phraseReasons } from '../../../words/facts.ts';
-import { headlineOf } from '../../../words/findings.ts';
+import { headlineOf, mentionTwins } from '../../../words/findings.ts';
 import { onOneLine, quote } from '../../../words/grammar.ts';
 import { adviseOnRisk } from '../../harms/accept-lines.ts';
 import { type ConcreteFailure, type FailureColumn, type Headline, noFailure, type OverviewRow } from './system-overview.ts';
@@ -42,13 +43,15 @@ export function headlinesOf(input: HeadlineInput): Headline[] {
     input,
   );
   // A long stop is both a warning and a statement.
-  const risks = statements.filter(({ kind, code }) => kind === 'risk' && code === undefined).map((risk) => riskOf(risk, input));
+  const risks = statements
+    .filter(({ kind, code, isTwin }) => kind === 'risk' && code === undefined && !isTwin)
+    .map((risk) => riskOf(risk, input));
   if (problems.length + risks.length + warnings.length > 0) return [...problems, ...risks, ...warnings];
   const accepted = worstFirst
     .filter(({ expected, outcomes, service }) => expected && (outcomes ?? service))
     .map((finding): Headline => ({ ...problemOf(finding, input), verdict: 'accepted', help: null }));
   const acceptedRisks = statements.flatMap(({ risk, openText, parts, span }): Headline[] => {
-    const row = rows.find((each) => each.span.start === span.start && each.cells.some(({ isAccepted }) => isAccepted));
+    const row = rows.find((each) => sameSpan(each.span, span) && each.cells.some(({ isAccepted }) => isAccepted));
     return risk && openText && row ? [{ ...plainHeadline, text: openText, ...parts?.claim, verdict: 'accepted', span, row: row.id }] : [];
   });
   const places = new Map(rows.flatMap(({ kind, name }, at) => (kind === 'service' ? [[name, at]] : [])));
@@ -181,9 +184,11 @@ function problemKindOf({ outcomes, service }: Finding, rows: readonly OverviewRo
   return service === undefined ? 'other' : 'goal';
 }
 
-function riskOf({ text, parts, span, risk, trigger }: Statement, { rows, columns }: HeadlineInput): Headline {
-  const row = rows.find((each) => each.span.start === span.start);
-  const headline: Headline = { ...plainHeadline, text, ...parts?.claim, verdict: 'at-risk', span, row: row?.id ?? null };
+function riskOf({ text, parts, span, risk, trigger, forTwins }: Statement, { rows, columns }: HeadlineInput): Headline {
+  const row = rows.find((each) => sameSpan(each.span, span));
+  const words = { text, ...parts?.claim };
+  const twins = forTwins && { text: `${words.text} (the same for ${forTwins.subject})` };
+  const headline: Headline = { ...plainHeadline, ...words, ...twins, verdict: 'at-risk', span, row: row?.id ?? null };
   if (!risk) return headline;
   const { deployment, outcomes, faultModels } = risk;
   const column = columns.find(
@@ -191,7 +196,7 @@ function riskOf({ text, parts, span, risk, trigger }: Statement, { rows, columns
   );
   return {
     ...headline,
-    help: adviseOnRisk(risk, trigger),
+    help: adviseOnRisk({ ...risk, deployment: forTwins?.path ?? deployment }, trigger),
     harm: { subject: deployment, outcomes },
     column: column?.id ?? null,
   };
@@ -213,7 +218,7 @@ function problemOf(finding: ToldFinding, { rows, columns, findings }: HeadlineIn
     witness,
   } = finding;
   const named = rows.filter(({ name, kind }) => (service === undefined ? kind === 'deployment' && name === deployment : name === service));
-  const row = [...named, ...rows.filter(({ isGoal }) => isGoal)].find((each) => each.span.start === span.start) ?? named[0];
+  const row = [...named, ...rows.filter(({ isGoal }) => isGoal)].find((each) => sameStart(each.span, span)) ?? named[0];
   // A finding about a restart cycle has no outcome of its own.
   const shown: readonly OutcomeName[] = outcomes ?? (code === 'DS3905' ? ['stops'] : []);
   const showing = columns.filter(
@@ -227,7 +232,7 @@ function problemOf(finding: ToldFinding, { rows, columns, findings }: HeadlineIn
   const fix = fixes.find(({ preferred }) => preferred) ?? fixes[0] ?? null;
   return {
     verdict: severity === 'error' ? 'breaks' : 'at-risk',
-    text: onOneLine(headlineOf(finding)),
+    text: `${onOneLine(headlineOf(finding))}${mentionTwins(finding)}`,
     ...(explanation?.subject.kind === 'network' && { namesSystem: true }),
     cause: explanation ? phraseCause(explanation) : null,
     ...(finding.lead !== undefined && { text: finding.lead, cause: onOneLine(message).replace(/\.$/, '') }),

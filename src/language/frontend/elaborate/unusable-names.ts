@@ -3,7 +3,7 @@ import { contains } from '../../../base/source.ts';
 import type { System, Zone } from '../generated/ast.ts';
 import { nameSpanOf, spanOf } from '../syntax.ts';
 import type { Elaboration } from './context.ts';
-import type { FileNames } from './system-context.ts';
+import type { FileNames } from './file-names.ts';
 
 interface Unusable {
   readonly code: 'DS1001' | 'DS1015';

@@ -4,10 +4,11 @@ import type { System } from '../generated/ast.ts';
 import { elaborateAlternatives } from './alternatives.ts';
 import { checkArgumentNames } from './argument-names.ts';
 import type { Declaration, Elaboration } from './context.ts';
+import type { FileConstant, FileNames } from './file-names.ts';
 import { applyLemmas, type ElaboratedLemmas } from './lemmas.ts';
 import { baseScope } from './symbols.ts';
-import { elaborateSystem, type FileConstant } from './system.ts';
-import type { FileNames, SystemContext } from './system-context.ts';
+import { elaborateSystem } from './system.ts';
+import type { SystemContext } from './system-context.ts';
 
 /** What the lines of a system can name outside of it. */
 export interface Surroundings {

@@ -8,7 +8,7 @@ import { type Frame, failed, hasKind, type Item, isPlural, type Meaning, one, qu
 import type { MarkedConst } from './marks.ts';
 import { classifyParameter, type ParameterKind } from './parameters.ts';
 import { findOnlyRun, type Paths, type Writing } from './paths.ts';
-import { findSlot } from './slots.ts';
+import { findSlot, isLiteral } from './slots.ts';
 import type { Template } from './template.ts';
 
 /** An argument, or the default of a parameter, for one copy. */
@@ -131,7 +131,8 @@ export class Arguments {
   }
 
   /** A value becomes a constant of the copy, so that it has the declared type, and `--set` reaches it. */
-  private bindValue(given: Given, copy: Frame): Meaning {
+  private bindValue(written: Given, copy: Frame): Meaning {
+    const given = this.inlineList(written);
     const { parameter } = given;
     const value = parameter.type && this.pickValue(given);
     if (!value) return failed;
@@ -146,6 +147,20 @@ export class Arguments {
     });
     this.addConstant(node);
     return one({ kind: 'thing', name, nodes: [node], frame: copy });
+  }
+
+  /** A constant that lists one literal for each copy counts as that list, so that a fix can edit the item of one copy. */
+  private inlineList(given: Given): Given {
+    const { parameter, value, frame, turn } = given;
+    const { borrowed, notes, isAbstract } = this.writing;
+    if (!turn || isAbstract || value.$type !== 'NameUse' || !parameter.type || listDepth(parameter.type) > 0) return given;
+    const name = this.writing.rewrite(value, frame) as ast.NameUse;
+    const list = borrowed.values.findWritten(name.name);
+    if (list?.$type !== 'ListLiteral' || list.items.length !== turn.count || !list.items.every(isLiteral)) return given;
+    // Reading it makes it part of the shape, so no other value can replace it unseen.
+    if (borrowed.values.valueOf(name) === undefined) return given;
+    notes.check(value, borrowed.values.typeOf(name), () => name);
+    return { ...given, value: list };
   }
 
   private pickValue(given: Given): ast.Expression | undefined {

@@ -1,6 +1,6 @@
 import type { Constants } from '../../../model/parts.ts';
+import type { FileConstant } from '../file-names.ts';
 import type { ElaboratedProtocol } from '../protocol.ts';
-import type { FileConstant } from '../system.ts';
 import { EarlyValues } from './early-values.ts';
 import type { Frame } from './frames.ts';
 import type { SourceFile } from './template.ts';

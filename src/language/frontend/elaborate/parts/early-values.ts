@@ -8,9 +8,9 @@ import type * as ast from '../../generated/ast.ts';
 import { elaborateConstant } from '../constants.ts';
 import { builtinDeclaration, Elaboration } from '../context.ts';
 import { elaborateValue } from '../expressions.ts';
+import type { FileConstant } from '../file-names.ts';
 import type { Scope } from '../scope.ts';
 import { baseScope, valueSymbol } from '../symbols.ts';
-import type { FileConstant } from '../system.ts';
 import { placedZones, placementConstant } from '../system-nodes.ts';
 import { childrenOf } from '../walk.ts';
 
@@ -29,6 +29,8 @@ export class EarlyValues {
   private readonly scope: Scope = this.ofFile.child();
   private readonly fileCodes = new Map<string, Expression>();
   private readonly codes = new Map<string, Expression>();
+  private readonly written = new Map<string, ast.Const>();
+  /** The constants that haven't been elaborated. */
   private readonly waiting = new Map<string, ast.Const>();
   private readonly scratch = new Elaboration('', '');
 
@@ -45,7 +47,14 @@ export class EarlyValues {
   }
 
   add(node: ast.Const): void {
-    if (!this.codes.has(node.name) && !this.waiting.has(node.name)) this.waiting.set(node.name, node);
+    if (this.written.has(node.name)) return;
+    this.written.set(node.name, node);
+    this.waiting.set(node.name, node);
+  }
+
+  /** The text of a constant of the system, unless `--set` or `vary` replaces it. */
+  findWritten(name: string): ast.Expression | undefined {
+    return this.setting(name) === undefined ? this.written.get(name)?.value : undefined;
   }
 
   typeOf(node: ast.Expression): Type {
@@ -105,7 +114,7 @@ export class EarlyValues {
     if (!written) return undefined;
     const { code } = withInlinedValues({ constants: this.constants.map((each) => each.code), code: written }, this.settings);
     const value = this.setting(name) ?? this.compute(code, null, true);
-    if (value !== undefined && !this.codes.has(name) && !this.waiting.has(name)) this.read.set(name, value);
+    if (value !== undefined && !this.written.has(name)) this.read.set(name, value);
     return value;
   }
 

@@ -104,7 +104,7 @@ export class FlatSystem {
     );
     const inside = all.filter(({ span }) => contains(own, span));
     const others = [...new Set([...this.bases, ...copies.map((copy) => copy.template)])];
-    if (inside.some(isError) || others.some(({ hasErrors }) => hasErrors) || this.template.file.names.incomplete) return inside;
+    if (inside.some(isError) || others.some(({ hasErrors }) => hasErrors) || this.template.file.names.failed.size > 0) return inside;
     const outside = all.filter((each) => isError(each) && !contains(own, each.span));
     const errors = outside.length > 0 ? outside : notes.fallbacks;
     return uniqueBy([...inside, ...errors.map((each) => this.move(each))], ({ code, span }) => `${code} ${textKey(span)}`);

@@ -21,9 +21,7 @@ export interface Writing {
 }
 
 /** The variables of quantifiers and lambdas, which hide other names. */
-export type Hidden = ReadonlySet<string>;
-
-export const noneHidden: Hidden = new Set();
+export type Hidden = readonly string[];
 
 /** One step of a path, in an expression or after a name. */
 export type Step = { readonly member: string; readonly span: Span } | { readonly index: ast.Expression };
@@ -33,8 +31,9 @@ export class Paths {
   constructor(private readonly writing: Writing) {}
 
   /** Null for an expression that is no path, and for a name that the elaborator resolves. */
-  resolve(node: ast.Expression | undefined, frame: Frame, hidden: Hidden = noneHidden): Meaning | null {
-    if (node?.$type === 'NameUse') return node.arguments || hidden.has(node.name) ? null : this.lookUp(node.name, nameSpanOf(node), frame);
+  resolve(node: ast.Expression | undefined, frame: Frame, hidden: Hidden = []): Meaning | null {
+    if (node?.$type === 'NameUse')
+      return node.arguments || hidden.includes(node.name) ? null : this.lookUp(node.name, nameSpanOf(node), frame);
     if (node?.$type !== 'Index' && (node?.$type !== 'Member' || node.arguments)) return null;
     const receiver = this.resolve(node.receiver, frame, hidden);
     if (!receiver) return null;

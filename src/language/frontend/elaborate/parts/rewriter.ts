@@ -6,7 +6,7 @@ import { placeOf, spanOf, textOf } from '../../syntax.ts';
 import { NODES } from '../../types/type.ts';
 import type { Arguments } from './arguments.ts';
 import { type Frame, failed, hasKind, hasNodes, type Item, isPlural, listCopies, type Meaning, namedLines, qualify } from './frames.ts';
-import { type Hidden, noneHidden, type Paths, type Writing } from './paths.ts';
+import type { Hidden, Paths, Writing } from './paths.ts';
 import { namesOf, References, repeatedBy } from './references.ts';
 import { type Fields, TreeMaker } from './trees.ts';
 
@@ -35,12 +35,11 @@ export class Rewriter {
     const property = repeatedBy[line.$type];
     const meaning = property === undefined ? null : this.references.resolve(line, property, frame);
     if (property === undefined || !meaning || !isPlural(meaning)) return [this.rewrite(line, frame)];
-    const rewrite = (name: string): ast.SystemMember =>
-      this.rewriteParts(line, this.frameFor(name, frame), noneHidden, { [property]: name });
+    const rewrite = (name: string): ast.SystemMember => this.rewriteParts(line, this.frameFor(name, frame), [], { [property]: name });
     return meaning.items.flatMap(namesOf).map(rewrite);
   }
 
-  rewrite<Node extends AstNode>(written: Node, frame: Frame, hidden: Hidden = noneHidden): Node {
+  rewrite<Node extends AstNode>(written: Node, frame: Frame, hidden: Hidden = []): Node {
     const node = written as AstNode as ast.Expression;
     if (node.$type !== 'NameUse' && node.$type !== 'Member' && node.$type !== 'Index') return this.rewriteParts(written, frame, hidden);
     const meaning = this.paths.resolve(node, frame, hidden);
@@ -210,9 +209,9 @@ export class Rewriter {
 
 function hideVariables(node: AstNode, outer: Hidden): Hidden {
   const binder = node as ast.Expression;
-  if (binder.$type === 'Lambda') return new Set([...outer, ...binder.parameters.map(({ name }) => name)]);
+  if (binder.$type === 'Lambda') return [...outer, ...binder.parameters.map(({ name }) => name)];
   if (binder.$type !== 'Quantifier') return outer;
-  return new Set([...outer, ...binder.bindings.flatMap(({ variables }) => variables.map(({ name }) => name))]);
+  return [...outer, ...binder.bindings.flatMap(({ variables }) => variables.map(({ name }) => name))];
 }
 
 /** The function that gets a node as one of its arguments. */

@@ -1,4 +1,4 @@
-import type { ArgumentSlot } from '../../../../base/copy-arguments.ts';
+import type { ArgumentSlot } from '../../../../base/argument-slot.ts';
 import { spanAfter, spanNear } from '../../../../base/source.ts';
 import type * as ast from '../../generated/ast.ts';
 import { spanOf, spanOfProperty, textOf } from '../../syntax.ts';
@@ -15,8 +15,7 @@ export function findSlot(
   own: ast.Expression,
   { origin }: Frame,
 ): ArgumentSlot | undefined {
-  const isLiteral = ['NumberLiteral', 'Quantity', 'BooleanLiteral', 'StringLiteral'].includes(own.$type);
-  if (!origin || !isLiteral) return undefined;
+  if (!origin || !isLiteral(own)) return undefined;
   const { line, at, count } = origin;
   const isShared = line.size !== undefined && given.$type !== 'ListLiteral';
   const shared = isShared && { shared: { text: textOf(own), at, count } };
@@ -28,4 +27,8 @@ export function findSlot(
   const name = spanOfProperty(line, 'part');
   const span = spanNear(name, { start: name.end, end: line.arguments ? spanOf(line.arguments).end : name.end });
   return { span, before: `(${label}`, after: ')', ...shared };
+}
+
+export function isLiteral({ $type }: ast.Expression): boolean {
+  return ['NumberLiteral', 'Quantity', 'BooleanLiteral', 'StringLiteral'].includes($type);
 }

@@ -1,8 +1,7 @@
 import type { Part, System } from '../../generated/ast.ts';
 import type { Declaration } from '../context.ts';
+import type { FileConstant, FileNames } from '../file-names.ts';
 import type { ElaboratedLemmas } from '../lemmas.ts';
-import type { FileConstant } from '../system.ts';
-import type { FileNames } from '../system-context.ts';
 
 /** A part or a system, whose lines can be written out in a system of any file. */
 export interface Template<Node extends Part | System = Part | System> {

@@ -27,6 +27,7 @@ export class Templates {
   constructor(
     private readonly file: SourceFile,
     private readonly nodes: readonly ast.Declaration[],
+    private readonly syntaxErrors: readonly Finding[],
     private readonly settings: Constants,
     private readonly context: Elaboration,
     private readonly applied: Set<Declaration>,
@@ -84,7 +85,7 @@ export class Templates {
     const bases = this.listBases(template, true);
     const codes = bases ? this.elaborateLines(template, bases) : [];
     const isOwnError = ({ severity, span }: Finding): boolean => severity === 'error' && contains(template.declaration.span, span);
-    template.hasErrors ||= !bases || template.isCyclic || this.context.findings.some(isOwnError);
+    template.hasErrors ||= !bases || template.isCyclic || [...this.syntaxErrors, ...this.context.findings].some(isOwnError);
     this.codes.set(template, codes);
     return codes;
   }
