@@ -88,27 +88,31 @@ describe('runs', () => {
   });
 });
 
-describe('the explorer', () => {
-  const explored = (stakes: string, verb: string) =>
-    exploredText(`protocol Q {
-      message Odd
-      var senders: Set<Node> = {}
-      on recover { broadcast Odd }
-      on m: Odd from sender { senders = senders + {sender} }
-      invariant OneSender { members.all(m => m.senders.size < 2) }
-    }
-    adversary Impostor for Q { on start { broadcast Odd } }
+test.each(['byzantine', 'crash'])('the explorer tries the sets that fit `%s 30%% of stake`, and no others', (verb) => {
+  const explore = (stakes: string) =>
+    exploredText(`protocol Q { invariant OneFaulty { correct.size >= 3 } }
+    adversary Idle for Q { }
     system S {
       node v[4] (stake: ${stakes})
       faults F { ${verb} 30% of stake }
       run Q on v
       explore E under F { }
     }`).explored;
+  expect(explore('[40, 30, 20, 10]').found).toHaveLength(1);
+  expect(explore('[35, 30, 20, 15]')).toMatchObject({ ending: 'all', found: [] });
+});
 
-  test('makes only nodes Byzantine that fit together', () => {
-    expect(explored('[40, 30, 20, 10]', 'byzantine').found).toHaveLength(1);
-    expect(explored('[35, 30, 20, 15]', 'byzantine')).toMatchObject({ ending: 'all', found: [] });
-  });
+test('the explorer crashes exactly up to the share, where the number of nodes alone would allow more', () => {
+  const explore = (invariant: string) =>
+    exploredText(`protocol Q { invariant Enough { ${invariant} } }
+    system S {
+      node v[4] (stake: [40, 30, 20, 10])
+      faults F { crash 30% of stake }
+      run Q on v
+      explore E under F { }
+    }`).explored;
+  expect(explore('weight(correct) >= 70')).toMatchObject({ ending: 'all', found: [] });
+  expect(explore('weight(correct) > 70').found).toHaveLength(1);
 });
 
 test('a plan counts the stake of each step', () => {
