@@ -9,6 +9,8 @@ export interface ArgumentSlot {
   readonly after: string;
   /** Set if the copies of an array share the value, with its text and the place of this copy among them. */
   readonly shared?: { readonly text: string; readonly at: number; readonly count: number };
+  /** Set if a variant may have another number of copies. They then change together, because a list wouldn't fit it. */
+  readonly staysShared?: true;
 }
 
 /** The new value for the parameter of one copy. */

@@ -1,9 +1,14 @@
-import type { ArgumentChange } from './argument-slot.ts';
+import type { ArgumentChange, ArgumentSlot } from './argument-slot.ts';
 import type { TextEdit } from './finding.ts';
+
+/** Equal for the copies that get their values from one argument. */
+export function placeOfArgument({ span, before }: ArgumentSlot): string {
+  return `${span.uri} ${span.start} ${span.end} ${before}`;
+}
 
 /** One edit for each argument. Copies that shared a value get a list, unless they all change alike. */
 export function writeArguments(changes: readonly ArgumentChange[]): TextEdit[] {
-  const places = Map.groupBy(changes, ({ slot: { span, before } }) => `${span.uri} ${span.start} ${span.end} ${before}`);
+  const places = Map.groupBy(changes, ({ slot }) => placeOfArgument(slot));
   return [...places.values()].map((same): TextEdit => {
     const [{ slot, text }] = same as [ArgumentChange];
     const values = Array.from({ length: slot.shared?.count ?? 1 }, () => slot.shared?.text ?? text);

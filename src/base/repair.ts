@@ -34,6 +34,8 @@ export interface SystemRepair {
   readonly advice?: readonly string[];
   /** The facts that forbid a goal, unless they are among the `proposals`. */
   readonly obstacles?: readonly ForbiddingFigure[];
+  /** The other systems of the file to which the repair would have added a problem. */
+  readonly harmed?: readonly string[];
   /** What the original findings do to the changed system in a run. A harm rejects the changes. */
   readonly replays?: readonly RepairReplay[];
   /** The parts of the system whose repair has another outcome. */

@@ -40,6 +40,7 @@ export function nameAlternative(finding: Finding, alternative: string): Finding 
 
 /** Says which systems a finding in a part or a base is about. */
 export function nameSystems(finding: Finding, within: readonly string[]): Finding {
+  if (within.length === 1 && finding.explanation?.subject.name === within[0]) return finding;
   return { ...finding, within, message: `${locate(within)}${finding.message}` };
 }
 
@@ -54,10 +55,10 @@ export function mentionTwins({ alike, copies = [] }: Finding): string {
 }
 
 /** The copies and variants that have the same finding. */
-function describeTwins({ alike, copies = [], variants = [] }: Finding): string[] {
+function describeTwins({ alike, copies = [], variants = [], faultModel }: Finding): string[] {
   const ofCopies = alike?.isAll ? `${countAll(copies.length)} copies (${listed(alike.names)})` : alike && listed(alike.names);
   return [
-    ...(ofCopies ? [`The same applies to ${ofCopies}.`] : []),
+    ...(ofCopies ? [`${faultModel === undefined ? 'The same applies to' : 'This fault model can do the same to'} ${ofCopies}.`] : []),
     ...(variants.length > 0 ? [`The same applies to the ${variants.length > 1 ? 'variants' : 'variant'} ${listed(variants)}.`] : []),
   ];
 }

@@ -1,5 +1,5 @@
 import type { ArgumentChange } from '../../base/argument-slot.ts';
-import { writeArguments } from '../../base/copy-arguments.ts';
+import { placeOfArgument, writeArguments } from '../../base/copy-arguments.ts';
 import { findCopy, foldNames } from '../../base/copy-names.ts';
 import type { Finding, Fix, TextEdit } from '../../base/finding.ts';
 import { contains } from '../../base/source.ts';
@@ -24,10 +24,16 @@ export function copyOf({ copies }: Pick<SystemCode, 'copies'>, { span, deploymen
   return findCopy(copies, span.copy ?? deployment ?? service ?? caller ?? '');
 }
 
-/** Extends a change to the arguments of those `failing` copies that are of the same family, and says in its title whom it changes. */
+/**
+ * Extends a change to the arguments of those `failing` copies that are of the same family, and says in its title whom it changes.
+ * For a problem of the whole system, which names no copy, a shared argument stays shared.
+ */
 export function spreadChange<Own extends Change>(code: SystemCode, change: Own, failing: readonly string[]): Own {
   const own = change.edits.flatMap((edit) => edit.arguments ?? []);
-  const all = uniqueBy([...own, ...own.flatMap((each) => listTwins(code, each, failing))], ({ constant }) => constant);
+  const twins = own.flatMap((each) => listTwins(code, each, failing));
+  const together = [...own, ...twins].filter(({ slot }) => slot.shared && (slot.staysShared || failing.length === 0));
+  const sharing = uniqueBy(together, ({ slot }) => placeOfArgument(slot)).flatMap((each) => listSharing(code, each));
+  const all = uniqueBy([...own, ...twins, ...sharing], ({ constant }) => constant);
   const others = change.edits.filter((edit) => !edit.arguments);
   const reach = describeReach(code, others, all.slice(own.length));
   if (reach === null) return change;
@@ -41,6 +47,11 @@ function listTwins({ copies, constants }: SystemCode, { constant, text }: Argume
   if (!isAround(owner)) return [];
   const names = new Set(copies?.filter((copy) => copy.body === owner.body && isAround(copy)).map(({ name }) => `${name}${parameter}`));
   return constants.flatMap(({ name, slot }) => (slot && names.has(name) ? { constant: name, slot, text } : []));
+}
+
+function listSharing({ constants }: SystemCode, { slot: own, text }: ArgumentChange): ArgumentChange[] {
+  const place = placeOfArgument(own);
+  return constants.flatMap(({ name, slot }) => (slot && placeOfArgument(slot) === place ? { constant: name, slot, text } : []));
 }
 
 function describeReach(

@@ -42,6 +42,11 @@ function describePart(repair: SystemRepair, name: string, isApplied: boolean): s
       return [`The search for a repair of ${name} ran out of steps after ${trials} versions. It couldn't remove:`, ...remaining];
     case 'impossible':
       if (unmet.length === 0) return [`${name} can't be repaired until the errors in its declarations are fixed.`];
+      if (repair.harmed)
+        return [
+          `The repair that dsys found for ${name} would harm ${listed(repair.harmed)}, which shares its lines. This remains:`,
+          ...remaining,
+        ];
       if (harm)
         return [
           `Some changes of ${name} pass the checks, but a run still shows the harm to ${goalText(harm.goal)}, so they were rejected. This remains:`,

@@ -1,10 +1,12 @@
 import { copyOf } from '../../analysis/fixes/copy-fixes.ts';
 import { findCopy, foldNames } from '../../base/copy-names.ts';
-import type { Finding } from '../../base/finding.ts';
+import type { Finding, Label } from '../../base/finding.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { contains, fixedSpan, writtenSpan } from '../../base/source.ts';
+import { listed } from '../../base/units.ts';
 import { getDeclaredName } from '../../language/model/alternative.ts';
 import type { PartCopy } from '../../language/model/parts.ts';
+import { textKey } from '../../language/model/span-key.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { nameSystems } from '../../words/findings.ts';
 import type { CheckReport } from '../api.ts';
@@ -14,6 +16,8 @@ import { groupTwins, identifyProblem } from './twins.ts';
  * A report has a finding for each copy and variant, because verdicts are about single subjects. People see the equal ones once, in a line
  * of their own file. No verdict may read the result.
  */
+
+const maxCopyLabels = 3;
 
 const shown = new WeakMemo<readonly Finding[], readonly Finding[]>();
 
@@ -32,12 +36,19 @@ function fold(codes: ReadonlyMap<string, SystemCode>, findings: readonly Finding
     const code = codes.get(name ?? '');
     for (const twins of code ? groupTwins(code, own) : own.map((each) => [each])) {
       const [first] = twins as [Finding];
-      leaders.set(first, code ? moveIntoFile(code, nameCopies(code, twins)) : first);
+      leaders.set(first, code ? moveIntoFile(code, pointToCopies(code, nameCopies(code, twins))) : first);
     }
   }
   const once = findings.flatMap((finding) => leaders.get(finding) ?? []);
-  const keyOf = (each: Finding): Finding | string => (each.system ? `${identifyProblem(each)} ${each.message} ${each.alike?.names}` : each);
-  return [...Map.groupBy(once, keyOf).values()].map((same) => nameOwners(codes, same));
+  const keyOf = (each: Finding): Finding | string => (each.system ? `${identifyProblem(each)} ${each.message}` : each);
+  return [...Map.groupBy(once, keyOf).values()].flatMap(groupByCopies).map((same) => nameOwners(codes, same));
+}
+
+/** A finding stands for that of another system if it names all of its copies. */
+function groupByCopies(same: readonly Finding[]): Finding[][] {
+  const covers = (one: Finding, { alike, copies }: Finding): boolean =>
+    (one.alike?.isAll && alike?.isAll && `${one.alike.names}` === `${alike.names}`) || new Set(one.copies).isSupersetOf(new Set(copies));
+  return [...Map.groupBy(same, (each) => same.find((one) => covers(one, each))).values()];
 }
 
 function nameCopies(code: SystemCode, twins: readonly Finding[]): Finding {
@@ -50,6 +61,25 @@ function nameCopies(code: SystemCode, twins: readonly Finding[]): Finding {
   const folded = foldNames(code.copies, all);
   const alike = folded.length === 1 ? { names: folded, isAll: true as const } : { names: foldNames(code.copies, all.slice(1)) };
   return { ...first, copies, alike };
+}
+
+/** If only some copies have a finding in their part, their arguments are the cause, so it points to their `part` lines too. */
+function pointToCopies(code: SystemCode, finding: Finding): Finding {
+  const { span, labels = [], copies: names = [] } = finding;
+  const ofPart = span.uri === code.uri && span.copy !== undefined ? findCopy(code.copies, span.copy) : undefined;
+  const all = code.copies?.filter(({ body }) => body === ofPart?.body) ?? [];
+  const failing = new Set(names);
+  const own = all.filter(({ name }) => failing.has(name));
+  if (own.length === all.length) return finding;
+  const lines = [...Map.groupBy(own, ({ nameSpan }) => textKey(nameSpan)).values()].slice(0, maxCopyLabels);
+  const label = (same: readonly PartCopy[]): Label => ({
+    span: writtenSpan((same[0] as PartCopy).nameSpan),
+    message: `makes ${listed(
+      same.map(({ name }) => name),
+      maxCopyLabels,
+    )}`,
+  });
+  return { ...finding, labels: [...labels, ...lines.map(label)] };
 }
 
 /** A finding in the text of another file appears at the `part` line, or at the name of the variant. */

@@ -51,7 +51,8 @@ export class TwinFixes {
     const failing = twins.flatMap((finding) => copyOf(code, finding)?.name ?? []);
     const own = rankFixes(twins.find(({ fixes }) => fixes?.length) ?? {});
     const spread = own.map((fix) => spreadChange(code, fix, failing));
-    const confirmed = failing.length > 1 ? spread.slice(0, maxFixes).filter((fix) => this.repairs(fix, twins)) : spread;
+    const reachesOthers = failing.length > 1 || spread.some(({ edits }) => edits.some((edit) => (edit.arguments?.length ?? 0) > 1));
+    const confirmed = reachesOthers ? spread.slice(0, maxFixes).filter((fix) => this.repairs(fix, twins)) : spread;
     const grown = failing.length === 0 ? this.addCopies(twins) : [];
     if (grown.length === 0 && confirmed.length === own.length && confirmed.every((fix, at) => fix === own[at]) && failing.length < 2)
       return null;

@@ -84,11 +84,18 @@ export function* repairOf(request: RepairRequest, stopper?: Stopper): RepairStep
     const shared = findSharedConstants(uri, subject, first.text, request.listNeighbors);
     const found = shared.size > 0 ? yield* repairSystem(subject, shared) : first;
     const siblings = file.systems.filter((other) => other.name !== name && (isShared || getDeclaredName(other) === alternative?.system));
-    const isHarmful = found.text !== text && siblings.some((other) => addsProblem({ ...subject, name: other.name }, found.text));
-    systems.push(isHarmful ? createRepair(name, 'impossible') : joinRepairs(found.repairs));
-    if (!isHarmful) text = found.text;
+    const harmed = siblings
+      .map((other) => other.name)
+      .filter((other) => found.text !== text && addsProblem({ ...subject, name: other }, found.text));
+    systems.push(harmed.length > 0 ? describeHarmful(subject, harmed) : joinRepairs(found.repairs));
+    if (harmed.length === 0) text = found.text;
   }
   return { text, systems };
+}
+
+function describeHarmful(subject: Subject, harmed: readonly string[]): SystemRepair {
+  const problems = problemsOf(versionOf(subject) as Version);
+  return { ...createRepair(subject.name, 'impossible'), harmed, unmet: problems.map(({ message }) => message) };
 }
 
 /** Alternatives share their nodes, and variants and copies their lines, so the repair of one can harm another. */

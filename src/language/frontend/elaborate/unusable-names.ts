@@ -6,6 +6,8 @@ import type { Elaboration } from './context.ts';
 import type { FileNames } from './file-names.ts';
 
 interface Unusable {
+  /** Whether it is valid if a line that didn't parse places nodes by this constant. */
+  readonly mayBePlacement?: boolean;
   readonly code: 'DS1001' | 'DS1015';
   readonly message: string;
   readonly help: string;
@@ -16,6 +18,7 @@ interface Unusable {
 export function reportUnusableName(name: string, span: Span, system: System, file: FileNames, context: Elaboration): boolean {
   const found = ofSystem(name, span, system) ?? ofFile(name, file);
   if (found === null) return false;
+  if (found.mayBePlacement && file.incomplete) return true;
   const { code, message, help, declared } = found;
   const labels = declared?.uri === span.uri ? [{ span: declared, message: 'declared here' }] : [];
   context.unknown(code, span, message, { help, labels });
@@ -52,10 +55,11 @@ function ofSystem(name: string, use: Span, { members }: System): Unusable | null
       if (node.$type === 'Quorum' && !isInConstant) {
         return tooEarly(`quorum system \`${name}\` is used before it is defined`, 'A quorum system can only use those above it.');
       }
-      return tooEarly(
+      const early = tooEarly(
         `\`${name}\` is a ${kind}, which ${isInConstant ? 'a constant' : 'an attribute of a zone'} can't use`,
         `${isInConstant ? 'Constants' : 'Zones'} are computed before nodes are placed. Write \`${name}\` where it is needed.`,
       );
+      return { ...early, mayBePlacement: node.$type === 'Zone' && isInConstant };
     }
     case 'Domain':
       return tooEarly(

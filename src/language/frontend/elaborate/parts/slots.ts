@@ -18,7 +18,7 @@ export function findSlot(
   if (!origin || !isLiteral(own)) return undefined;
   const { line, at, count } = origin;
   const isShared = line.size !== undefined && given.$type !== 'ListLiteral';
-  const shared = isShared && { shared: { text: textOf(own), at, count } };
+  const shared = isShared && { shared: { text: textOf(own), at, count }, ...(mayVary(origin) && { staysShared: true as const }) };
   if (given !== parameter.value)
     return { span: spanOf(given.$type === 'ListLiteral' ? (given.items[at] as ast.Expression) : given), before: '', after: '', ...shared };
   const label = `${parameter.name}: `;
@@ -27,6 +27,12 @@ export function findSlot(
   const name = spanOfProperty(line, 'part');
   const span = spanNear(name, { start: name.end, end: line.arguments ? spanOf(line.arguments).end : name.end });
   return { span, before: `(${label}`, after: ')', ...shared };
+}
+
+/** Whether the count of an array is computed, in a file whose variants replace constants. */
+function mayVary({ line, outer }: NonNullable<Frame['origin']>): boolean {
+  const { declarations } = outer.template.file.names.ast;
+  return !isLiteral(line.size as ast.Expression) && declarations.some((each) => each.$type === 'System' && each.attributes !== undefined);
 }
 
 export function isLiteral({ $type }: ast.Expression): boolean {
