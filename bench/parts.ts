@@ -3,7 +3,6 @@ import { nodeLibrary } from '../src/language/frontend/node-library.ts';
 import { Workspace } from '../src/language/frontend/workspace.ts';
 import { checkFile } from '../src/pipeline/check.ts';
 import { summaryOf } from '../src/pipeline/summary.ts';
-import { timed } from './dsys.ts';
 import { percentile, report } from './report.ts';
 
 const library = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
@@ -39,6 +38,14 @@ const writeOut: Write = (copies, capacity) => {
 };
 
 let round = 0;
+
+/** CPU time suffers less than the clock from other work on the machine. */
+function timed<Value>(work: () => Value): { readonly value: Value; readonly ms: number } {
+  const before = process.threadCpuUsage();
+  const value = work();
+  const { user, system } = process.threadCpuUsage(before);
+  return { value, ms: (user + system) / 1000 };
+}
 
 function check(workspace: Workspace, uri: string, text: string): number {
   const { value, ms } = timed(() => {
@@ -77,7 +84,7 @@ const comparisons = {
   'check of 30 copies after an edit': measure(9, edit(writeParts, 30), edit(writeOut, 30)),
 };
 for (const [name, [value = 0, reference = 0]] of Object.entries(comparisons))
-  report({ name, value, unit: 'ms', reference: { name: 'written out', value: reference }, maxRatio: 1.2 });
+  report({ name, value, unit: 'CPU-ms', reference: { name: 'written out', value: reference }, maxRatio: 1.2 });
 
 function elaborate(copies: number): number {
   const workspace = library.fork();
@@ -91,7 +98,7 @@ const growths = {
     () => elaborate(1000),
     () => elaborate(100),
   ),
-  'check of 1,000 copies': [checkFresh(writeParts, 1000), ...measure(1, () => checkFresh(writeParts, 100))],
+  'check of 1,000 copies': [checkFresh(writeParts, 1000), ...measure(3, () => checkFresh(writeParts, 100))],
 };
 for (const [name, [value = 0, reference = 0]] of Object.entries(growths))
-  report({ name, value, unit: 'ms', reference: { name: '100 copies', value: reference }, maxRatio: 12 });
+  report({ name, value, unit: 'CPU-ms', reference: { name: '100 copies', value: reference }, maxRatio: 12 });
