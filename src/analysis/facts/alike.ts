@@ -125,6 +125,7 @@ export function faultClasses({ nodes, zones }: System, models: readonly FaultMod
   const budgets = models.flatMap((model) => model.budgets).flatMap(listDistinguished);
   let count = 1;
   for (const list of [...zones.map((zone) => zone.nodes), ...budgets]) {
+    if (list.length === 0) continue;
     const split = new Map<number, number>();
     for (const node of list) classes[node] = count + numbered(split, classes[node] as number);
     count += split.size;

@@ -5,6 +5,7 @@ import type { Budget, FaultModel, Network, System, SystemNode } from '../../lang
 import type { QuorumSystem } from '../../language/model/values.ts';
 import { quorumContent } from '../../theory/federated/answers.ts';
 import { FaultFamily, type FaultKinds, type FaultSet } from '../../theory/quorums/fault-sets.ts';
+import { keepInZones } from './zone-index.ts';
 
 /** A value in the local numbering of a node subset, with a short cache key that identifies it. */
 export interface Renumbered<T> {
@@ -103,7 +104,7 @@ export class NodeSubset {
       const nodes = this.list(budget.nodes).value;
       return nodes.length === 0 ? [] : { ...budget, nodes, ...renumberStake(budget, () => this.nodes) };
     });
-    const ground = { nodes: this.nodes, zones: zones.map((zone) => ({ ...zone, nodes: this.list(zone.nodes).value })), network };
+    const ground = { nodes: this.nodes, zones: keepInZones(zones, this.nodes, (all) => this.list(all).value), network };
     return new FaultFamily(ground, model && { ...model, budgets });
   }
 

@@ -1,12 +1,13 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
-import type { DeclaredUptime, Deployment, System } from '../../language/model/system.ts';
+import type { DeclaredUptime, Deployment, System, Zone } from '../../language/model/system.ts';
 import { yearNs } from '../../theory/probability/durability.ts';
 import { certain, declaredChance } from '../../theory/probability/uptimes.ts';
 import { type FaultSet, goneNodes, noFaults } from '../../theory/quorums/fault-sets.ts';
 import { originalOf } from './alike.ts';
 import { boundRow, listMentions, type Row } from './failed-turns.ts';
 import { type FailureKind, type Pause, type PauseLength, pauseLength, pausesOf, turnsInARow, withUsedDeployments } from './pauses.ts';
+import { listZonesAround } from './zone-index.ts';
 
 /*
  * The downtime that pauses cause, for a client that needs all of some deployments. Which pauses a failure causes depends on who
@@ -100,8 +101,8 @@ export function yearlyPauses(system: System, deployments: readonly Deployment[])
       });
       return { kind: 'group' as const, index, declared: attributes, count: sum(each, (of) => of.count), time: sum(each, (of) => of.time) };
     });
-  const zones = system.zones
-    .filter(({ nodes }) => nodes.some((node) => signatures.has(node)))
+  const zones = listZonesAround(system.zones, signatures.keys())
+    .map((zone) => system.zones[zone] as Zone)
     .map((zone) => ({
       kind: 'zone' as const,
       index: zone.index,

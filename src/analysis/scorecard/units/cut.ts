@@ -1,10 +1,10 @@
-import { WeakMemo } from '../../../base/memo.ts';
 import { numbered } from '../../../base/numbered.ts';
 import type { Budget } from '../../../language/model/budget.ts';
 import type { Service, Store } from '../../../language/model/service.ts';
 import { renumberStake } from '../../../language/model/stake.ts';
 import type { Constant, Deployment, Network, NodeGroup, System, Zone } from '../../../language/model/system.ts';
 import { mentioned } from '../../facts/mentions.ts';
+import { keepInZones } from '../../facts/zone-index.ts';
 import { judgedByGoals } from '../../needs/judged-by-goals.ts';
 import { serviceGraphOf } from '../../needs/service-graph.ts';
 import { isLayered } from '../../services/traffic/pools.ts';
@@ -77,40 +77,12 @@ export function cutOut(whole: System, part: ClosedPart): System {
   };
 }
 
-/** The zones of a system without their nodes and faults, and the zones around each node. */
-interface EmptyZones {
-  readonly zones: readonly Zone[];
-  readonly around: readonly (readonly number[])[];
-  readonly withFaults: readonly number[];
-}
-
-const emptied = new WeakMemo<System, EmptyZones>();
-
-/** Every copy of a part is a domain, so most zones are empty in a unit. All units share those. */
-export function emptyZonesOf(system: System): EmptyZones {
-  return emptied.get(system, ({ zones, nodes }) => {
-    const around = nodes.map((): number[] => []);
-    for (const [index, zone] of zones.entries()) for (const node of zone.nodes) around[node]?.push(index);
-    return {
-      zones: zones.map(({ fault: _, ...zone }) => ({ ...zone, nodes: [] })),
-      around,
-      withFaults: zones.flatMap(({ fault }, index) => (fault ? index : [])),
-    };
-  });
-}
-
 function cutZones(whole: System, nodes: readonly number[], to: Numbering, has: (store: Store) => boolean): Zone[] {
-  const { zones: empty, around, withFaults } = emptyZonesOf(whole);
-  const zones = [...empty];
-  for (const index of new Set([...nodes.flatMap((node) => around[node] ?? []), ...withFaults])) {
-    const { fault, ...zone } = whole.zones[index] as Zone;
-    zones[index] = {
-      ...zone,
-      nodes: keepNumbered(zone.nodes, to.node),
-      ...(fault && has(fault.store) && { fault: { ...fault, store: copyStore(fault.store, to) } }),
-    };
-  }
-  return zones;
+  return keepInZones(whole.zones, nodes, (all) => keepNumbered(all, to.node)).map((zone) => {
+    if (!zone.fault) return zone;
+    const { fault, ...plain } = zone;
+    return has(fault.store) ? { ...plain, fault: { ...fault, store: copyStore(fault.store, to) } } : plain;
+  });
 }
 
 /** The place of each of these ascending numbers, and -1 for any other. */

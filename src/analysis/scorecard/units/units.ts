@@ -8,8 +8,9 @@ import type { ProtocolCode } from '../../../language/model/code.ts';
 import { fingerprintOf } from '../../../language/model/fingerprint.ts';
 import { payloadBytesOf } from '../../../language/model/payloads.ts';
 import type { System } from '../../../language/model/system.ts';
+import { emptyZones } from '../../facts/zone-index.ts';
 import { serviceGraphOf } from '../../needs/service-graph.ts';
-import { cutOut, emptyZonesOf } from './cut.ts';
+import { cutOut } from './cut.ts';
 import { listLinks } from './links.ts';
 import { canCopy } from './renumber.ts';
 
@@ -54,8 +55,8 @@ function divide(system: System): ReadonlyMap<number, () => Unit> {
   const parts = canDivide(system) ? groupParts(listLinks(system)) : [];
   if (parts.length < 2) return units;
   const declarations = [...system.services, ...system.deployments, ...system.groups];
-  const { zones: empty } = emptyZonesOf(system);
-  const emptyKey = once(() => fingerprintOf(empty));
+  const empty = emptyZones(system.zones);
+  const emptyKey = once(() => fingerprintOf(empty.map(({ fault: _, ...zone }) => zone)));
   for (const part of parts) {
     const unit = once((): Unit => {
       const own = [...part].sort((a, b) => a - b).map((at) => declarations[at]!);

@@ -4,6 +4,7 @@
  */
 
 import { type Fate, gapId } from '../../../base/gap-names.ts';
+import { once } from '../../../base/once.ts';
 import type { Span } from '../../../base/source.ts';
 import { formatBandwidth, formatDuration, formatRatio } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
@@ -168,6 +169,8 @@ function listPaths(system: System): Path[] {
       };
     }),
   );
+  const relays = once(() => listRelays(system, listServing(system)));
+  const allMembers = once(() => listRunning(system).flatMap(({ members }) => members));
   const ofServices = traffic.flatMap(({ workload: name, callee, clients, timeout, span }): Path | [] => {
     if (callee.kind !== 'service') return [];
     const links = system.network.classes;
@@ -177,8 +180,8 @@ function listPaths(system: System): Path[] {
       callee: system.services[callee.service]!.name,
       span,
       clients,
-      relays: listRelays(system, listServing(system)),
-      members: listRunning(system).flatMap(({ members }) => members),
+      relays: relays(),
+      members: allMembers(),
       links,
       patience: timeout ?? maxBriefStop,
     };

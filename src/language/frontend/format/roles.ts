@@ -43,7 +43,7 @@ export function rolesIn(file: AstNode): TokenRoles {
     if (type === 'EnumMember') items.add(offset);
     if (property === 'call' || property === 'action') if (followsCondition(parent)) actions.add(offset);
     ends.set(offset, Math.max(end, ends.get(offset) ?? 0));
-    if (type !== 'Arguments' && !(type === 'Attributes' && parent?.$type === 'Timing')) apart.add(offset);
+    if (type !== 'Arguments' && type !== 'PathStep' && !(type === 'Attributes' && parent?.$type === 'Timing')) apart.add(offset);
     if (type === 'BraceLiteral') literals.add(offset).add(end - 1);
     if (type === 'Binary') operators.add(spanOfProperty(node, 'operator').start);
     const children = childrenOf(node);
