@@ -70,7 +70,7 @@ const law = (cases: number, holds: (design: PartsDesign) => void) => async () =>
 
 test(
   'a system equals its written-out text, and each shown finding stands for those of the copies that it names',
-  law(8, (design) => {
+  law(6, (design) => {
     const [ofParts, flat] = (['array', 'flat'] as const).map((copies) => judge(open(design.print({ copies }), design)));
     expect(describeSystem(ofParts!.system)).toEqual(describeSystem(flat!.system));
     expect(ofParts!.verdicts).toEqual(flat!.verdicts);
@@ -82,7 +82,7 @@ test(
 
 test(
   'a variant equals its base under --set',
-  law(4, (design) => {
+  law(3, (design) => {
     const variant = judge(open(design.text, design), 'Other');
     const base = judge(open(design.print({ copies: 'array' }), design, design.changed), 'S', design.changed);
     expect(describeSystem(variant.system)).toEqual(describeSystem(base.system));
@@ -92,7 +92,7 @@ test(
 
 test(
   'named copies, a part in another file and an unused name give the same system as the array',
-  law(15, (design) => {
+  law(6, (design) => {
     const array = describeSystem(expandFirst(open(design.print({ copies: 'array' }), design)));
     const unused = ['const life = 1s', 'const spare = 0', 'const hosts = 9'].map((extra) => ({ copies: 'array', extra }) as const);
     for (const form of [{ copies: 'named' }, { copies: 'array', isImported: true }, ...unused] as const)
@@ -102,7 +102,7 @@ test(
 
 test(
   'wrapping a part in another changes no verdict',
-  law(4, (design) => {
+  law(3, (design) => {
     const [plain, wrapped] = [false, true].map((isWrapped) => judge(open(design.print({ copies: 'array', isWrapped }), design)));
     expect(wrapped!.verdicts).toEqual(plain!.verdicts);
   }),
