@@ -6,14 +6,14 @@ export function placeOfArgument({ span, before }: ArgumentSlot): string {
   return `${span.uri} ${span.start} ${span.end} ${before}`;
 }
 
-/** One edit for each argument. Copies that shared a value get a list, unless they all change alike. */
+/** One edit for each argument. Copies that shared a value get a list, unless they all change alike, or have to. */
 export function writeArguments(changes: readonly ArgumentChange[]): TextEdit[] {
   const places = Map.groupBy(changes, ({ slot }) => placeOfArgument(slot));
   return [...places.values()].map((same): TextEdit => {
     const [{ slot, text }] = same as [ArgumentChange];
     const values = Array.from({ length: slot.shared?.count ?? 1 }, () => slot.shared?.text ?? text);
     for (const each of same) values[each.slot.shared?.at ?? 0] = each.text;
-    const written = new Set(values).size === 1 ? values[0] : `[${values.join(', ')}]`;
+    const written = slot.staysShared || new Set(values).size === 1 ? text : `[${values.join(', ')}]`;
     return { span: slot.span, text: `${slot.before}${written}${slot.after}`, arguments: same };
   });
 }

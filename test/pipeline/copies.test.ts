@@ -44,6 +44,26 @@ describe('findings', () => {
     ]);
   });
 
+  test('one that only some copies have points to their `part` lines', () => {
+    const listLabelled = (lines: string): string[] => {
+      const text = store('size') + cells(lines);
+      return showErrors(text).flatMap(({ labels = [] }) => labels.map(({ span }) => text.slice(span.start, span.end)));
+    };
+    expect(listLabelled('part cell east = Cell(3)  part cell west = Cell(2)').filter((name) => /east|west/.test(name))).toEqual(['west']);
+    expect(listLabelled('part cell east = Cell(2)  part cell west = Cell(2)')).not.toContain('west');
+  });
+
+  test('a variant with fewer copies shares that of its base', () => {
+    const text = `${store('size')}${cells('const n = 3  part cell[n] = Cell')}system Small = S with (n: 1)`;
+    expect(showErrors(text).map(({ within, copies }) => [within, copies?.length])).toEqual([[['S', 'Small'], 3]]);
+  });
+
+  test('a `part` line with a syntax error causes no other error', () => {
+    const text =
+      'part Cell(zs: List<Zone>, n: Int) { node web[n] in zs }  system S { zone a  const all = [a]  part c = Cell(zs: all, n = 2) }';
+    expect(showErrors(text).map(({ code }) => code)).toEqual(['DS0002']);
+  });
+
   test("a variant's errors don't count for its base, and the other way round", () => {
     const base = store('size') + cells('const n = 3  part cell[2] = Cell(size: n)');
     const report = check(
@@ -128,6 +148,11 @@ describe('fixes and repairs', () => {
       `${store('size')}system S { part cell[3] = Cell(size: 2)  faults F { crash any cell[1..2].store } }`,
       'Cell(size: [2, 3, 3])',
     ],
+    [
+      'a shared argument as a whole, if a variant has another count',
+      `${store('size')}system S { const n = 3  part cell[n] = Cell(size: 2)  faults F { crash any cell[0].store } }  system V = S with (n: 2)`,
+      'Cell(size: 3)',
+    ],
     ['the count', `${chain}system S { part site[2] = Site  run Etcd on site.validator  faults F { outage any site } }`, 'site[3]'],
   ])('edit %s', (_, text, wanted) => {
     const [error, ...others] = showErrors(text, true);
@@ -135,6 +160,18 @@ describe('fixes and repairs', () => {
     expect([others, fixed]).toEqual([[], expect.stringContaining(wanted)]);
     expect(showErrors(fixed)).toEqual([]);
     expect(repairFile(text).text).toBe(fixed);
+  });
+
+  test('a goal of the whole system is repaired in all copies at once', () => {
+    const text = `part Pod(core: Node, aggs: Int = 1) { node agg[aggs]  node host[2] (forwards: false)  link agg -- core + host }
+      system Hall { node core  part pod[3] = Pod(core)  faults Switch { crash 1 of pod.agg }  requires stays_connected }`;
+    expect(repairFile(text).text).toContain('Pod(core, aggs: 2)');
+  });
+
+  test('a repair that would harm a variant names it', () => {
+    const text = `${store('2')}${cells('part cell[2] = Cell')}system Few = S { faults Lies { byzantine 40% of cell[0].store } }`;
+    const { systems, text: after } = repairFile(text);
+    expect([after, systems[0]?.harmed, systems[0]?.unmet.length]).toEqual([text, ['Few'], 2]);
   });
 });
 

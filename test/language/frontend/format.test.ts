@@ -142,3 +142,8 @@ describe('the format', () => {
 
   it('an empty text stays empty', () => expect(formatted(' \n\n')).toBe(''));
 });
+
+it('keeps the index of a path beside its name', () => {
+  const text = 'system S {\n  accept stops of cell[0].Api under usual[1].Loss because "It is a test."\n}\n';
+  expect(formatted(text)).toBe(text);
+});

@@ -83,3 +83,12 @@ test('an external service whose outage is an error gets no warning besides', () 
   expect(headline.verdict).toBe('breaks');
   expect(others).toEqual([]);
 });
+
+test('a goal that holds for only some nodes of a column names them', () => {
+  const { columns, rows } = analyze(`system Net { node core[2]  node tor  node host  link tor -- core + host  link core -- core
+    service S { needs any(core) }  faults Switch { crash 1 of core }  faults Edge { crash 1 of tor + host }  requires stays_connected under Switch }`).overview;
+  expect(rows.find(({ isGoal }) => isGoal)?.cells[columns.findIndex(({ id }) => id === 'node')]).toMatchObject({
+    status: 'fine',
+    text: 'holds for `core`',
+  });
+});
