@@ -79,7 +79,7 @@ function pointToCopies(code: SystemCode, finding: Finding): Finding {
       maxCopyLabels,
     )}`,
   });
-  return { ...finding, labels: [...labels, ...lines.map(label)] };
+  return { ...finding, labels: [...lines.map(label), ...labels] };
 }
 
 /** A finding in the text of another file appears at the `part` line, or at the name of the variant. */
