@@ -1,3 +1,5 @@
+import { WeakMemo } from '../../base/memo.ts';
+import type { GoalOwner } from '../../language/model/service.ts';
 import { findDowntimeLimit } from '../../language/model/service-goal.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import { Outage } from '../services/what-if.ts';
@@ -6,6 +8,8 @@ import { listOwners, ownerAt } from './goal-owners.ts';
 import { judgedByGoals } from './judged-by-goals.ts';
 import { serviceGraphOf } from './service-graph.ts';
 
+const withGoals = new WeakMemo<System, readonly GoalOwner[]>();
+
 /**
  * Whether a goal or a `survives` line says how long a service or deployment may be down under a fault model. Otherwise, the limit is a
  * minute. The goal of another one counts if that one can't do without it, unless it has callers of its own. Throws OutOfWork.
@@ -13,7 +17,9 @@ import { serviceGraphOf } from './service-graph.ts';
 export function hasStatedOutages(system: System, component: number, { name: model }: FaultModel): boolean {
   const owner = ownerAt(system, component);
   if (findDowntimeLimit(owner, model) !== null || judgedByGoals(system).has(owner.name)) return true;
-  const limited = listOwners(system).filter((other) => findDowntimeLimit(other, model) !== null);
+  const limited = withGoals
+    .get(system, () => listOwners(system).filter(({ goals }) => goals.length > 0))
+    .filter((other) => findDowntimeLimit(other, model) !== null);
   if (limited.length === 0 || isCalled(system, component)) return false;
   const outage = new Outage(serviceGraphOf(system), { components: [component] });
   return limited.some(({ index }) => !outage.isUp(index));

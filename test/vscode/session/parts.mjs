@@ -26,7 +26,7 @@ part Cell(zones: List<Zone>) {
 system Cells {
   zone a, b, c
   part cell[${count}] = Cell(zones: [a, b, c])
-  scenario Loss (duration: 10s, seeds: 1) { at 3s crash(cell[1].store[0]) }
+  faults Two { crash 2 of cell[1].store }
 }
 `;
 
@@ -108,8 +108,9 @@ async function lookAtCopies(workbench, count) {
   await workbench.closeAll();
   await writeFile(file, withCopies(count));
   await workbench.openFile(path.basename(file));
-  await workbench.page.locator('.codelens-decoration a', { hasText: 'Simulate' }).first().click();
+  await workbench.page.locator('.codelens-decoration a', { hasText: 'System view' }).first().click();
   const panel = await workbench.webview();
+  await workbench.picture(`parts-view-${count}`);
   await panel.getByRole('button', { name: 'Parts', exact: true }).click();
   await panel
     .getByRole('button', { name: /^cell\[1\]: up/ })

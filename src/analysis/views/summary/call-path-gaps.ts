@@ -4,6 +4,7 @@
  */
 
 import { type Fate, gapId } from '../../../base/gap-names.ts';
+import { WeakMemo } from '../../../base/memo.ts';
 import { once } from '../../../base/once.ts';
 import type { Span } from '../../../base/source.ts';
 import { formatBandwidth, formatDuration, formatRatio } from '../../../base/units.ts';
@@ -222,7 +223,11 @@ function findSlowest(links: readonly LinkAttributes[]): number {
   return largest(links, ({ latency }) => median(latency));
 }
 
+const narrowestLines = new WeakMemo<System['nodes'], number>();
+
 function findNarrowest({ nodes }: System, { links }: Path): number {
-  const ofLinks = links.reduce((least, { bandwidth }) => Math.min(least, bandwidth ?? Infinity), Infinity);
-  return nodes.reduce((least, { uplink = Infinity, downlink = Infinity }) => Math.min(least, uplink, downlink), ofLinks);
+  const ofNodes = narrowestLines.get(nodes, () =>
+    nodes.reduce((least, { uplink = Infinity, downlink = Infinity }) => Math.min(least, uplink, downlink), Infinity),
+  );
+  return links.reduce((least, { bandwidth }) => Math.min(least, bandwidth ?? Infinity), ofNodes);
 }
