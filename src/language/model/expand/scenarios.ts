@@ -30,7 +30,6 @@ import { scenarioReplicas } from './sharding.ts';
 /** Used only if the duration is missing or invalid, which is reported as an error. */
 const defaultDuration = 10_000_000_000;
 
-/** More values in one `vary` would take too long to run. */
 const maxRateFactor: number = 1e9;
 
 /** Expands the scenarios in declared order. Actions that cannot be evaluated are dropped, and a finding explains why. */
