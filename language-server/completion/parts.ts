@@ -27,7 +27,7 @@ export function copyMembers(session: Session, file: CheckedFile, at: NamesAt, do
     detail: 'The number of copies.',
     sortText: fit.possible,
   };
-  const isPlural = !path.endsWith(']') && /^[^=]*[…[]/.test(copy?.detail ?? '');
+  const isPlural = !path.endsWith(']') && copy?.isPlural;
   return [...members.filter(({ name }) => !isPlural || name !== size.label).map(item), ...(isPlural ? [size] : [])];
 }
 

@@ -1,5 +1,6 @@
 import type { Value } from './values.ts';
 
+/** More values in one `vary` would take too long to run. */
 export const maxVariedValues: number = 1_000;
 
 /** The items of a list or set after `vary … in`, or the whole numbers of a range. Null if there are too many. */

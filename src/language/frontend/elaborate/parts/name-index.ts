@@ -79,6 +79,7 @@ function declareCopy(line: ast.Copy, names: ReadonlyMap<string, Entry>): Declara
       nameSpan: spanOfProperty(line, property),
       documentation: documentationOf(line),
       detail,
+      ...((property === 'noun' || line.size !== undefined) && { isPlural: true }),
     };
   });
 }
