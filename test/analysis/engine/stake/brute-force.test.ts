@@ -42,8 +42,8 @@ test('a chain halts exactly if the budgets together can take a third of its stak
           faults F { byzantine ${lying}% of stake  crash ${crashing}% of stake  ${losesZone ? 'outage 1 of [c, d]' : ''} }
         }`);
       const zones = losesZone ? [2, 3].map((zone) => [...stake.keys()].filter((node) => node % 4 === zone)) : [[]];
-      const gone = fitting(stake, lying).flatMap((liars) =>
-        fitting(stake, crashing).flatMap((crashed) => zones.map((out) => [...new Set([...liars, ...crashed, ...out])])),
+      const gone = fitting(stake, lying).flatMap((byzantine) =>
+        fitting(stake, crashing).flatMap((crashed) => zones.map((out) => [...new Set([...byzantine, ...crashed, ...out])])),
       );
       const halts = gone.some((nodes) => 3 * weigh(stake, nodes) >= sum(stake));
       expect(errors.some(({ outcomes }) => outcomes?.includes('stops'))).toBe(halts);

@@ -49,9 +49,9 @@ describe('150 validators with too many sets to try', () => {
   test('fail with a set that fits', () => {
     const { errors } = check(chain('faults F { byzantine 34% of stake }', stakes));
     const split = errors.find(({ outcomes }) => outcomes?.includes('split_brain'))!;
-    const liars = split.replay!.faults.flatMap((fault) => (fault.kind === 'byzantine' ? fault.nodes : []));
+    const byzantine = split.replay!.faults.flatMap((fault) => (fault.kind === 'byzantine' ? fault.nodes : []));
     const total = stakes.reduce((sum, stake) => sum + stake);
-    const share = liars.reduce((sum, name) => sum + stakes[Number(/\d+/.exec(name))]!, 0) / total;
+    const share = byzantine.reduce((sum, name) => sum + stakes[Number(/\d+/.exec(name))]!, 0) / total;
     expect(share).toBeGreaterThan(1 / 3);
     expect(share).toBeLessThanOrEqual(0.34);
   });
