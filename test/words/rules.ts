@@ -89,7 +89,7 @@ export function readProse(finding: Finding, text: string): string[] {
   const places = new SourceLocator({ textOf: () => text, pathOf: (uri) => uri, repositoryPathOf: () => null });
   const lines = renderFinding(finding, places, plain, { form: 'brief', width: Infinity }).split('\n');
   return lines
-    .filter((line) => !/^ *(\d+ [|+-]|-->|\.\.\.)/.test(line))
+    .filter((line) => !/^ *(\d+ [|+-]|-->|:::|\.\.\.)/.test(line))
     .flatMap((line) => line.replace(/^ *(\| *[-^]* *|= \w+: )?/, '') || []);
 }
 

@@ -1,5 +1,6 @@
 /* A missing value leaves a promise open only if it can decide it. */
 import { describe, expect, test } from 'vitest';
+import { systemSummary } from '../../../src/pipeline/summary.ts';
 import { judge } from '../../support/promises.ts';
 
 async function listOpen(text: string): Promise<string[]> {
@@ -122,4 +123,16 @@ test('a member risks no long election if the faults reach only hosts that relay 
   }`;
   expect((await judge(site(false))).errors).toEqual([]);
   expect((await judge(site(true))).errors).toMatchObject([{ code: 'DS3014' }]);
+});
+
+test('a property that breaks in the run of one system is no error of another that runs the protocol', async () => {
+  const { report } = await judge(
+    `protocol Ping { message Hello  var heard: Bool = false  on start { send Hello to members }
+      on m: Hello from peer { if peer != self { heard = true } }  eventually Heard within 1s { forall a in members: a.heard } }
+    system Near { node a[2]  faults F { loss 1% }  run Ping on a }
+    system Far { node a[2]  link a -- a with (latency: 5s)  faults F { loss 1% }  run Ping on a }`,
+    'test',
+  );
+  const breaks = report.systems.map((each) => systemSummary(report, each, { scenarios: 'apart' }).some(({ kind }) => kind === 'breaks'));
+  expect(breaks).toEqual([false, true]);
 });
