@@ -34,7 +34,7 @@ test.each(faults)('`%s` allows `%s`', (budget, action) => {
   const text = `protocol Ping { message Hello  show leader: self == members.first  on start { broadcast Hello }  on _: Hello { } }
     system S {
       zone eu, us
-      node web[8] in [eu, us]
+      node web[8] in [eu, us] (stake: 1)
       node db in eu
       domain operator acme = web[0..1]
       faults F { ${budget} }

@@ -57,8 +57,8 @@ function systemsOf(path: string) {
 }
 
 describe('the library', () => {
-  // The products are run by test/library/catalogue.test.ts.
-  it.each(files.filter((path) => !path.startsWith('products/')))('%s compiles, and its nodes start', (path) => {
+  // The products are run by test/library/catalogue.test.ts, and the parts by test/library-tests/parts.
+  it.each(files.filter((path) => !/^(products|parts)\//.test(path)))('%s compiles, and its nodes start', (path) => {
     const { checked, deployed, systems } = systemsOf(path);
     for (const code of systems) {
       const { system } = expand(code);

@@ -78,6 +78,7 @@ const table: Record<string, [Parameters<typeof raft>[0], RegExp] | { reason: str
   'link.reorder': [{ link: 'reorder: 90%' }, /not-checked: how `Raft` copes with 90% reordered messages/],
   'link.bandwidth': [{ link: 'bandwidth: 1Kbps' }, /not-checked: how `Raft` copes with a bandwidth of 1kbps/],
   'node.forwards': [{ node: 'forwards: false', more: 'node hub (forwards: false)  link hub -- q' }, /DS300[245]/],
+  'node.virtual': [{ more: 'node lock (virtual: true)  dependencies of lock { needs q[0] }  service Api { needs lock }' }, /DS3901/],
   'node.nat': [{ node: 'nat: true' }, /DS300[245]/],
   'link.count': [{ faults: 'cut 1 of q', more: 'link line(q) with (count: 2)  requires stays_connected' }, /holds: .*stays connected/],
   'link.metric': [{ more: `${slowDetour}  requires worst_latency <= 10ms` }, /DS3005/],

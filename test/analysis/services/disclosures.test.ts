@@ -43,7 +43,8 @@ test('a system does not "survive" a long partition that stops its service', () =
 
 test('`dependencies of` a single node says what to write instead', () => {
   const { findings } = check('node x[2]  node y  dependencies of x[0] { needs y }  service S { needs atleast(1, x) }');
-  expect(findings[0]?.message).toContain('takes a whole node group or a deployment, not `x[0]`');
+  const errors = findings.filter(({ severity }) => severity === 'error');
+  expect(errors).toMatchObject([{ code: 'DS1296', help: expect.stringContaining('Write `x`') }]);
 });
 
 test.each([

@@ -6,7 +6,7 @@ import { withAsides } from '../../../base/finding.ts';
 import { type OutcomeName, type Outcomes, predicateOf } from '../../../base/outcomes.ts';
 import { spanAfter } from '../../../base/source.ts';
 import { stringLiteral } from '../../../base/source-text.ts';
-import type { StepCode } from '../../../language/model/system-code.ts';
+import type { StepCode } from '../../../language/model/step-code.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
 import { tell } from '../../../words/findings.ts';

@@ -5,8 +5,8 @@ import { type StepKind, stepKinds } from '../../../language/model/builtins/steps
 import { systemEnvironment } from '../../../language/model/environment.ts';
 import type { Configuration } from '../../../language/model/expand/change-states.ts';
 import { displayName } from '../../../language/model/product.ts';
+import type { StepCode } from '../../../language/model/step-code.ts';
 import type { System } from '../../../language/model/system.ts';
-import type { StepCode } from '../../../language/model/system-code.ts';
 import type { Type } from '../../../language/model/types.ts';
 import type { Value } from '../../../language/model/values.ts';
 import { findLackingQuorum } from './commit-quorum.ts';
