@@ -7,7 +7,7 @@ import { type RowFilter, sumEnded } from '../clients/call-record.ts';
 import { findWarmTime, isDuring } from '../clients/caller-outages.ts';
 import type { Period } from '../summary/summary.ts';
 import type { Estimate } from './metrics.ts';
-import { judgesSingleCallers, namesDowntime } from './payment.ts';
+import { judgesSingleCallers, listPayingMetrics, namesDowntime } from './payment.ts';
 import { findFirstFault, listPaidOutages, measureLatency, type ServedCalls } from './served.ts';
 import { createSparing } from './spared-callers.ts';
 
@@ -42,9 +42,10 @@ export function measureLoadGoal(
   if (found.value === null) return { value: null, doubt: 'no call is left to judge' };
   const toHarm = (value: number): number => (metric.kind === 'latency' ? value : 1 - value);
   const [harm, allowed] = [toHarm(found.value), toHarm(limit)];
-  // Without a goal, the system promises that an outage ends within a minute.
+  // Generated runs limit the outages of each workload to a minute.
+  const limitsCallers = listPayingMetrics(kernel, metric).some(({ kind }) => kind === 'downtime');
   const paid = outages.filter(({ source, from, to }) =>
-    source ? judgesSingleCallers(kernel, metric) : namesDowntime(kernel, metric) || to - from <= maxBriefStop,
+    source ? judgesSingleCallers(kernel, metric) : namesDowntime(kernel, metric) || (limitsCallers && to - from <= maxBriefStop),
   );
   if (harm <= allowed && paid.length < outages.length) {
     const withOutages = measureAmong(calls, metric, leaveOut(paid)).value;
