@@ -1,7 +1,8 @@
+import { WeakMemo } from '../../base/memo.ts';
 import type { Work } from '../../base/work.ts';
 import { mark } from '../node-marks.ts';
 import { FaultSelection } from './budget-matroid.ts';
-import { type Formula, holds, interchangeable, isReadOnce, leafCount, leaves, pickQuorum } from './formula.ts';
+import { type Formula, holds, interchangeable, leafCount, leaves, pickQuorum } from './formula.ts';
 
 interface BlockQuestion {
   readonly formula: Formula;
@@ -20,11 +21,13 @@ interface BlockQuestion {
 export function selectBlockingSet(question: BlockQuestion): boolean {
   const { formula, alive, selection, work } = question;
   selection.clear();
-  work.spend(leafCount(formula));
+  const shape = shapes.get(formula, findShape);
+  const { nodes, size } = shape;
+  work.spend(size);
   if (!holds(formula, alive)) return true;
-  if (isReadOnce(formula)) {
-    const nodes = leaves(formula);
-    if (isFlat(formula)) return selectFlat(formula, nodes, question);
+  const isReadOnce = size === nodes.length;
+  if (isReadOnce) {
+    if (isFlat(formula)) return selectFlat(formula, shape, question);
     const uniform = selection.uniform(nodes.filter((node) => alive[node]));
     if (uniform !== null) {
       const cheapest = cheapestBlock(formula, alive, uniform.fallible);
@@ -37,7 +40,7 @@ export function selectBlockingSet(question: BlockQuestion): boolean {
   }
   return selectHittingSet({
     quorum: (live, avoid) => pickQuorum(formula, live, (node) => (avoid?.[node] ? 1000 : selection.canFail(node) ? 1 : 0)),
-    cost: pickCost * leafCount(formula),
+    cost: pickCost * size,
     alive,
     selection,
     classes: question.classes,
@@ -45,13 +48,27 @@ export function selectBlockingSet(question: BlockQuestion): boolean {
   });
 }
 
+interface Shape {
+  readonly nodes: readonly number[];
+  /** The number of node occurrences. */
+  readonly size: number;
+  readonly weight: ReadonlyMap<number, number>;
+}
+
+/** A search asks about one formula for each choice of outages. */
+const shapes = new WeakMemo<Formula, Shape>();
+
+function findShape(formula: Formula): Shape {
+  const weight = new Map(formula.kind === 'weighted' ? formula.nodes.map((node, i) => [node, formula.weights[i] as number]) : []);
+  return { nodes: leaves(formula), size: leafCount(formula), weight };
+}
+
 function isFlat(formula: Formula): boolean {
   return formula.kind === 'weighted' || (formula.kind === 'atleast' && formula.of.every((part) => part.kind === 'node'));
 }
 
 /** For a flat threshold, it suffices to test the heaviest admissible fault set. */
-function selectFlat(formula: Formula, nodes: readonly number[], { alive, selection }: BlockQuestion): boolean {
-  const weight = new Map(formula.kind === 'weighted' ? formula.nodes.map((node, i) => [node, formula.weights[i] as number]) : []);
+function selectFlat(formula: Formula, { nodes, weight }: Shape, { alive, selection }: BlockQuestion): boolean {
   selection.selectHeaviest(
     nodes.filter((node) => alive[node]),
     (node) => weight.get(node) ?? 1,
