@@ -100,6 +100,8 @@ export function canAllFail(family: FaultFamily, system: QuorumSystem, work: Work
   const formula = dual(compile(system));
   const everyone = mark(leaves(formula), family.nodeCount);
   if (!holds(formula, everyone) || holds(formula, new Uint8Array(family.nodeCount))) return false;
+  const heaviest = formula.kind === 'weighted' && family.heaviestCase(unresponsive, formula);
+  if (heaviest) return canAllFail(heaviest, system, work);
   const places = interchangeable([formula], family.nodeCount);
   const weighted = asWeighted(formula);
   const bound = weighted && family.boundByStake(unresponsive, weighted, work);
