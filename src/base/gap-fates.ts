@@ -54,6 +54,8 @@ const checkFates: Readonly<Record<CheckGapName, Fate>> = {
   'missing-size': 'hint',
   'unstated-relays': 'line',
   'partial-reach': 'runs',
+  connections: 'runs',
+  'relay-costs': 'limit',
   'other-draws': 'line',
   'silenced-clients': 'hint',
   'endless-wait': 'runs',

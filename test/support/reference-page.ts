@@ -11,7 +11,7 @@ import {
 } from '../../src/language/model/builtins/attributes.ts';
 import { behaviorEntries } from '../../src/language/model/builtins/behaviors.ts';
 import { criteria } from '../../src/language/model/builtins/criteria.ts';
-import { faultActionEntries, leaderEntry } from '../../src/language/model/builtins/fault-action-entries.ts';
+import { connectionsEntry, faultActionEntries, leaderEntry } from '../../src/language/model/builtins/fault-action-entries.ts';
 import { faultActionWords, isReferenceWord } from '../../src/language/model/builtins/fault-actions.ts';
 import { faultWords } from '../../src/language/model/builtins/faults.ts';
 import {
@@ -167,7 +167,7 @@ export const sections: readonly Section[] = [
       'The affected nodes can also depend on the run: `crash(leader)`, `crash(any(replica \\ leader, 2))` or `crash(replica.filter(m => m.term > 2))`.',
       'The terms of `+`, `\\` and `&` are evaluated from left to right when the fault is injected. In `a + any(b)`, the draw avoids `a`.',
     ].join('\n'),
-    words: { ...faultActionEntries, leader: leaderEntry },
+    words: { ...faultActionEntries, leader: leaderEntry, connections: connectionsEntry },
   },
   { title: 'Arguments of fault actions', words: actionArguments() },
   { title: 'Byzantine behaviors', words: behaviorEntries },

@@ -12,7 +12,7 @@ import { nodeNames } from '../../language/model/text/node-names.ts';
 import { describeParts, findPureClients, listClasses } from './node-classes.ts';
 import { briefFault, buildCutFault, zoneFault } from './witness-faults.ts';
 
-type NodeBudget = Extract<Budget, { readonly side: unknown }>;
+export type NodeBudget = Extract<Budget, { readonly side: unknown }>;
 type OutageBudget = Extract<Budget, { readonly kind: 'outage' }>;
 
 /** One way to spend a budget. It avoids the nodes that earlier budgets have hit, and adds its own. */
@@ -24,11 +24,23 @@ type Pick = (hit: ReadonlySet<number>) => number[];
 /** A full mesh has too many links to list, and a few nodes stand for their class. */
 const nodesPerClass = 3;
 
+/** Narrows the choices to those that come closest to some nodes. */
+interface Aim {
+  /** They are hit before all others. */
+  readonly first: readonly number[];
+  /** An expression that chooses the nodes of a budget during the run instead. */
+  readonly draw?: (budget: NodeBudget) => string;
+  readonly cutOff?: (budget: CutBudget) => ReplayFault | null;
+}
+
 export class FaultChoices {
   private readonly parts: readonly string[];
   private readonly clients: ReadonlySet<number>;
 
-  constructor(private readonly system: System) {
+  constructor(
+    private readonly system: System,
+    private readonly aim?: Aim,
+  ) {
     this.parts = describeParts(system);
     this.clients = findPureClients(system);
   }
@@ -50,6 +62,8 @@ export class FaultChoices {
     if (budget.kind === 'outage') return this.ofOutages(budget);
     if (!('side' in budget)) return [];
     if (budget.externals) return ofExternals(budget, budget.externals);
+    const drawn = budget.whole || budget.count === 0 ? undefined : this.aim?.draw?.(budget);
+    if (drawn) return listForms(budget).map((form) => () => [form([drawn])]);
     const picks = budget.count > 0 ? this.listPicks(budget) : [];
     return listForms(budget).flatMap((form) => [
       ...this.listLeaders(budget).map(
@@ -77,6 +91,10 @@ export class FaultChoices {
         .map(inside)
         .map((own) => () => allowed.filter((node) => own.has(node)));
     }
+    if (this.aim) {
+      const order = new Set([...this.aim.first.filter((node) => allowed.includes(node)), ...allowed]);
+      return [(hit) => takeFitting(budget, [...order.difference(hit)]).sort((a, b) => a - b)];
+    }
     // The first or the last member often has a role that the file doesn't show, such as that of a fixed leader.
     const ends = listClasses(this.system, this.parts, allowed).flatMap((own) => (own.length > count ? [own, own.toReversed()] : [own]));
     return ends.map((own) => {
@@ -95,11 +113,16 @@ export class FaultChoices {
         system.protocols[protocol]!.shows?.some(({ kind }) => kind === 'leader') && members.every((node) => allowed.has(node)),
     );
     const isNamed = ({ called }: Deployment): boolean => system.deployments.filter((each) => each.called === called).length === 1;
-    return whole || count === 0 ? [] : led.filter(isNamed).map(({ called }) => [`any(leader(${called}))`]);
+    return whole || count === 0 || this.aim ? [] : led.filter(isNamed).map(({ called }) => [`any(leader(${called}))`]);
   }
 
   /** Each kind of zone comes first in one set. */
   private chooseZones({ zones, count }: { readonly zones: readonly number[]; readonly count: number }): number[][] {
+    const { aim, system } = this;
+    if (aim && count > 0) {
+      const countFirst = (zone: number): number => aim.first.filter((node) => system.zones[zone]!.nodes.includes(node)).length;
+      return [zones.toSorted((a, b) => countFirst(b) - countFirst(a)).slice(0, count)];
+    }
     const describe = (zone: number): string => {
       const { nodes, links, fault } = this.system.zones[zone]!;
       return links || fault || nodes.length === 0 ? `#${zone}` : `${nodes.map((node) => this.parts[node]).sort()}`;
@@ -131,7 +154,8 @@ export class FaultChoices {
     const servers = [...system.nodes.keys()].filter((node) => !this.clients.has(node));
     const halves = listRunning(system).map(({ members }) => members.slice(0, Math.floor(members.length / 2)));
     const singles = listClasses(system, this.parts, servers).map((own) => own.slice(0, 1));
-    const sides = uniqueBy([...halves, ...singles], String).filter(({ length }) => length > 0 && length < system.nodes.length);
+    const all = this.aim?.first.length ? [this.aim.first] : uniqueBy([...halves, ...singles], String);
+    const sides = all.filter(({ length }) => length > 0 && length < system.nodes.length);
     return sides.map((side) => () => {
       const own = nodeNames(system, side);
       if (!delays || lasts === null) return [{ kind: 'partition', sides: [own], at: 0, lasts }];
@@ -149,6 +173,8 @@ export class FaultChoices {
   /** Each kind of link comes first in one set, followed by the other links of its first end. */
   private ofCuts(budget: CutBudget): Choice[] {
     const { system, parts } = this;
+    const aimed = this.aim?.cutOff?.(budget);
+    if (aimed) return [() => [aimed]];
     const servers = budget.nodes.filter((node) => !this.clients.has(node));
     const sample = (own: readonly number[]): number[] => own.slice(0, budget.count + nodesPerClass);
     const ends = system.network.complete && !budget.links ? listClasses(system, parts, servers).flatMap(sample) : servers;

@@ -20,6 +20,8 @@ export function keepIfFixed(e: Expression, text: string, c: Context): string {
     c.module.top.push(`let ${name}=null;`);
     return `(${name}??=${text})`;
   }
+  // Over another layer, the neighbors change.
+  if (c.module.deployment.over !== undefined) return text;
   if (!isFixedSet(e) || !someExpression(e, (part) => part.kind === 'given' && part.name === 'neighbors')) return text;
   const field = getOrInsert(c.module.neighborhoods, text, () => c.module.fresh('near'));
   return `(this.${field}??=${c.module.smallNodes ? text : `shared(${text})`})`;

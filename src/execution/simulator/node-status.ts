@@ -39,6 +39,8 @@ export class NodeStatus {
   private readonly flags: Uint16Array;
   /** The flags that any node has had so far. Most runs never set most flags, which saves a lookup per node. */
   private everSet: number = unassigned;
+  /** How often a flag has been set or cleared. */
+  flagChanges: number = 0;
   /** Bits of `Down`. */
   readonly downFor: Uint8Array;
   readonly outages: Uint16Array;
@@ -125,6 +127,7 @@ export class NodeStatus {
     const flags = this.flags[node] as number;
     this.flags[node] = on ? flags | flag : flags & ~flag;
     if (on) this.everSet |= flag;
+    this.flagChanges += 1;
   }
 
   /** Local time of a node at `time`, whole ns. */

@@ -31,6 +31,7 @@ const kindsOfGaps: Readonly<Partial<Record<GapName, readonly Promised['kind'][]>
   'no-requirements': both,
   'untested-properties': ['properties'],
   'endless-wait': ['served'],
+  connections: ['runs', 'downtime'],
   'downtime-goal': downtime,
   'downtime-externals': downtime,
   'downtime-switch': downtime,

@@ -1,14 +1,19 @@
 /* What generated runs without a witness confirm. They only count if all have finished, and if their faults have acted. */
 
+import { ownerAt } from '../../analysis/needs/goal-owners.ts';
+import { componentOf } from '../../analysis/needs/service-graph.ts';
 import { deploymentsBehind } from '../../analysis/rules/gaps/fault-coverage.ts';
 import { listOwnProperties } from '../../analysis/rules/gaps/own-properties.ts';
 import type { GapId, GapName, RunObstacle } from '../../base/gap-names.ts';
 import { isOpen, type Verdict } from '../../execution/simulator/result.ts';
 import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
+import { isOnlyBelow } from '../../language/model/layers.ts';
 import type { Expectation } from '../../language/model/scenario.ts';
 import { listOwnServices } from '../../language/model/service.ts';
+import { covers, listLoadGoals } from '../../language/model/service-goal.ts';
 import type { Deployment } from '../../language/model/system.ts';
 import { type Case, isAccepted, isExpected } from '../scenario-goals.ts';
+import { answersAlone, measuresReach } from './layer-evidence.ts';
 import { judgedIn, seedsPerRun } from './plan.ts';
 import { countSeeds, type Played } from './play.ts';
 import { listCalls, listTimedUsers, longestOutage, owesService, type ServedLine } from './served-lines.ts';
@@ -74,6 +79,7 @@ export class Evidence {
       this.shown.add(keyOf(verdict));
       if (verdict.kind !== 'invariant') this.shown.add(`${nameOf(verdict)} progress`);
     }
+    for (const verdict of verdicts) if (!verdict.passed && !isOpen(verdict)) this.undecided.add(`${nameOf(verdict)} unbroken`);
     const waiting = verdicts.filter((verdict) => isOpen(verdict) && !verdict.isUntriggered).map(keyOf);
     for (const key of waiting) if (!met.some((verdict) => keyOf(verdict) === key)) this.undecided.add(key);
   }
@@ -102,6 +108,7 @@ export class Evidence {
     const isOfAll = name === 'service-fault' || (name === 'omitting-relays' && deployments.length === 0);
     const services = listOwnServices(system).filter((each) => isOfAll || subjects.includes(each.name));
     if (name === 'load-goal') return services.map((service) => `${service.name} ${subjects.at(-1)}`);
+    if (name === 'connections') return deployments.flatMap((each) => this.listLayerKeys(each));
     if (name === 'untested-properties') return deployments.flatMap((each) => this.listPropertyKeys(each));
     const ofServices = services.flatMap((service) => [
       `${service.name} downtime`,
@@ -110,6 +117,21 @@ export class Evidence {
     const ofDeployments = deployments.flatMap((each) => this.listServiceKeys(each, name));
     // An item without a service or deployment is about something that no line measures.
     return services.length + deployments.length > 0 ? [...ofServices, ...ofDeployments] : [name];
+  }
+
+  /** A layer is connected if those above it work, and if it does its own work. */
+  private listLayerKeys(deployment: Deployment): string[] {
+    const { code, system, model } = this.judged;
+    const { called, index } = deployment;
+    const above = system.deployments.filter(({ over }) => over === index).flatMap((each) => this.listLayerKeys(each));
+    const served = isOnlyBelow(system, deployment) ? [] : this.listServiceKeys(deployment, 'connections');
+    if (served.length === 0) return above;
+    const calculated = listLoadGoals(ownerAt(system, componentOf(system, deployment))).filter((goal) => covers(goal, model?.name));
+    const keys = [...above, ...served, ...calculated.map(({ measure }) => `${called} ${measure}`)];
+    if (!answersAlone(system, deployment)) return keys;
+    const measured = (code.measuredGoals ?? []).filter((goal) => covers(goal, model?.name) && measuresReach(goal, index));
+    if (measured.length > 0) return [...keys, ...measured.map(({ text }) => text)];
+    return [...keys, `${called} progress`, ...(this.undecided.has(`${called} unbroken`) ? [`${called} unbroken`] : [])];
   }
 
   private listPropertyKeys(deployment: Deployment): string[] {

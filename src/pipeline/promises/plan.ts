@@ -6,6 +6,7 @@ import { findDemand } from '../../analysis/goals/staying-up/cases.ts';
 import { worstCasesOf } from '../../analysis/goals/worst-cases.ts';
 import { listOwners } from '../../analysis/needs/goal-owners.ts';
 import { FaultChoices } from '../../analysis/replay/fault-choices.ts';
+import { listBootFaults, listEclipses } from '../../analysis/replay/layer-faults.ts';
 import { listOwnProperties } from '../../analysis/rules/gaps/own-properties.ts';
 import type { ReplayFault } from '../../base/replay.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
@@ -13,6 +14,7 @@ import { durationLiteral } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
 import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
 import { median } from '../../language/model/distributions.ts';
+import { hasLayers } from '../../language/model/layers.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import type { GoalOwner } from '../../language/model/service.ts';
 import { isLatency, listLoadGoals } from '../../language/model/service-goal.ts';
@@ -60,17 +62,17 @@ export const judgedIn = {
   properties: { goals: false, properties: true },
 } as const;
 
-type Unnamed = Omit<GeneratedRun, 'model' | 'scenario'> & { readonly actions?: readonly string[] };
+type Unnamed = Omit<GeneratedRun, 'model' | 'scenario'> & { readonly actions?: readonly string[]; readonly measuredFrom?: number };
 
 /** The name depends only on the file, so that `dsys run` finds the same scenario. */
 export function planRuns(code: SystemCode, system: System, model: FaultModel | null): GeneratedRun[] {
   const planner = new RunPlanner({ code, system, model: model ?? undefined });
   const all = uniqueBy(planner.list(), (run) => JSON.stringify({ ...run, faults: run.faults.map((each) => [each.at, faultText(each)]) }));
-  return all.map(({ actions = [], ...run }, at) => {
+  return all.map(({ actions = [], measuredFrom = 0, ...run }, at) => {
     const name = `${model ? wordsOf(model.name) : 'Calm'}Run${at + 1}`;
     const isMeasured =
-      run.start > 0 && run.kind !== 'properties' && system.workloads.every(({ calls }) => calls.every(({ limit }) => limit === null));
-    const options = [...(isMeasured ? [`measure_from: ${durationLiteral(run.start)}`] : []), ...planner.listProbeOptions(run)];
+      measuredFrom > 0 && run.kind !== 'properties' && system.workloads.every(({ calls }) => calls.every(({ limit }) => limit === null));
+    const options = [...(isMeasured ? [`measure_from: ${durationLiteral(measuredFrom)}`] : []), ...planner.listProbeOptions(run)];
     const expectations = run.lines.map(({ text }) => text);
     const lines = linesOf({ ...run, name, under: model?.name ?? null, seeds: seedsPerRun, options, actions, expectations });
     return { ...run, model, scenario: limitToAlternative({ name, lines }, code) };
@@ -87,7 +89,7 @@ class RunPlanner {
     const { system, model } = judged;
     const running = listRunning(system);
     const starts = [...system.workloads.flatMap(({ calls }) => calls), ...(system.traffic ?? [])].map(({ start }) => start);
-    const warmUp = (system.protocols.some(({ product }) => product) ? 30 : 5) * second;
+    const warmUp = (system.protocols.some(({ product }) => product) || hasLayers(system) ? 30 : 5) * second;
     // The first election is no outage that the faults have caused.
     const election = Math.min(longestWindow, Math.max(0, ...running.map((deployment) => boundSingleFailover(system, deployment))));
     this.start = Math.max(warmUp, Math.ceil(election / second) * second) + Math.max(0, ...starts);
@@ -112,7 +114,8 @@ class RunPlanner {
       ({ faults, faultModel, leader, trial }) => faults.length > 0 && faultModel === model.name && !leader && !trial,
     );
     const all = [...worst.map(({ faults }) => faults), ...chosen];
-    return [...all.flatMap((faults) => this.withFaults(faults)), ...(this.hasOwnProperties ? this.forProperties(chosen) : [])];
+    const ofLayers = hasLayers(system) ? this.forLayers(model) : [];
+    return [...all.flatMap((faults) => this.withFaults(faults)), ...ofLayers, ...(this.hasOwnProperties ? this.forProperties(chosen) : [])];
   }
 
   /** Probes at the usual rate would be most of the load, and most of the cost. Only goals for latency and data need their precision. */
@@ -131,11 +134,20 @@ class RunPlanner {
     return hasProbes && interval > second / 10 ? [`probe_interval: ${durationLiteral(Math.round(interval))}`] : [];
   }
 
-  private withFaults(faults: readonly ReplayFault[]): Unnamed[] {
-    const { judged, start } = this;
+  private forLayers(model: FaultModel): Unnamed[] {
+    const { system } = this.judged;
+    const early = listBootFaults(system, model).filter(({ length }) => length > 0);
+    return [
+      ...early.flatMap((faults) => this.withFaults(faults, 0)),
+      ...listEclipses(system, model).flatMap((faults) => this.withFaults(faults)),
+    ];
+  }
+
+  private withFaults(faults: readonly ReplayFault[], start: number = this.start): Unnamed[] {
+    const { judged, start: measuredFrom } = this;
     const { code, system } = judged;
-    const timed = { faults, start, duration: start + this.lengthOf(faults) };
-    const callers = listCallerLines(judged, faults, timed.duration - start);
+    const timed = { faults, start, measuredFrom, duration: measuredFrom + this.lengthOf(faults) };
+    const callers = listCallerLines(judged, faults, timed.duration - measuredFrom);
     const probes = listProbeLines(judged);
     if (callers.length > 0 && hasProbedCalls(judged)) {
       const needsProperties = this.hasOwnProperties || !listRunning(system).every((each) => canProbe(system, each));

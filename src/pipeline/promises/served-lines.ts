@@ -14,6 +14,7 @@ import { durationLiteral } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
 import { probePlan } from '../../execution/simulator/services/probes.ts';
 import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
+import { isOnlyBelow } from '../../language/model/layers.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import { listOwnServices, type Service } from '../../language/model/service.ts';
 import { covers, listGoals } from '../../language/model/service-goal.ts';
@@ -193,7 +194,7 @@ export function listProbeLines(judged: Case): ServedLine[] {
   const called = new Set(listCalls(judged).flatMap(({ component, isEndless }) => (isEndless ? component : [])));
   const used = new Set(system.deployments.flatMap(({ uses }) => uses.flatMap(({ bound }) => [...bound])));
   const isProbed = (each: Deployment): boolean =>
-    !used.has(each.index) && listTimedUsers(judged, each).length === 0 && canProbe(system, each);
+    !used.has(each.index) && !isOnlyBelow(system, each) && listTimedUsers(judged, each).length === 0 && canProbe(system, each);
   const probed = listRunning(system).filter(isProbed);
   const subjects = [
     ...listOwnServices(system).map(({ index, name }) => ({ component: index, kind: 'service', name }) as const),

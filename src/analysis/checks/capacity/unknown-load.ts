@@ -55,6 +55,7 @@ export function unknownLoads({ system, notChecked, leaveOpen }: SystemUnderCheck
 function describeUncounted(system: System, load: CallLoad): string | null {
   const { call } = load;
   if (isLeftToRuns(call)) return call.bundle === undefined ? 'calls to the `nearest` node' : 'bundles';
+  if (system.deployments[call.deployment]?.over !== undefined) return 'the messages on connections';
   if (hasTooManyRoutes(system, load)) return 'the routes between so many clients and targets';
   return usesCores(system) ? coreTime : null;
 }

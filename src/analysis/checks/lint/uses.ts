@@ -131,6 +131,7 @@ function gather(protocol: ProtocolCode): DeclarationUses {
   for (const { attributes } of protocol.spreads ?? []) Object.values(attributes).forEach(expression);
   listServesExpressions(protocol.serves).forEach(expression);
   protocol.carriers?.sets.forEach(expression);
+  for (const name of protocol.connects ?? []) uses.stateRead.add(name);
   for (const each of pauseExpressions(protocol.pauses)) expression(each);
   for (const { holders, parts } of protocol.stores) [holders, ...Object.values(parts)].forEach(expression);
   for (const { value } of protocol.shows ?? []) expression(value ?? null);

@@ -4,6 +4,7 @@ import { RuntimeFailure } from '../../../compiler/program.ts';
 import { capacityOfNode, listLimits } from '../../../language/model/capacity.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import type { WorkloadCall } from '../../../language/model/workload.ts';
+import { mentioned } from '../mentions.ts';
 import { serviceTimes } from '../service-times.ts';
 import { countsBytes } from '../sizes.ts';
 import { flowContent } from './content.ts';
@@ -30,6 +31,8 @@ const profiles = new BoundedMemo<{ readonly profile: FlowProfile | null }>(100_0
  * OutOfWork if a call exceeds the work limit.
  */
 export function flowProfile(system: System, deployment: Deployment, options: ProfileOptions): FlowProfile | null {
+  // Its messages go to its connections, which only runs know.
+  if (deployment.over !== undefined && mentioned(system.protocols[deployment.protocol], 'given').has('neighbors')) return null;
   const conditions = conditionsIn(system, options);
   return profiles.get(flowContent(system, deployment, conditions), options.work, (limited) => {
     try {

@@ -101,6 +101,8 @@ function describeGap(card: Scorecard, gap: AvailabilityGap): GapItem {
       return { ...ofGoal, rest: ', which outages that outlast a `grace` can miss; lengthen it to several times their `mttr`' };
     case 'risked-stops':
       return affectedBy(`${riskedStopsOf} ${listed(gap.deployments)}`, gapId('availability-risks', gap.deployments));
+    case 'connections':
+      return { ...ofGoal, rest: `, because the yearly downtime leaves out the connections of ${listed(gap.deployments)}` };
     case 'untimed-stop':
       return affectedBy(`stops of ${nameOf(graph, gap.origin)} that a repair may not end`);
     default:

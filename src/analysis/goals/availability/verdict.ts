@@ -14,6 +14,8 @@ export type AvailabilityGap =
   | Omission
   /** Failures can stop these deployments for longer than their `pauses` lines say. */
   | { readonly kind: 'risked-stops'; readonly deployments: readonly string[] }
+  /** These deployments run over connections, which can fail while enough nodes are up. */
+  | { readonly kind: 'connections'; readonly deployments: readonly string[] }
   /** Crashes violate a requirement of this deployment, although enough of its members are left or come back. */
   | { readonly kind: 'untimed-stop'; readonly origin: number }
   /** Some of these callers can lose their targets or routes while their callee is up. */
@@ -66,7 +68,11 @@ function riskedStops(engine: Engine, service: number): AvailabilityGap[] {
   if (system.deployments.length === 0) return [];
   const behind = awaitedBy(graph, service).flatMap((component) => deploymentAt(system, component) ?? []);
   const deployments = behind.filter((deployment) => hasUncountedStop(engine, deployment)).map(({ called }) => called);
-  return deployments.length > 0 ? [{ kind: 'risked-stops', deployments }] : [];
+  const layered = behind.filter(({ over }) => over !== undefined).map(({ called }) => called);
+  return [
+    ...(deployments.length > 0 ? [{ kind: 'risked-stops', deployments } as const] : []),
+    ...(layered.length > 0 ? [{ kind: 'connections', deployments: layered } as const] : []),
+  ];
 }
 
 function hasUncountedStop(engine: Engine, deployment: Deployment): boolean {

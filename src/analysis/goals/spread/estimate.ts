@@ -59,6 +59,7 @@ export const estimateSteps: number = 4_000_000;
 export function estimateScenario(system: System, scenario: Scenario, work: Work): Estimate[] {
   if (scenario.faults !== null || scenario.actions.length > 0) return [];
   return spreadsOf(system).flatMap((spread) => {
+    if (spread.deployment.over !== undefined) return [];
     const sample = once(() => ifDecided(() => sampleWaves(system, scenario, spread, work)) ?? 'work');
     return scenario.expectations.flatMap((expectation): Estimate[] => {
       if (expectation.expect.kind !== 'metric') return [];

@@ -160,6 +160,7 @@ export class NodeCrashes {
       instance.crash(loses ?? undefined);
       kernel.recorder?.stateObserver(host.index).changed(node, instance, -1);
       instance.dirty = 0;
+      host.peers?.read(node);
     }
     kernel.routes.faultsChanged();
     kernel.calls?.nodeDown(node);

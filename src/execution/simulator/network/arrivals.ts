@@ -238,7 +238,7 @@ export class Arrivals {
         payloads[slot] = told;
       }
       bytes = host.program.sizeOf(index, payloads[slot] as object);
-      this.kernel.routes.noteRelay(node, host.deployment.carriers);
+      if (!this.kernel.network.legs?.endsAt(slot, node)) this.kernel.routes.noteRelay(node, host.deployment.carriers);
     } else this.kernel.routes.noteRelay(node);
     if (this.omitsRelayed(node)) this.lose(slot);
     else this.kernel.network.forward(slot, node, bytes);

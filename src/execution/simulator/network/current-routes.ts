@@ -14,6 +14,8 @@ import { RouteState } from './route-state.ts';
 export class CurrentRoutes {
   /** The groups that have passed something on, although nothing says that they do. */
   readonly unstatedRelays = new Set<number>();
+  /** How often the routes may have changed. */
+  changes: number = 0;
   private readonly states = new Map<Network, RouteState>();
   /** For each failed arc with a time to `reroute`, when routes begin to avoid it. */
   private readonly noticedAt = new Map<number, number>();
@@ -43,12 +45,11 @@ export class CurrentRoutes {
     for (const time of times) kernel.at(time, { run: () => this.notice() });
   }
 
-  /** The arc on which a message leaves `at`, or -1. Ask only if it has no working link of `Links.directClass`. */
-  findNextArc(slot: number, at: number): number {
+  /** The arc on which a message leaves `at` for `to`, or -1. Ask only if it has no working link of `Links.directClass`. */
+  findNextArc(slot: number, at: number, to: number): number {
     const { cells } = this.kernel.store;
     const cell = slot << 3;
     const sender = cells[cell + Cell.sender]!;
-    const to = cells[cell + Cell.target]!;
     const deployment = this.findDeployment(cells[cell]!, sender, at);
     const paths = this.paths[deployment + 1] ?? this.buildPaths(deployment);
     const { prefersDirect, rerouting } = this.kernel.links;
@@ -89,8 +90,10 @@ export class CurrentRoutes {
 
   /** The deployment whose carriers pass a message on, or -1 for routers. */
   private findDeployment(head: number, sender: number, at: number): number {
-    const { system, status } = this.kernel;
+    const { system, status, hosts } = this.kernel;
     if (((head >> 4) & 3) !== Category.protocol) return -1;
+    const { overlay } = hosts[head >> 8]!;
+    if (overlay !== null) return overlay.lowest.index;
     if (system.deployments[head >> 8]!.carriers?.hasRouters !== false) return head >> 8;
     // A written adversary can use routers although its protocol doesn't.
     return at !== sender || (status.has(sender, Flag.byzantine) && !status.has(sender, Flag.lies)) ? -1 : head >> 8;
@@ -109,6 +112,7 @@ export class CurrentRoutes {
   }
 
   private forget(): void {
+    this.changes += 1;
     this.states.clear();
     this.paths.fill(undefined);
   }

@@ -50,7 +50,8 @@ export function addUsed(system: System, deployments: readonly number[]): Set<num
 }
 
 function usedBy({ deployments }: System, index: number): number[] {
-  return (deployments[index] as Deployment).uses.flatMap(({ bound }) => [...new Set(bound)].filter((used) => used >= 0));
+  const { uses, over = -1 } = deployments[index] as Deployment;
+  return [over, ...uses.flatMap(({ bound }) => [...new Set(bound)])].filter((used) => used >= 0);
 }
 
 /** The deployments that the scenario calls, or whose state it reads. */
@@ -84,7 +85,9 @@ function neededIn(system: System, { expectations }: Scenario): number[] {
 
 /** Without any faults, the scenario asks whether the deployments work at all. */
 function isHit(system: System, scenario: Scenario, index: number): boolean {
-  const { members } = system.deployments[index] as Deployment;
+  const { members, over } = system.deployments[index] as Deployment;
+  // Even without faults, its connections can fail it.
+  if (over !== undefined) return true;
   const reaches = (action: PlainAction): boolean => targetsOf(system, action)?.some((node) => members.includes(node)) ?? true;
   if (scenario.actions.length === 0 || scenario.actions.some(({ action }) => reaches(action))) return true;
   return usedBy(system, index).some((used) => isHit(system, scenario, used));

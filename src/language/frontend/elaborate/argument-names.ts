@@ -1,7 +1,7 @@
 /* The built-ins of goals, scenarios and workloads read their arguments by position. This refuses a name that says something else. */
 import type { AstNode } from 'langium';
 import { spanNear } from '../../../base/source.ts';
-import { leaderEntry } from '../../model/builtins/fault-action-entries.ts';
+import { connectionsEntry, leaderEntry } from '../../model/builtins/fault-action-entries.ts';
 import { functions } from '../../model/builtins/functions.ts';
 import { generators } from '../../model/builtins/generators.ts';
 import { metricTable } from '../../model/builtins/metrics.ts';
@@ -13,7 +13,7 @@ import { anyOf } from './system-context.ts';
 import { childrenOf } from './walk.ts';
 
 const signatures: ReadonlyMap<string, string> = new Map([
-  ...Object.entries({ ...expectationEntries, leader: leaderEntry, random: generators.random }).map(
+  ...Object.entries({ ...expectationEntries, leader: leaderEntry, connections: connectionsEntry, random: generators.random }).map(
     ([name, { signature }]) => [name, signature] as const,
   ),
   [anyOf.name, anyOf.detail],

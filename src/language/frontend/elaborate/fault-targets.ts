@@ -8,11 +8,12 @@ import type { Argument, Expression as ExpressionNode, NameUse } from '../generat
 import { nameSpanOf, spanOf, textOf } from '../syntax.ts';
 import { BOOL, NODES } from '../types/type.ts';
 import { elaborateAmount } from './amounts.ts';
+import { elaborateConnections, isConnections } from './connections.ts';
 import { type Declaration, wordDeclaration } from './context.ts';
 import { elaborateNodeSet, readsNodeState } from './fault-states.ts';
 import { anyOf, calledAs, type ElaboratedRun, type SystemContext } from './system-context.ts';
 
-/* The nodes of a fault action. `leader` and `any(…)` are terms of its sets, but mean nothing inside a lambda or elsewhere. */
+/* The nodes of a fault action. `leader`, `connections(…)` and `any(…)` are terms of its sets, but mean nothing elsewhere. */
 
 export const leaderDeclaration: Declaration = wordDeclaration('leader', leaderEntry);
 
@@ -36,12 +37,13 @@ export function elaborateFaultTargets(name: string, node: ExpressionNode, system
     use.name === 'leader' && !hiding.some(({ callable }) => use.arguments === undefined || callable);
 
   const isChosen = (term: ExpressionNode): boolean => {
-    if (term.$type === 'NameUse') return isLeader(term) || findDraw(term) !== null;
+    if (term.$type === 'NameUse') return isLeader(term) || isConnections(term, system) || findDraw(term) !== null;
     return findOperation(term)?.terms.some(isChosen) ?? false;
   };
 
   const elaborate = (term: ExpressionNode): ActionTargetCode | null => {
     if (term.$type === 'NameUse' && isLeader(term)) return elaborateLeader(name, term, system);
+    if (term.$type === 'NameUse' && isConnections(term, system)) return elaborateConnections(name, term, system);
     const draw = term.$type === 'NameUse' && findDraw(term);
     if (draw) {
       system.context.use(nameSpanOf(term), anyOf);

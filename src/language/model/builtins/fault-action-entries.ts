@@ -18,6 +18,12 @@ export const leaderEntry: WordEntry = {
   example: 'at 5s crash(leader, for: 10s)',
 };
 
+export const connectionsEntry: WordEntry = {
+  signature: 'connections(layer, node)',
+  summary: 'In a fault action, the peers that a member of a layer lists at that moment.',
+  example: 'at 1min crash(connections(peers, replica[0]))',
+};
+
 /** Formats an argument for a signature: `nodes`, `sides…`, `for?: Duration`. */
 function argumentText([name, word]: readonly [string, ArgumentWord]): string {
   const optional = word.required ? '' : '?';

@@ -163,6 +163,11 @@ function refusedTimes(system: System, { nameSpan }: Exploration): Refusal[] {
 
 function refusedProtocol(system: System, deployment: Deployment, exploration: Exploration, budgets: readonly Budget[]): Refusal[] {
   const protocol = system.protocols[deployment.protocol];
+  if (deployment.over !== undefined) {
+    const why = 'The explorer sends messages over links, and knows no connections.';
+    const help = 'Run a scenario with many seeds, or explore the protocol in a system without `over`.';
+    return [{ span: deployment.nameSpan, message: "a protocol that runs `over` another can't be explored", why, help }];
+  }
   if (protocol?.isExternal) {
     const why = "The explorer must save and compare the states of all nodes, and it can't see those of a program.";
     return [{ span: deployment.nameSpan, message: "an external protocol can't be explored", why, help: 'Run a scenario with many seeds.' }];

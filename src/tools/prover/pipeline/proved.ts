@@ -37,6 +37,7 @@ export function provedOf(
       const verdicts = requirements.filter(({ kind }) => kind === 'safety').slice(-count);
       const budgets = system.faultModels.find(({ name }) => name === faultModel)?.budgets ?? [];
       const [uncovered] = budgets.flatMap((budget) => uncoveredFault(proof, budget, deployment.members, system.network.complete) ?? []);
+      if (deployment.over !== undefined) return { faultModel, why: 'it knows no connections, which `over` gives the members' };
       if (uncovered) return { faultModel, why: uncovered };
       const wipes = budgets.filter((budget) => 'loses' in budget && budget.loses === 'all' && budget.recovers);
       if (!proof.faults.lostDisks && wipes.some((budget) => reaches(system, budget, new Set(deployment.members))))

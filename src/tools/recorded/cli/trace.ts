@@ -102,7 +102,12 @@ function deploymentOf(path: string, options: TraceOptions): { readonly system: S
     throw new UsageError(`\`${path}\` runs no \`${options.deployment}\`${suggestion(options.deployment ?? '', names)}`);
   if (wanted.length > 1)
     throw new UsageError(`\`${path}\` runs several protocols; name one with --deployment: ${[...new Set(names)].join(', ')}`);
-  return wanted[0] as (typeof wanted)[number];
+  const chosen = wanted[0] as (typeof wanted)[number];
+  if (chosen.deployment.over !== undefined)
+    throw new UsageError(
+      `\`${chosen.deployment.called}\` runs \`over\` connections, which a log doesn't show; use a system without \`over\``,
+    );
+  return chosen;
 }
 
 /** Maps the log's nodes to those of the system: by name if possible, and otherwise in the order of their names. */

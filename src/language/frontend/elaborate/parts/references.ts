@@ -20,6 +20,7 @@ const references: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   External: { place: '' },
   FaultModelUse: { faults: 'faultsPath' },
   Rebuild: { group: 'path', place: '' },
+  Run: { over: 'path' },
   Scenario: { faults: 'faultsPath' },
   Standby: { copy: 'copyPath', original: 'path' },
   Vary: { name: 'path' },
