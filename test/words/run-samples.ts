@@ -31,6 +31,10 @@ export function runFactSamples(count: number): Fact[] {
     'weak-takeover': [{ name: 'Shop' }],
     'wrong-side': [{ client: 'app', name: 'db' }],
     'faulty-target': [some, some + 3].map((failed) => ({ names, count: some, failed })),
+    'split-layer': [
+      { layer: 'peers', name: 'chain', largest: 20, total: 30, names, from: 15e9, to: 75e9, isUnfinished: false },
+      { layer: 'peers', name: 'chain', largest: 1, total: 7, names, from: 0, to: 20e9, isUnfinished: true },
+    ],
     'failover-setting': [{ name: 'ttl', value: 30e9 }],
     unreached: [
       { names: ['a[0]', 'a[1]'] },

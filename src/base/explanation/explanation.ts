@@ -6,6 +6,7 @@
 import type { Span } from '../source.ts';
 import type { Arrivals } from './arrivals.ts';
 import type { CheckOutcome } from './check-outcomes.ts';
+import type { LayerHistory } from './layer-history.ts';
 import type { LinkLoadFact } from './link-load-facts.ts';
 import type { LoadFact } from './load-facts.ts';
 import type { NetworkFact } from './network-facts.ts';
@@ -27,6 +28,8 @@ export interface Explanation {
   readonly asides?: readonly Fact[];
   /** Of the value whose spread the outcome measures. */
   readonly arrivals?: Arrivals | undefined;
+  /** Of the layer that a `split-layer` fact names. */
+  readonly layerHistory?: LayerHistory | undefined;
 }
 
 export interface Subject {

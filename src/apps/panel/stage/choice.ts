@@ -44,6 +44,7 @@ export function listPictures(film: Footage): PictureName[] {
 function rankNetwork(film: Footage): Rank {
   const { topology, isPredicted } = film;
   if (topology.nodes.length === 0 || (isPredicted && isCrowded(topology))) return null;
+  if (film.account.explanation?.layerHistory) return 'leads';
   const isWatched = !isPredicted && topology.runsOwnProtocol && topology.nodes.length <= maxWatchedNodes;
   return isWatched && rankDecisions(film) !== 'leads' ? 'leads' : 'follows';
 }

@@ -5,6 +5,7 @@ export function faultsChanged(kernel: Kernel): void {
   kernel.services?.faultsChanged();
   kernel.networkMonitor?.faultsChanged();
   kernel.outageLog?.faultsChanged();
+  for (const log of kernel.splitLogs) log.faultsChanged();
   // Properties are not checked before the first node has started.
   const hasBegun = kernel.status.started.includes(1);
   for (const { monitor } of kernel.hosts) {

@@ -14,6 +14,7 @@ import { listToldStandings } from '../standings.ts';
 import { drawSubjectKey, listFaultKeys } from '../subject-keys.tsx';
 import { drawArrows, listArrowKeys } from './arrows.tsx';
 import { drawBacking } from './backing.tsx';
+import { drawConnections, withConnections } from './connections.tsx';
 import { listEvidence } from './evidence.tsx';
 import { NetworkLabels } from './labels.ts';
 import { Land } from './land.tsx';
@@ -29,15 +30,18 @@ const maxMeshDrawn = 12;
 
 export function Network(props: PictureProps): VNode {
   const { film, timeMs, moment, size, view, selected, choose } = props;
-  const { topology, flights } = film;
+  const { flights } = film;
+  const history = film.account.explanation?.layerHistory;
+  const topology = useMemo(() => withConnections(film.topology, history), [film]);
   const { faults } = moment;
   // Each edit and each click brings a new film, mostly of the same network.
   const key = useMemo(() => JSON.stringify([topology, film.pointers?.usual]), [film]);
   const shape = useMemo(
-    () => chooseShape(findFirstTopology(film), film.isPredicted ? undefined : firstFaultOf(film), film.pointers?.usual),
+    () =>
+      chooseShape(history ? topology : findFirstTopology(film), film.isPredicted ? undefined : firstFaultOf(film), film.pointers?.usual),
     [key],
   );
-  const links = useMemo(() => listLinks(film), [film]);
+  const links = useMemo(() => (history ? [] : listLinks(film)), [film]);
   const newLinks = useMemo(() => listNewLinks(film), [film]);
   const layout = useMemo(
     () => new NetworkLayout({ topology, shape, room: { width: size.width * view.k, height: size.height * view.k } }),
@@ -49,6 +53,7 @@ export function Network(props: PictureProps): VNode {
     [layout, faults, standings.map(({ isUp }) => isUp).join()],
   );
   const evidence = useMemo(() => listEvidence(film, layout, faults), [layout, faults]);
+  const connections = useMemo(() => drawConnections(film, layout, timeMs), [layout, history && timeMs]);
   const ground = useMemo(
     () => [
       drawZones(layout, faults),
@@ -77,7 +82,7 @@ export function Network(props: PictureProps): VNode {
   const keys = [
     drawSubjectKey(film, labels.listUnplacedFacts()),
     ...listFaultKeys(film, ofDomains),
-    ...evidence.map(({ key }) => key),
+    ...[...connections, ...evidence].map(({ key }) => key),
     ...listArrowKeys(props),
     layout.indexedGroup !== undefined && <span>{`[i] is ${layout.indexedGroup}[i]`}</span>,
     newLinks.length > 0 && <Key path={icons.line} look="good" text={film.isPredicted ? 'the fix adds it' : 'new link'} />,
@@ -97,6 +102,7 @@ export function Network(props: PictureProps): VNode {
         <g transform={translate(view)}>
           {shape.isMap && <Land topology={topology} points={layout.points} width={size.width * view.k} height={size.height * view.k} />}
           <g>{ground}</g>
+          <g>{connections.map(({ shape }) => shape)}</g>
           <g>{backing}</g>
           <g>{arrows}</g>
           <g>{drawMessages(flying, flights.types, layout, isStill)}</g>
