@@ -1,4 +1,5 @@
 import type { Payload } from '../../../compiler/program.ts';
+import type { OperationCode } from '../../../language/model/code.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import type { Type } from '../../../language/model/types.ts';
@@ -80,7 +81,16 @@ export function probePlan(system: System, deployment: Deployment): ProbePlan | s
     const call: ProbeCall = { operation: read.name, arguments: setup.arguments.filter(({ name }) => name !== written) };
     return { servers, keys: [...keys, { call, setup }] };
   }
-  return `dsys doesn't know how to probe ${name}, so add a workload that calls it`;
+  return planBroadcast(operations, deployment) ?? `dsys doesn't know how to probe ${name}, so add a workload that calls it`;
+}
+
+/** For `Publish(data: Data)`, which broadcasts share. Further fields must be optional. */
+function planBroadcast(operations: readonly OperationCode[], { members }: Deployment): ProbePlan | null {
+  const [data, ...rest] = operations.find(({ name, role }) => name === 'Publish' && role === null)?.fields ?? [];
+  if (data?.type.kind !== 'Data' || rest.some(({ type }) => type.kind !== 'Optional')) return null;
+  const omitted = rest.map(({ name }) => ({ name, generator: { kind: 'constant', value: null } as const }));
+  const call: ProbeCall = { operation: 'Publish', arguments: [{ name: data.name, generator: uniqueValue(data.type)! }, ...omitted] };
+  return { servers: members, keys: [{ call }] };
 }
 
 function signatureOf(fields: readonly { readonly name: string; readonly type: Type }[]): string {
