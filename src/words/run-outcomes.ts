@@ -4,6 +4,7 @@ import { agree, type OutcomeTable, quote } from './grammar.ts';
 import { historyOutcomes } from './histories.ts';
 import { formatLoad, nameBottleneck } from './load-search.ts';
 import { limitText, phraseMeasured, phraseTime } from './run-figures.ts';
+import { turnOutcomes } from './turns.ts';
 import { violationOutcomes } from './violations.ts';
 
 const statistics: Readonly<Record<string, string>> = { max: 'highest', p50: 'median' };
@@ -19,6 +20,7 @@ const maxTried = 8;
 export const runOutcomes: OutcomeTable<RunOutcome> = {
   ...violationOutcomes,
   ...historyOutcomes,
+  ...turnOutcomes,
   crossing(subject, { constant, good, bad, limit }) {
     if (good.length === 0) return `${subject} fails with ${listTried(constant, bad)}`;
     const others = bad.length > 1 && bad.length <= maxTried ? `${bad.slice(0, -1).join(', ')} or ${bad.at(-1)}` : enumerated(bad, maxTried);

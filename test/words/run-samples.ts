@@ -3,6 +3,7 @@
 import type { Fact, FactOf } from '../../src/base/explanation/explanation.ts';
 import { hopParts } from '../../src/base/explanation/hops.ts';
 import type { Limit, RunFact, RunOutcome } from '../../src/base/explanation/run-facts.ts';
+import type { MemberTurns } from '../../src/base/explanation/turn-facts.ts';
 import type { ViolationRemark } from '../../src/base/explanation/violation-facts.ts';
 import { remarks } from '../../src/words/violations.ts';
 
@@ -19,6 +20,12 @@ export function runFactSamples(count: number): Fact[] {
   const names = Array.from({ length: some }, (_, at) => `web[${at}]`);
   const samples: { [Kind in RunFact['kind']]: Omit<FactOf<Kind>, 'kind'>[] } = {
     unanswered: [{ name: 'db', operation: 'Put' }],
+    'missed-turns': [
+      { event: 'Signed', deployment: 'chain', members: [missing('validator[7]', 3)], others: 29 },
+      { event: 'Signed', deployment: 'chain', members: [missing('validator[7]', 3), missing('validator[12]', 28)], others: 1 },
+    ],
+    'slow-turns': [{ event: 'Led', usual: 120e6, members: [{ name: 'validator[7]', time: 1.5e9 }] }],
+    'stays-behind': [{ name: 'validator[12]', since: 80e9 }],
     'empty-cache': [{ name: 'cache' }],
     'queue-wait': [{ name: 'api', time: 2.4e8 }],
     'pile-up': [{ names }],
@@ -153,6 +160,11 @@ export function runOutcomeSamples(count: number = 2): RunOutcome[] {
     ],
     reaches: [{ count, total: 200, by: 2.9e9 }],
     spreads: [measured.time, Infinity].map((time) => ({ time, limit: null, share: '95%', statistic: 'max' })),
+    'turns-done': [
+      { name: 'validator[7]', due: 98, done: 3 },
+      { name: 'validator[0]', due: 98, done: 98 },
+    ],
+    'turns-halt': [{ last: 21e9 }, { last: null }],
     repeats: [{ share: 0.125 }],
     happens: [{ count }],
     'messages-per-call': [{ count }],
@@ -170,4 +182,8 @@ export function runOutcomeSamples(count: number = 2): RunOutcome[] {
 
 function addKinds<Sample>(samples: Record<string, object[]>): Sample[] {
   return Object.entries(samples).flatMap(([kind, all]) => all.map((fields) => ({ kind, ...fields }) as Sample));
+}
+
+function missing(name: string, done: number): MemberTurns {
+  return { name, due: 98, done, missed: [{ from: 21e9, to: 119e9, count: 98 - done }] };
 }

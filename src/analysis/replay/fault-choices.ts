@@ -28,8 +28,12 @@ export class FaultChoices {
   private readonly parts: readonly string[];
   private readonly clients: ReadonlySet<number>;
 
-  constructor(private readonly system: System) {
-    this.parts = describeParts(system);
+  /** @param watched sets of nodes that goals tell apart from the others. */
+  constructor(
+    private readonly system: System,
+    watched: readonly (readonly number[])[] = [],
+  ) {
+    this.parts = describeParts(system, watched);
     this.clients = findPureClients(system);
   }
 

@@ -17,12 +17,13 @@ export function findPureClients(system: System): ReadonlySet<number> {
  * For each node, a key that it shares with those that play the same part: group, roles, callers and place. Over listed links the place
  * is the zone, because the engine judges the routes.
  */
-export function describeParts(system: System): string[] {
+export function describeParts(system: System, watched: readonly (readonly number[])[] = []): string[] {
   const { nodes, network, workloads } = system;
   const keys = nodes.map(({ index, group, zone }) => `${group} ${network.complete ? network.kind[index] : zone}`);
   const sets = [
     ...listRunning(system).flatMap(({ members, roles }) => [members, ...roles.map((role) => role.nodes)]),
     ...workloads.flatMap(({ calls }) => calls.map(({ targets }) => targets)),
+    ...watched,
   ];
   for (const [at, set] of sets.entries()) for (const node of set) keys[node] += ` ${at}`;
   return keys;

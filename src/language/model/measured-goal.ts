@@ -1,4 +1,4 @@
-import { isNetworkMetric, type Metric } from './metric.ts';
+import { isNetworkMetric, isTurnMetric, type Metric } from './metric.ts';
 import { covers } from './service-goal.ts';
 import type { System } from './system.ts';
 import type { MeasuredGoal, ScenarioCode, SystemCode } from './system-code.ts';
@@ -30,7 +30,7 @@ export function findGoalObstacle(system: System, { expect }: MeasuredGoal): 'tot
   });
   if (metrics.some(({ kind }) => totals.includes(kind))) return 'total';
   const lacksCalls = (metric: Metric): boolean => {
-    if (isNetworkMetric(metric) || !('deployment' in metric)) return false;
+    if (isNetworkMetric(metric) || isTurnMetric(metric) || !('deployment' in metric)) return false;
     if ('operation' in metric)
       return !calls.some(({ deployment, operation }) => deployment === metric.deployment && operation === metric.operation);
     return calls.length === 0 && system.protocols[system.deployments[metric.deployment]!.protocol]!.operations.length > 0;

@@ -52,6 +52,18 @@ export function isSpreadMetric(metric: Metric): metric is SpreadMetric {
   return 'message' in metric || Object.hasOwn(spreadMetrics, metric.kind);
 }
 
+/** `success(Signed)`, for an event that reports turns. */
+export interface TurnMetric extends MeasuredRun {
+  readonly kind: 'success';
+  readonly event: string;
+  /** Set in a goal, which leaves out the turns of a member during its own fault and its catching up. */
+  readonly excusesOwnFaults?: true;
+}
+
+export function isTurnMetric(metric: Metric): metric is TurnMetric {
+  return metric.kind === 'success' && 'event' in metric;
+}
+
 /** What an `expect` measures over a run. */
 export type Metric =
   | (MeasuredRun & { readonly kind: EventMetric; readonly event: string })
@@ -62,4 +74,5 @@ export type Metric =
   | ServiceMetric
   | NetworkMetric
   | SpreadMetric
+  | TurnMetric
   | { readonly kind: RunMetric };

@@ -24,6 +24,7 @@ import { faultText } from '../replay/fault-text.ts';
 import { linesOf, type WrittenScenario, wordsOf } from '../replay/scenario-text.ts';
 import type { Case } from '../scenario-goals.ts';
 import { canProbe, findPatience, hasProbedCalls, listCallerLines, listProbeLines, longestOutage, type ServedLine } from './served-lines.ts';
+import { findTurnWindow, listTurnGoals, type TurnGoal, varyForTurns } from './turn-runs.ts';
 
 const second = 1e9;
 
@@ -82,6 +83,7 @@ class RunPlanner {
   /** How long a run goes on after its faults have begun or ended. An outage that is too long has to fit in. */
   private readonly window: number;
   private readonly hasOwnProperties: boolean;
+  private readonly turnGoals: readonly TurnGoal[];
 
   constructor(private readonly judged: Case) {
     const { system, model } = judged;
@@ -102,16 +104,22 @@ class RunPlanner {
     const forGoals = judged.code.measuredGoals ? Math.min(longestWindow, timeoutsPerWindow * Math.max(0, ...timeouts)) : 0;
     this.window = Math.ceil(Math.max(1.25 * longest, forGoals) / second) * second;
     this.hasOwnProperties = running.some((deployment) => listOwnProperties(system, deployment).length > 0);
+    this.turnGoals = listTurnGoals(judged);
   }
 
   list(): Unnamed[] {
     const { system, model } = this.judged;
     if (!model) return this.withFaults([]);
-    const chosen = new FaultChoices(system).under(model);
+    const chosen = new FaultChoices(
+      system,
+      this.turnGoals.map((goal) => goal.chosen),
+    ).under(model);
     const worst = (ifDecided(() => worstCasesOf(Engine.of(system, { effort: thorough }), model)) ?? []).filter(
       ({ faults, faultModel, leader, trial }) => faults.length > 0 && faultModel === model.name && !leader && !trial,
     );
-    const all = [...worst.map(({ faults }) => faults), ...chosen];
+    const all = [...worst.map(({ faults }) => faults), ...chosen].flatMap((faults) =>
+      this.turnGoals.length > 0 ? varyForTurns(faults) : [faults],
+    );
     return [...all.flatMap((faults) => this.withFaults(faults)), ...(this.hasOwnProperties ? this.forProperties(chosen) : [])];
   }
 
@@ -167,7 +175,8 @@ class RunPlanner {
 
   private lengthOf(faults: readonly ReplayFault[]): number {
     const ends = faults.map(({ at, lasts }) => at + (typeof lasts === 'number' && lasts <= this.window ? lasts : 0));
-    return Math.ceil(Math.max(0, ...ends) / second) * second + this.window;
+    const forTurns = Math.ceil(findTurnWindow(this.judged, this.turnGoals, faults) / second) * second;
+    return Math.max(forTurns, Math.ceil(Math.max(0, ...ends) / second) * second + this.window);
   }
 }
 

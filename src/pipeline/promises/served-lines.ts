@@ -130,7 +130,9 @@ function hasSuccessGoal({ code, system, model }: Case, { component, called }: Ca
   if (listGoals(ownerAt(system, component), 'failures').some((goal) => covers(goal, model?.name))) return true;
   const goals = (code.measuredGoals ?? []).filter((goal) => covers(goal, model?.name));
   const metrics = goals.flatMap(({ expect }) => (expect.kind === 'metric' ? metricsOf(expect.condition) : []));
-  return metrics.some((metric) => metric.kind === 'success' && ('operation' in metric ? metric.operation : metric.name) === called);
+  return metrics.some(
+    (metric) => metric.kind === 'success' && !('event' in metric) && ('operation' in metric ? metric.operation : metric.name) === called,
+  );
 }
 
 /** @param window how long the run measures, in ns. */

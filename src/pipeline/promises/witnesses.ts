@@ -9,9 +9,11 @@ import type { Finding } from '../../base/finding.ts';
 import { isLibraryUri, type Span } from '../../base/source.ts';
 import { formatDuration } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
+import { listTurnFacts } from '../../execution/simulator/summary/explain-turns.ts';
 import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
 import type { Deployment } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
+import { describeFact } from '../../words/facts.ts';
 import { onOneLine } from '../../words/grammar.ts';
 import { thorough } from '../api.ts';
 import { faultText } from '../replay/fault-text.ts';
@@ -117,7 +119,8 @@ function describeUnserved(
 function failsWithoutRetries(judged: Case, { run, verdict }: Witness): boolean {
   const { system, model } = judged;
   const missed = run.expanded.expectations.find(({ text }) => text === verdict.text)?.expect;
-  if (missed?.kind !== 'metric' || !metricsOf(missed.condition).some(({ kind }) => kind === 'success')) return false;
+  if (missed?.kind !== 'metric' || !metricsOf(missed.condition).some((metric) => metric.kind === 'success' && !('event' in metric)))
+    return false;
   const isLossy = model?.budgets.some(({ kind }) => kind === 'loss') || system.network.classes.some(({ loss }) => loss > 0);
   return isLossy && listCalls(judged).every(({ retries }) => retries === 0);
 }
@@ -136,6 +139,7 @@ export function reportWitness(judged: Case, witness: Witness, described: Scenari
   const faults = run.faults.map((fault) => `\`${faultText(fault)}\``);
   const notes = [
     ...(described?.summary && verdict.kind === 'expectation' ? [`${verdict.detail}.`] : []),
+    ...listTurnFacts(described?.summary?.explanation).map(describeFact),
     ...(faults.length > 0 ? [`At ${formatDuration(run.start)}, the run injects ${faults.join(', ')}.`] : []),
     `To see the run, give \`dsys run\` this file and \`${run.scenario.name} --seed ${seed} --runs 1\`.`,
     ...(contradicts ? ['The calculation has overlooked this. Please report it, with this file.'] : []),

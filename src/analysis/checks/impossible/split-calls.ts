@@ -51,7 +51,7 @@ export function promisesOf(system: System, scenario: Scenario): SuccessExpectati
     const mirrored = condition.operator === '<=' || condition.operator === '<';
     if (!mirrored && !['>=', '>', '=='].includes(condition.operator)) return;
     const metric = unconverted(mirrored ? condition.right : condition.left);
-    if (metric.kind !== 'metric' || metric.metric.kind !== 'success' || 'service' in metric.metric || metric.metric.callers) return;
+    if (metric.kind !== 'metric' || metric.metric.kind !== 'success' || !('operation' in metric.metric) || metric.metric.callers) return;
     const least = tryEvaluate(mirrored ? condition.left : condition.right, systemEnvironment(system));
     if (typeof least === 'number') found.push({ deployment: metric.metric.deployment, operation: metric.metric.operation, least });
   };

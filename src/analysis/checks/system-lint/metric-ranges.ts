@@ -11,7 +11,7 @@ import {
 } from '../../../language/model/builtins/metrics.ts';
 import { type Callers, isAmong } from '../../../language/model/callers.ts';
 import type { NetworkMetric } from '../../../language/model/metric.ts';
-import { isSpreadMetric, type Metric } from '../../../language/model/metric.ts';
+import { isSpreadMetric, isTurnMetric, type Metric } from '../../../language/model/metric.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { WorkloadCall } from '../../../language/model/workload.ts';
@@ -90,7 +90,8 @@ export function rangeOf(metric: Metric, system: System, scenario: Scenario): Met
       return inWords(anyAmount, metric.kind);
     return { range: between(0, 0), words: "always 0s, because faults don't affect an external service" };
   }
-  if (isSpreadMetric(metric)) return inWords(ifAnswered(metrics[metric.kind].unit === 'ratio' ? anyShare : anyAmount), metric.kind);
+  if (isSpreadMetric(metric) || isTurnMetric(metric))
+    return inWords(ifAnswered(metrics[metric.kind].unit === 'ratio' ? anyShare : anyAmount), metric.kind);
   if (!('deployment' in metric)) return inWords(ofRun[metric.kind], metric.kind);
   if ('event' in metric) {
     const { range, silent } = ofEvent[metric.kind];

@@ -10,6 +10,7 @@ import type { ObservedRun } from './account.ts';
 import { explainFailures, explainLatency, explainLostWrites, explainStall } from './explain-calls.ts';
 import { explainFigure, explainReach, type Figure } from './explain-figures.ts';
 import { explainDowntime, explainLostData, explainRequests, explainSlowRequests } from './explain-services.ts';
+import { addTurnFacts, explainTurns } from './explain-turns.ts';
 import { limitOf } from './limit.ts';
 import type { ObservedOperation, ObservedRequests } from './observe.ts';
 import { isAbout, isAboutService } from './timeline.ts';
@@ -38,7 +39,10 @@ export function explainMiss(run: ObservedRun, figure: Figure, { span }: Expectat
   const { metric, value, limit } = figure;
   const isTooHigh = !limit.operator.startsWith('>') && value >= limit.value;
   const specific = isTooHigh ? explainExcess(run, figure) : explainShortage(run, figure);
-  const explanation = nameCallers(specific ?? explainReach(run, metric, limit, false) ?? explainFigure(run, figure, false), metric);
+  const general =
+    explainTurns(run, metric) ??
+    nameCallers(specific ?? explainReach(run, metric, limit, false) ?? explainFigure(run, figure, false), metric);
+  const explanation = addTurnFacts(run, general);
   if (metric.kind === 'stays_connected') return explanation;
   const facts: Fact[] = [
     metric.kind === 'latency' && value === Infinity

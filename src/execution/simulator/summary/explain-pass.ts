@@ -2,7 +2,7 @@
 
 import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
 import type { Limit } from '../../../base/explanation/run-facts.ts';
-import { isNetworkMetric, type Metric } from '../../../language/model/metric.ts';
+import { isNetworkMetric, isTurnMetric, type Metric } from '../../../language/model/metric.ts';
 import { type RowFilter, sumEnded } from '../clients/call-record.ts';
 import { isDuring, listSilences } from '../clients/caller-outages.ts';
 import type { RunResult } from '../result.ts';
@@ -11,6 +11,7 @@ import { explainAnswers, explainFailures, explainLostWrites, explainStall, measu
 import { addWorstRun, findFigure, type MeasuredExpectation } from './explain-expectation.ts';
 import { explainFigure, explainReach, explainShownSpread, type Figure } from './explain-figures.ts';
 import { explainDowntime, explainRequests } from './explain-services.ts';
+import { addTurnFacts, explainTurns } from './explain-turns.ts';
 import type { ObservedOperation, ObservedService } from './observe.ts';
 import type { Period } from './summary.ts';
 import { isAbout, isAboutService, type Watched } from './timeline.ts';
@@ -27,8 +28,9 @@ export interface PassedRun extends ObservedRun {
 type Goal = Figure & MeasuredExpectation;
 
 export function explainPass(run: PassedRun): Explanation {
+  const worst = explainWorst(run);
   return addAsides(
-    explainWorst(run),
+    run.watched.some(({ metric }) => isTurnMetric(metric)) ? addTurnFacts(run, worst) : worst,
     run.operations.flatMap(({ emptyAnswers }) => emptyAnswers),
   );
 }
@@ -48,6 +50,8 @@ function explainWorst(run: PassedRun): Explanation {
   if (!requests?.failures && operations.some(({ overdue }) => overdue.length > 0)) return explainAnswers(run, operations);
   if (run.services[0] && !requests?.failures) return explainMetDowntime(run, run.services[0], goals);
   if (requests) return explainRequests(run, requests);
+  const [turns] = goals.toSorted((a, b) => a.value - b.value).flatMap(({ metric }) => explainTurns(run, metric) ?? []);
+  if (turns) return turns;
   const findLimit = (metric: Metric): Limit | undefined => goals.find((goal) => goal.metric === metric)?.limit;
   const [reach] = run.watched.flatMap(({ metric }) => explainReach(run, metric, findLimit(metric), true) ?? []);
   if (reach) return reach;

@@ -5,7 +5,7 @@ import type { Expression } from '../../../language/model/code.ts';
 import { systemEnvironment } from '../../../language/model/environment.ts';
 import { type Environment, EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';
 import type { Metric } from '../../../language/model/metric.ts';
-import { isNetworkMetric, isSpreadMetric } from '../../../language/model/metric.ts';
+import { isNetworkMetric, isSpreadMetric, isTurnMetric } from '../../../language/model/metric.ts';
 import type { System } from '../../../language/model/system.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
@@ -87,7 +87,7 @@ function firstRepeated({ metric, value }: Measured, run: RunSample): string | un
 
 /** Why calls are missing from a metric, and the value that it would have if none of them were ever answered. */
 function gapIn(metric: Metric, run: RunSample): { readonly text: string; readonly worst: number } | undefined {
-  if ('service' in metric || (metric.kind !== 'success' && metric.kind !== 'latency')) return undefined;
+  if ('service' in metric || isTurnMetric(metric) || (metric.kind !== 'success' && metric.kind !== 'latency')) return undefined;
   const {
     calls = 0,
     succeeded = 0,
@@ -113,8 +113,8 @@ export const stuckAdvice: string = 'give the call a `timeout` that expires durin
 const aeon = 2 ** 52;
 
 /** The far end of what a metric with a doubt may be. */
-function worstOf({ kind }: Metric): number {
-  return kind === 'connected_share' ? 0 : aeon;
+function worstOf(metric: Metric): number {
+  return metric.kind === 'connected_share' || isTurnMetric(metric) ? 0 : aeon;
 }
 
 /** Like `judge`, given each metric's values in all runs, in the order in which the condition names the metrics. */

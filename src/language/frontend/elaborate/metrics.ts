@@ -36,6 +36,7 @@ import { yieldsToSystem } from './precedence.ts';
 import type { NamedSymbol, Scope, UseSite } from './scope.ts';
 import type { SystemContext } from './system-context.ts';
 import { elaborateNodes } from './system-network.ts';
+import { elaborateTurnMetric, measuresTurns } from './turn-metric.ts';
 
 const durations = {
   ...callDurations,
@@ -107,6 +108,8 @@ export interface MetricDefaults {
   readonly service: string | null;
   /** What follows `on`. */
   readonly nodes: ExpressionNode | undefined;
+  /** Set in a `requires` line. */
+  readonly isGoal?: true;
 }
 
 export function isOfNodes(name: string): name is keyof typeof networkMetrics | NodeMetric {
@@ -259,6 +262,7 @@ function metricOf(
     const event = resolveMember(node, 'events', system);
     return event && { kind: name, event: event.name, ...event.run };
   }
+  if (measuresTurns(node, system)) return elaborateTurnMetric(node, defaults.isGoal === true, system);
   const about = resolveSubject(node, defaults.service, system, defaults.nodes !== undefined);
   return about && ({ kind: name, ...about } as Metric);
 }

@@ -46,7 +46,8 @@ export const operationMetrics = {
   },
   success: {
     signature: 'success(operation: Operation): Real',
-    summary: 'The share of calls that are answered in time, and not with an error (`fails`).',
+    summary:
+      'The share of calls that are answered in time, and not with an error (`fails`). Of an event with `due` and `done`, the lowest share of its turns that any member does; `on` chooses the members.',
     example: 'expect success(Submit) >= 99.9%',
     unit: 'ratio',
     subjects: anySubject,
