@@ -37,11 +37,13 @@ export class FaultChoices {
   private readonly parts: readonly string[];
   private readonly clients: ReadonlySet<number>;
 
+  /** @param watched sets of nodes that goals tell apart from the others. */
   constructor(
     private readonly system: System,
+    watched: readonly (readonly number[])[] = [],
     private readonly aim?: Aim,
   ) {
-    this.parts = describeParts(system);
+    this.parts = describeParts(system, watched);
     this.clients = findPureClients(system);
   }
 

@@ -22,14 +22,17 @@ interface Victim {
 export function listBootFaults(system: System, model: FaultModel): ReplayFault[][] {
   const layers = system.deployments.flatMap((each) => listLayersBelow(system, each));
   const boot = layers.flatMap(({ quorums }) => quorums.flatMap(({ system: quorum }) => (quorum ? nodesOfQuorum(quorum) : [])));
-  return new FaultChoices(system, { first: [...new Set(boot)] }).under(model);
+  return new FaultChoices(system, [], { first: [...new Set(boot)] }).under(model);
 }
 
-/** Each budget on the connections that one member has at that moment. */
-export function listEclipses(system: System, model: FaultModel): ReplayFault[][] {
+/**
+ * Each budget on the connections that one member has at that moment.
+ * @param watched sets of nodes that goals tell apart from the others.
+ */
+export function listEclipses(system: System, model: FaultModel, watched: readonly (readonly number[])[]): ReplayFault[][] {
   const hasChoice = model.budgets.some((budget) => 'side' in budget && !budget.whole) || model.cuts?.some((cut) => isFree(system, cut));
   if (!hasChoice) return [];
-  return listVictims(system).flatMap((victim) => {
+  return listVictims(system, describeParts(system, watched)).flatMap((victim) => {
     const draw = ({ nodes, count, stake }: Pick<NodeBudget, 'nodes' | 'count' | 'stake'>): string => {
       const own = `connections(${victim.layer.called}, ${system.nodes[victim.node]!.name})`;
       const allowed = new Set(nodes).isSupersetOf(new Set(victim.layer.members)) ? '' : ` & (${setText(nodeNames(system, nodes))})`;
@@ -39,7 +42,7 @@ export function listEclipses(system: System, model: FaultModel): ReplayFault[][]
       isFree(system, budget) && budget.nodes.includes(victim.node)
         ? { kind: 'cut', nodes: [system.nodes[victim.node]!.name, draw(budget)], at: 0, lasts: null }
         : null;
-    return new FaultChoices(system, { first: [victim.node], draw, cutOff }).under(model);
+    return new FaultChoices(system, [], { first: [victim.node], draw, cutOff }).under(model);
   });
 }
 
@@ -49,8 +52,7 @@ function isFree({ network }: System, { links, count }: CutBudget): boolean {
 }
 
 /** One member of each class, of each layer that has work of its own. */
-function listVictims(system: System): Victim[] {
-  const parts = describeParts(system);
+function listVictims(system: System, parts: readonly string[]): Victim[] {
   const victims = system.deployments.flatMap((upper): Victim[] => {
     const [layer] = listLayersBelow(system, upper);
     if (!layer || isOnlyBelow(system, upper)) return [];

@@ -1,6 +1,6 @@
 import { haveSameNumbers } from '../../../base/same-numbers.ts';
 import { dirtyBit } from '../../../compiler/emit/place.ts';
-import { type NodeSet, nodesOfMask } from '../../../compiler/runtime/node-set.ts';
+import { listNodes } from '../../../compiler/runtime/node-set.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import { Flag } from '../node-status.ts';
 
@@ -49,10 +49,7 @@ export class PeerLists {
 
   private listPeers(node: number): number[] {
     const instance = this.host.instances[node]!;
-    const peers = this.variables.flatMap((variable) => {
-      const set = instance.read(variable) as number | NodeSet | undefined;
-      return typeof set === 'number' ? nodesOfMask(set) : (set?.items() ?? []);
-    });
+    const peers = this.variables.flatMap((variable) => listNodes(instance.read(variable) ?? 0));
     return [...new Set(peers)].filter((peer) => peer !== node).sort((a, b) => a - b);
   }
 }

@@ -11,6 +11,7 @@ import { explainFailures, explainLatency, explainLostWrites, explainStall } from
 import { explainFigure, explainReach, type Figure } from './explain-figures.ts';
 import { explainDowntime, explainLostData, explainRequests, explainSlowRequests } from './explain-services.ts';
 import { addSplit } from './explain-splits.ts';
+import { addTurnFacts, explainTurns } from './explain-turns.ts';
 import { limitOf } from './limit.ts';
 import type { ObservedOperation, ObservedRequests } from './observe.ts';
 import { isAbout, isAboutService } from './timeline.ts';
@@ -39,8 +40,10 @@ export function explainMiss(run: ObservedRun, figure: Figure, { span }: Expectat
   const { metric, value, limit } = figure;
   const isTooHigh = !limit.operator.startsWith('>') && value >= limit.value;
   const specific = isTooHigh ? explainExcess(run, figure) : explainShortage(run, figure);
-  const harm = nameCallers(specific ?? explainReach(run, metric, limit, false) ?? explainFigure(run, figure, false), metric);
-  const explanation = addSplit(run, harm, 'deployment' in metric ? metric.deployment : undefined);
+  const general =
+    explainTurns(run, metric) ??
+    nameCallers(specific ?? explainReach(run, metric, limit, false) ?? explainFigure(run, figure, false), metric);
+  const explanation = addTurnFacts(run, addSplit(run, general, 'deployment' in metric ? metric.deployment : undefined));
   if (metric.kind === 'stays_connected') return explanation;
   const facts: Fact[] = [
     metric.kind === 'latency' && value === Infinity

@@ -40,6 +40,10 @@ export function addSplit(run: ObservedRun, explanation: Explanation, deployment:
   };
 }
 
+export function listSplitFacts(explanation: Explanation | undefined): Fact[] {
+  return [...(explanation?.facts ?? []), ...(explanation?.asides ?? [])].filter(({ kind }) => kind === 'split-layer');
+}
+
 /** The longest that has cut off the most. */
 function findSplit({ system, splits = [] }: ObservedRun, deployment: number | undefined): Split | undefined {
   const weigh = ({ from, to, cutOff }: Split): number => (to - from) * cutOff.length;
