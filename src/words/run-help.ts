@@ -45,6 +45,9 @@ function helpWith(fact: Fact): string | null {
       return `Add a replacement for ${listNames(fact.names)}, or let it take over sooner.`;
     case 'split':
       return 'Add a link between the parts.';
+    case 'split-layer':
+      if (fact.from === 0 && !fact.isUnfinished) return `Let the calls \`start\` once ${quote(fact.layer)} has connected its members.`;
+      return `Give the members of ${quote(fact.layer)} more connections or boot nodes, or let it replace lost ones sooner.`;
     case 'lossy-link':
       return 'Give the calls a `timeout` and more `retries`, or relax the expectation.';
     case 'no-path':

@@ -9,6 +9,8 @@ import { Periods } from './periods.ts';
 /** A time during which some working members had no chain of connections to the largest group of them. */
 export interface Split {
   readonly deployment: number;
+  /** The lowest deployment below it whose connections are split. */
+  readonly layer: number;
   readonly from: number;
   readonly to: number;
   readonly isUnfinished: boolean;
@@ -16,7 +18,7 @@ export interface Split {
   readonly at: number;
   readonly largest: number;
   readonly cutOff: readonly number[];
-  readonly describeLayer: () => LayerHistory;
+  readonly listConnections: () => LayerHistory;
 }
 
 interface Moment {
@@ -27,13 +29,15 @@ interface Moment {
   readonly depth: number;
 }
 
-/** It looks this often at even intervals, and as often again right after a fault. */
+/** It looks this often at even intervals, and at most as often again soon after the start and after faults. */
 const looksPerRun = 100;
 
 export class SplitLog {
   /** When it looks next, in ns. */
   wakesAt: number = 0;
-  private looksAtFaults: number = 0;
+  private extraLooks: number = 0;
+  /** The start, or the latest change of the faults. */
+  private disturbedAt: number = 0;
   private readonly moments: Moment[] = [];
   /** By layer, keyed by `one * nodes + other`. */
   private readonly connections: readonly Periods[];
@@ -49,8 +53,9 @@ export class SplitLog {
 
   faultsChanged(): void {
     const { kernel } = this.host;
-    if (this.looksAtFaults === looksPerRun || this.wakesAt <= kernel.now + 1) return;
-    this.looksAtFaults += 1;
+    if (this.extraLooks >= looksPerRun || this.wakesAt <= kernel.now + 1) return;
+    this.extraLooks += 1;
+    this.disturbedAt = kernel.now;
     this.wakesAt = kernel.now + 1;
     kernel.wakesAt = Math.min(kernel.wakesAt, this.wakesAt);
   }
@@ -59,12 +64,20 @@ export class SplitLog {
   wake(time: number): void {
     const { kernel } = this.host;
     if (this.wakesAt <= time) {
-      this.look(Math.max(0, kernel.now));
-      const step = Math.max(1, kernel.scenario.duration / looksPerRun);
-      // The first connections come within a few round trips, so it begins with short intervals.
-      this.wakesAt = Math.min(Math.max(2 * time, step / 256), (Math.floor(time / step) + 1) * step);
+      this.look(kernel.now);
+      this.wakesAt = this.findNextLook(time);
     }
     kernel.wakesAt = Math.min(kernel.wakesAt, this.wakesAt);
+  }
+
+  /** New connections come within a few round trips, so the intervals begin short and double. */
+  private findNextLook(time: number): number {
+    const step = this.host.kernel.scenario.duration / looksPerRun;
+    const regular = (Math.floor(time / step) + 1) * step;
+    const early = time + Math.max(time - this.disturbedAt, step / 64);
+    if (early >= regular || this.extraLooks >= looksPerRun) return regular;
+    this.extraLooks += 1;
+    return early;
   }
 
   listSplits(): Split[] {
@@ -86,7 +99,8 @@ export class SplitLog {
     const to = Math.min(healedAt, this.host.kernel.end);
     const { time: at, largest, cutOff, depth } = moments.findLast(({ time }) => time <= (from + to) / 2)!;
     const period = { from, to, isUnfinished: healedAt > to };
-    return { deployment: this.host.index, ...period, at, largest, cutOff, describeLayer: () => this.describeLayer(depth) };
+    const layer = this.overlay.layers[depth]!.host.index;
+    return { deployment: this.host.index, layer, ...period, at, largest, cutOff, listConnections: () => this.describeLayer(depth) };
   }
 
   private describeLayer(depth: number): LayerHistory {
