@@ -1,4 +1,4 @@
-import type { Explanation, Fact } from '../base/explanation/explanation.ts';
+import type { Explanation, Fact, FactOf } from '../base/explanation/explanation.ts';
 import type { HopPart } from '../base/explanation/hops.ts';
 import { listNames, quote } from './grammar.ts';
 
@@ -46,8 +46,7 @@ function helpWith(fact: Fact): string | null {
     case 'split':
       return 'Add a link between the parts.';
     case 'split-layer':
-      if (fact.from === 0 && !fact.isUnfinished) return `Let the calls \`start\` once ${quote(fact.layer)} has connected its members.`;
-      return `Give the members of ${quote(fact.layer)} more connections or boot nodes, or let it replace lost ones sooner.`;
+      return `${adviseOnSplit(fact)}.`;
     case 'lossy-link':
       return 'Give the calls a `timeout` and more `retries`, or relax the expectation.';
     case 'no-path':
@@ -69,4 +68,9 @@ function helpWith(fact: Fact): string | null {
     default:
       return null;
   }
+}
+
+export function adviseOnSplit({ layer, from, isUnfinished }: FactOf<'split-layer'>): string {
+  if (from === 0 && !isUnfinished) return `Let the calls \`start\` once ${quote(layer)} has connected its members`;
+  return `Give the members of ${quote(layer)} more connections or boot nodes, or let it replace lost ones sooner`;
 }

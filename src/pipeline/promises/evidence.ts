@@ -123,7 +123,7 @@ export class Evidence {
   private listLayerKeys(deployment: Deployment): string[] {
     const { code, system, model } = this.judged;
     const { called, index } = deployment;
-    const above = system.deployments.filter(({ over }) => over === index).flatMap((each) => this.listLayerKeys(each));
+    const above = this.listKeysAbove(deployment);
     const served = isOnlyBelow(system, deployment) ? [] : this.listServiceKeys(deployment, 'connections');
     if (served.length === 0) return above;
     const calculated = listLoadGoals(ownerAt(system, componentOf(system, deployment))).filter((goal) => covers(goal, model?.name));
@@ -132,6 +132,10 @@ export class Evidence {
     const measured = (code.measuredGoals ?? []).filter((goal) => covers(goal, model?.name) && measuresReach(goal, index));
     if (measured.length > 0) return [...keys, ...measured.map(({ text }) => text)];
     return [...keys, `${called} progress`, ...(this.undecided.has(`${called} unbroken`) ? [`${called} unbroken`] : [])];
+  }
+
+  private listKeysAbove({ index }: Deployment): string[] {
+    return this.judged.system.deployments.filter(({ over }) => over === index).flatMap((each) => this.listLayerKeys(each));
   }
 
   private listPropertyKeys(deployment: Deployment): string[] {
@@ -157,6 +161,7 @@ export class Evidence {
     if (measured.length > 0) return measured;
     if (gap === 'downtime-goal' || gap === 'unknown-load') return [`${deployment.called} downtime`];
     const own = this.listPropertyKeys(deployment);
+    if (isOnlyBelow(system, deployment)) return [...own, ...this.listKeysAbove(deployment)];
     return own.length > 0 ? own : [users.map(({ called }) => `${called} progress`).find((key) => this.shown.has(key)) ?? gap];
   }
 }

@@ -4,6 +4,7 @@ import type { Finding, Severities } from '../../base/finding.ts';
 import { fateOf } from '../../base/gap-fates.ts';
 import { type GapId, identifyGap, type RunObstacle } from '../../base/gap-names.ts';
 import { externalRuns } from '../../language/model/external-runs.ts';
+import { hasLayers } from '../../language/model/layers.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import { type CheckedSystem, type CheckReport, defaultLimits, type RunJudgment } from '../api.ts';
 import { reportOf } from '../check.ts';
@@ -27,9 +28,13 @@ interface RunBudgets {
 /** A million events take up to a second. Users of `test` would rather wait than get no answer. */
 const budgetedEvents = { check: { open: 5e6, decided: 0 }, test: { open: 150e6, decided: 1.5e6 } } as const;
 
-function createBudgets(command: RunOptions['command']): RunBudgets {
+/** Layers add two kinds of runs to each fault model, and nothing else can decide their promises. */
+const layersFactor = 3;
+
+function createBudgets(command: RunOptions['command'], { systems }: CheckReport): RunBudgets {
   const { open, decided } = budgetedEvents[command];
-  return { command, open: { events: open, needsAllSeeds: true }, decided: { events: decided, needsAllSeeds: false } };
+  const factor = command === 'test' && systems.some(({ system }) => system && hasLayers(system)) ? layersFactor : 1;
+  return { command, open: { events: factor * open, needsAllSeeds: true }, decided: { events: decided, needsAllSeeds: false } };
 }
 
 export interface RunOptions extends Pick<SystemSource, 'constants' | 'fileAs'> {
@@ -42,7 +47,7 @@ export interface RunOptions extends Pick<SystemSource, 'constants' | 'fileAs'> {
 export async function addRuns(report: CheckReport, { command, severities, play, ...source }: RunOptions): Promise<CheckReport> {
   const { uri, text, ownFindings } = report;
   if (report.findings.some(({ severity }) => severity === 'error')) return report;
-  const budgets = createBudgets(command);
+  const budgets = createBudgets(command, report);
   const systems: CheckedSystem[] = [];
   for (const checked of report.systems) {
     const runs = await judgeSystem({ ...source, text, code: checked.code }, checked, budgets, play);

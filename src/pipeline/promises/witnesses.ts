@@ -5,6 +5,7 @@ import { acceptHead, orAccept } from '../../analysis/harms/accept-lines.ts';
 import { componentOf } from '../../analysis/needs/service-graph.ts';
 import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
 import { deploymentsBehind } from '../../analysis/rules/gaps/fault-coverage.ts';
+import { findFact } from '../../base/explanation/explanation.ts';
 import type { Finding } from '../../base/finding.ts';
 import { isLibraryUri, type Span } from '../../base/source.ts';
 import { formatDuration } from '../../base/units.ts';
@@ -16,6 +17,7 @@ import type { Deployment } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { describeFact } from '../../words/facts.ts';
 import { onOneLine } from '../../words/grammar.ts';
+import { adviseOnSplit } from '../../words/run-help.ts';
 import { thorough } from '../api.ts';
 import { faultText } from '../replay/fault-text.ts';
 import { type Case, isAccepted, isExpected } from '../scenario-goals.ts';
@@ -136,12 +138,15 @@ export function reportWitness(judged: Case, witness: Witness, described: Scenari
   const model = run.model?.name;
   const seed = verdict.seed ?? 1;
   const subject = about.deployment ?? about.service ?? about.caller;
-  const remedy = given ?? (failsWithoutRetries(judged, witness) ? 'Give the calls `retries`' : 'Find the cause in that run');
+  const explanation = described?.summary?.explanation;
+  const split = findFact(explanation?.facts ?? [], 'split-layer');
+  const ofRun = failsWithoutRetries(judged, witness) ? 'Give the calls `retries`' : 'Find the cause in that run';
+  const remedy = split ? adviseOnSplit(split) : (given ?? ofRun);
   const faults = run.faults.map((fault) => `\`${faultText(fault)}\``);
   const notes = [
     ...(described?.summary && verdict.kind === 'expectation' ? [`${verdict.detail}.`] : []),
-    ...listSplitFacts(described?.summary?.explanation).map(describeFact),
-    ...listTurnFacts(described?.summary?.explanation).map(describeFact),
+    ...listSplitFacts(explanation).map(describeFact),
+    ...listTurnFacts(explanation).map(describeFact),
     ...(faults.length > 0 ? [`At ${formatDuration(run.start)}, the run injects ${faults.join(', ')}.`] : []),
     `To see the run, give \`dsys run\` this file and \`${run.scenario.name} --seed ${seed} --runs 1\`.`,
     ...(contradicts ? ['The calculation has overlooked this. Please report it, with this file.'] : []),

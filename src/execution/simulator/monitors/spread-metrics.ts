@@ -141,7 +141,10 @@ function timeToReach(host: DeploymentHost, { values }: EventLog, share: number, 
   const correct = new Set(members.filter((node) => !kernel.status.has(node, Flag.down | Flag.byzantine)));
   if (correct.size === 0) return { value: null, doubt: null };
   const needed = Math.max(1, Math.ceil(share * correct.size - 1e-9));
-  const spreads = [...values.values()].map((reach) => {
+  // Members have no connections when a run begins.
+  const from = host.overlay ? kernel.measureFrom : 0;
+  const measured = [...values.values()].filter(({ times: [start = 0] }) => start >= from);
+  const spreads = measured.map((reach) => {
     const { nodes, times } = reach;
     const [start = 0] = times;
     const reached = times.filter((_, at) => correct.has(nodes[at] as number));

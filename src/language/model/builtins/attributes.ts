@@ -379,7 +379,7 @@ export const scenarioAttributes = {
     takes: 'Duration',
     allowed: bounds.nonNegative,
     summary:
-      '`latency`, `throughput`, `success`, `time_between`, `uplink_use` and `cpu_use` leave out the time before it. Calls count by the time of their answer.',
+      '`latency`, `throughput`, `success`, `time_between`, `uplink_use` and `cpu_use` leave out the time before it, and with `over` so does `time_to_reach`. Calls count by the time of their answer.',
     otherwise: '0s',
     example: '1s',
   },
