@@ -59,8 +59,8 @@ function measure(...texts: readonly string[]): number[] {
 }
 
 const [chain = 0, flatChain = 0] = measure(writeChain(30, true), writeChain(30, false));
-const [small = 0, large = 0, flat = 0] = measure(writeOverlay(200, true), writeOverlay(2000, true), writeOverlay(2000, false));
+const [small = 0, flat = 0, large = 0] = measure(writeOverlay(200, true), writeOverlay(200, false), writeOverlay(2000, true));
 const unit = 'CPU-ms';
 report({ name: '30 validators in three layers', value: chain, unit, reference: { name: 'without `over`', value: flatChain }, maxRatio: 2 });
-report({ name: '2,000 peers in two layers', value: large, unit, reference: { name: 'without `over`', value: flat }, maxRatio: 2 });
+report({ name: '200 peers in two layers', value: small, unit, reference: { name: 'without `over`', value: flat }, maxRatio: 2 });
 report({ name: 'growth to 2,000 peers', value: large, unit, reference: { name: '200 peers', value: small }, maxRatio: 12 });

@@ -20,11 +20,13 @@ export function keepIfFixed(e: Expression, text: string, c: Context): string {
     c.module.top.push(`let ${name}=null;`);
     return `(${name}??=${text})`;
   }
-  // Over another layer, the neighbors change.
-  if (c.module.deployment.over !== undefined) return text;
   if (!isFixedSet(e) || !someExpression(e, (part) => part.kind === 'given' && part.name === 'neighbors')) return text;
-  const field = getOrInsert(c.module.neighborhoods, text, () => c.module.fresh('near'));
-  return `(this.${field}??=${c.module.smallNodes ? text : `shared(${text})`})`;
+  const fieldFor = (key: string): string => `this.${getOrInsert(c.module.neighborhoods, key, () => c.module.fresh('near'))}`;
+  const kept = c.module.smallNodes ? text : `shared(${text})`;
+  if (c.module.deployment.over === undefined) return `(${fieldFor(text)}??=${kept})`;
+  // Over another layer, the host replaces its list whenever the neighbors change.
+  const list = fieldFor(`list for ${text}`);
+  return `(${list}===(${list}=this.h.neighbors(this.node))?${fieldFor(text)}:(${fieldFor(text)}=${kept}))`;
 }
 
 /** The assignments in a constructor of the fields for sets of neighbors. */

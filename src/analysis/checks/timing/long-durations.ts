@@ -10,7 +10,7 @@ import type { Deployment, System } from '../../../language/model/system.ts';
 import { takingPart } from '../../../language/model/uses.ts';
 import type { WorkloadCall } from '../../../language/model/workload.ts';
 import { workloadsOf } from '../../facts/cost/known-nodes.ts';
-import { flowProfile } from '../../facts/cost/profile.ts';
+import { flowProfile, followsConnections } from '../../facts/cost/profile.ts';
 import { findPatience, type Trial, tryDeployment } from '../../facts/cost/trial.ts';
 import { effectsOf } from '../../facts/timer-code.ts';
 import { delayAt, durationRange } from '../../facts/timer-durations.ts';
@@ -64,7 +64,7 @@ function listTimers(system: System, deployment: Deployment): NamedDuration[] {
 /** If a call is hardly ever answered in time, a duration that is longer than its clients wait. */
 export function findStall(checked: SystemUnderCheck, system: System, call: WorkloadCall): Stall | null {
   const deployment = system.deployments[call.deployment]!;
-  if (call.timeout === null) return null;
+  if (call.timeout === null || followsConnections(system, deployment)) return null;
   const durations = takingPart(system, deployment).flatMap((part) => [...listArguments(system, part), ...listTimers(system, part)]);
   const duration = pickLongest(durations, findPatience(call));
   // A requirement that breaks without faults names the cause itself.

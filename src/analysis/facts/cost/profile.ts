@@ -31,8 +31,7 @@ const profiles = new BoundedMemo<{ readonly profile: FlowProfile | null }>(100_0
  * OutOfWork if a call exceeds the work limit.
  */
 export function flowProfile(system: System, deployment: Deployment, options: ProfileOptions): FlowProfile | null {
-  // Its messages go to its connections, which only runs know.
-  if (deployment.over !== undefined && mentioned(system.protocols[deployment.protocol], 'given').has('neighbors')) return null;
+  if (followsConnections(system, deployment)) return null;
   const conditions = conditionsIn(system, options);
   return profiles.get(flowContent(system, deployment, conditions), options.work, (limited) => {
     try {
@@ -42,6 +41,11 @@ export function flowProfile(system: System, deployment: Deployment, options: Pro
       throw error;
     }
   }).profile;
+}
+
+/** Whether its messages go to its connections, which only runs know. */
+export function followsConnections({ protocols }: System, { over, protocol }: Deployment): boolean {
+  return over !== undefined && mentioned(protocols[protocol], 'given').has('neighbors');
 }
 
 const marginalCosts = new BoundedMemo<MarginalCost>(1_000);

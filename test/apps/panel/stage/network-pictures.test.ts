@@ -41,6 +41,32 @@ describe.runIf(hasBrowser)('the panel', () => {
     expect(await texts('.load-label.bad > text')).toEqual(['175%', '175%']);
   });
 
+  test('draws the connections of a split layer, and who is cut off at the cursor', async () => {
+    await panel.client.change(
+      uri,
+      `import PeerDiscovery from "dsys/dht/discovery"
+      import CometBFT from "dsys/products"
+      system Chain {
+        node validator[4] (forwards: false)
+        node sentry[8] (forwards: false)
+        node seed (forwards: false)
+        link validator -- own(sentry)
+        link mesh(sentry + seed) with (latency: 20ms)
+        timing partially_synchronous(delay: 1s, gst: 0s)
+        run PeerDiscovery(boot: {seed}, private: validator, target: 2) as peers on nodes
+        run CometBFT(full_nodes: sentry) as chain over peers on validator
+        scenario X (duration: 30s, seeds: 1) {
+          at 5s omission(connections(peers, validator[0]) + connections(peers, validator[1]))
+          expect success(Signed) >= 90%
+        }
+      }`,
+    );
+    await panel.showScenario('eclipse');
+    expect(await panel.page.locator('.cut-off circle').count()).toBe(2);
+    expect(await panel.page.locator('.connections path').getAttribute('d')).toMatch(/^M/);
+    await panel.expectTidyAtBothWidths();
+  });
+
   test.each([
     ['before its fault', 'at 1s crash(r[1])', '80%'],
     ['in its second fault', 'at 1s cut(r[2], r[3], for: 1s)  at 3s cut(r[0], r[1], for: 1s)', '160%'],
