@@ -10,16 +10,7 @@ import { npm } from './npm.mjs';
 
 // The extension has other files than the npm package, and no dependencies, so it gets its own folder and manifest.
 const folder = '.cache/extension';
-const copied = [
-  'CHANGELOG.md',
-  'LICENSE',
-  'docs/guides/upgrading.md',
-  'icons',
-  'library/dsys.schema.json',
-  'package.nls.json',
-  'syntaxes',
-  'walkthrough',
-];
+const copied = ['CHANGELOG.md', 'LICENSE', 'icons', 'library/dsys.schema.json', 'package.nls.json', 'syntaxes', 'walkthrough'];
 const built = [noticesFile, 'cli', 'extension', 'panel', 'report', 'server', 'shared', 'web', 'worker'];
 // With `type`, VS Code for the Web takes the bundle for an ES module, and refuses it.
 const onlyForNpm = /^(bin|exports|imports|scripts|types?)$|dependencies/i;

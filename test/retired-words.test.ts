@@ -38,7 +38,7 @@ describe('no retired word is in', () => {
       // The kinds of a trace's events are stored data.
       return text.split('\n').filter((line) => !(file.endsWith('formats.md') && /\| (messages|nodes) \|$/.test(line)));
     };
-    expect(findRetired(['README.md', ...files.filter((file) => !file.endsWith('upgrading.md'))], shownOf)).toEqual([]);
+    expect(findRetired(['README.md', ...files], shownOf)).toEqual([]);
   });
 
   test("the library's comments, whose hints become scenarios", () => {

@@ -1,5 +1,6 @@
 import { type CompletionItem, CompletionItemKind, InsertTextFormat } from 'vscode-languageserver';
 import { valueDeclaration } from '../../src/language/frontend/elaborate/attributes.ts';
+import { connectionsDeclaration } from '../../src/language/frontend/elaborate/connections.ts';
 import { type Declaration, wordDeclaration } from '../../src/language/frontend/elaborate/context.ts';
 import { positionalNames } from '../../src/language/frontend/elaborate/fault-actions.ts';
 import { leaderDeclaration } from '../../src/language/frontend/elaborate/fault-targets.ts';
@@ -247,7 +248,8 @@ function placeItems(takes: ReferenceWord['takes'], names: NamesAt): ArgumentItem
       const any = { ...declarationItem(anyOf, CompletionItemKind.Function), ...snippet };
       const leader = declarationItem(leaderDeclaration, CompletionItemKind.Variable);
       const sortText = takes === 'nodes' ? fit.suitable : fit.known;
-      return { items: [any, leader].map((item) => ({ ...item, sortText })), orExpression: true };
+      const connections = { ...declarationItem(connectionsDeclaration, CompletionItemKind.Function), sortText: fit.possible };
+      return { items: [...[any, leader].map((item) => ({ ...item, sortText })), connections], orExpression: true };
     }
     case 'behavior': {
       const builtIn = Object.entries(behaviorEntries).map(([name, entry]) =>

@@ -102,7 +102,7 @@ function listItems(session: Session, file: CheckedFile, context: CompletionConte
   if (next.parts.has('OutcomeUse.name'))
     return context.previousWord === 'accept' && context.block !== 'change' ? [...outcomeItems, uncheckedItem] : outcomeItems;
   if (next.parts.has('Accept.deployment')) return [...deploymentItems(file, offset), ...at.ofSystem('service', 'copy').map(item)];
-  if (next.parts.has('Change.deployment')) return deploymentItems(file, offset);
+  if (next.parts.has('Change.deployment') || next.parts.has('Run.over')) return deploymentItems(file, offset);
   if (next.parts.has('Exploration.start')) return at.ofSystem('scenario').map(item);
   if (isAtLabel(context, next)) return [...(context.previousWord === 'any' ? [] : next.keywords()), ...labelItems(context, at)];
   const ofChanges = changeItems(context, next, file, offset);

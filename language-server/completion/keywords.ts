@@ -88,6 +88,7 @@ const protocolMembers = [
     'solves ${0:consensus}',
   ),
   word('carried by', 'The nodes that may pass its messages on.', 'carried by ${0:routers + members}'),
+  word('connects', "The variables that hold a member's connections, over which others can run.", 'connects ${0:outbound}'),
   word('serves on', 'The members that take the requests of services.', 'serves on ${1:any} of ${0:members}'),
   word('spreads', 'How a value reaches all members, for estimates.', 'spreads ${1:Heard} with (payload: ${0:128KB})'),
   word('scales with', 'How the work grows with the number of members.', 'scales with (serial: ${1:5%}, crosstalk: ${0:0.1%})'),

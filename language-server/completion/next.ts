@@ -38,7 +38,9 @@ export class NextTokens {
 function fitOfKeyword({ token, slot, begins }: NextWord): Fit {
   if (begins) return fit.known;
   if (ofExpressions.test(slot)) return fit.possible;
-  return token === 'across' || ['Run or', 'Scenario for'].includes(`${slot} ${token}`) || (token === 'from' && slot.startsWith('NodeGroup'))
+  return token === 'across' ||
+    ['Run or', 'Run over', 'Scenario for'].includes(`${slot} ${token}`) ||
+    (token === 'from' && slot.startsWith('NodeGroup'))
     ? fit.suitable
     : fit.expected;
 }

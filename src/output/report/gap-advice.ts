@@ -39,7 +39,10 @@ const obstacles: Readonly<Record<RunObstacle, string>> = {
   unplayable: "dsys can't write a scenario for these faults.",
 };
 
+const unobservedLayer = 'Nothing in a run shows it. Add a `workload`, and for a broadcast a goal for `max(time_to_reach(EVENT, 90%))`.';
+
 export function adviseOnGap({ name, subjects, obstacle }: GapId): string | null {
+  if (name === 'connections' && obstacle === 'unobserved') return unobservedLayer;
   if (obstacle) return obstacles[obstacle];
   const addition = additions[name]?.(subjects);
   if (addition === undefined) return null;
