@@ -35,6 +35,7 @@ const ignoredKeys: ReadonlySet<string> = new Set([
   'unread',
   'nameLines',
   'emptyArguments',
+  'layerSlot',
   'skipsGoals',
   'storedFaultModels',
   'expectedInComments',
