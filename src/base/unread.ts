@@ -26,6 +26,7 @@ export type Unread =
   | { readonly kind: 'validators'; readonly reason: keyof typeof withoutVote; readonly count: number }
   | { readonly kind: 'messages'; readonly count: number }
   | { readonly kind: 'block-limit' | 'block-period'; readonly key: string }
+  | { readonly kind: 'settings'; readonly of: 'testnet' | 'node'; readonly keys: readonly string[] }
   | { readonly kind: 'demands' | 'transitions' | 'changeover' | 'ibft2' };
 
 export type FieldOwner = keyof typeof fieldAdvice;
@@ -141,6 +142,13 @@ function describePart(part: Unread, path: string): readonly [has: string, help?:
       return [`the limit \`${part.key}\` on blocks, ${unread}`, 'Set `block_calls` to the number of transactions that fit into a block.'];
     case 'block-period':
       return [`the period \`${part.key}\` for blocks, ${unread}`, 'If it applies to your load, set `block_period` to it.'];
+    case 'settings': {
+      const help =
+        part.of === 'testnet'
+          ? 'The system has only the first validators, which all run and reach each other.'
+          : 'Blocks may come at other times.';
+      return [`${listFields(part.keys)}, ${unread}`, help];
+    }
     case 'transitions':
       return [`\`transitions\`, ${unread}`, 'Later blocks may have other validators and settings.'];
     case 'changeover':

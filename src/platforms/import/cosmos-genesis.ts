@@ -18,7 +18,7 @@ export function readCosmosGenesis(genesis: Json): ValidatorPage {
   const { validators, unread = [] } = readFirstSet(genesis);
   const block = findBlockLimits(genesis);
   const limits = ['max_gas', 'max_txs'].filter((key) => /^[1-9]/.test(readLimit(block.at(key))));
-  const chain = { ...cometChain, settings: listSettings(block.at('max_bytes')) };
+  const chain = { ...cometChain, settings: listBlockSettings(block.at('max_bytes')) };
   return { validators, chain, unread: [...unread, ...limits.map((key): Unread => ({ kind: 'block-limit', key }))] };
 }
 
@@ -67,7 +67,7 @@ const readLimit = ({ value }: Json): string => (typeof value === 'object' ? '' :
 /** `DefaultBlockParams`, which the product has too, and `MaxBlockSizeBytes`, which applies if the limit is -1. */
 const [usualBlockBytes, maxBlockBytes] = [22_020_096, 104_857_600];
 
-function listSettings(maxBytes: Json): string[] {
+export function listBlockSettings(maxBytes: Json): string[] {
   if (maxBytes.isMissing) return [];
   const bytes = readLimit(maxBytes) === '-1' ? maxBlockBytes : maxBytes.wholeNumber();
   if (bytes === 0 || bytes >= 2 ** 53) maxBytes.fail('must be -1 or a number of bytes');

@@ -12,15 +12,15 @@ const formats: readonly ForeignFormat[] = [
   { pattern: /^\s*$/, refusal: `it is empty; ${usual}` },
   { pattern: /^\s*(\/\/|\/\*|#.*\n\s*\{)/, refusal: "it isn't JSON, because it begins with a comment; remove the comment" },
   { pattern: /^\s*<(!doctype )?html\b/i, refusal: 'it is a web page; download the raw file instead' },
+  { pattern: /^\[validators\] *$/m, refusal: 'it is a manifest of CometBFT without any `[node.NAME]`; import the whole manifest' },
   {
-    pattern: /^\[(validators|node\.[\w-]+)\] *$/m,
+    pattern: /^\[(consensus|p2p|mempool)\] *$/m,
     refusal:
-      "it is a TOML manifest of CometBFT's end-to-end tests, which dsys doesn't read; import the testnet's genesis.json, or list its `[validators]` in a CSV file such as `name,stake`",
+      'it is the `config.toml` of a node, which names no validators; import the genesis file beside it, and its timeouts are read too',
   },
   {
-    pattern: /^participants(_matrix)?: *$/m,
-    refusal:
-      "it is a YAML file of Kurtosis participants, which dsys doesn't read; list them in a CSV file such as `name,stake,el_client,cl_client`",
+    pattern: /^hosts: *$/m,
+    refusal: 'it is a configuration of Shadow, which doesn\'t say which hosts validate; read its graph with `node host from "graph.gml"`',
   },
   { pattern: /^validators: *\r?\n *- /m, refusal: "it is YAML, which dsys doesn't read; if a query printed it, add `--output json`" },
   { pattern: /^[\w.-]+ = \S/m, refusal: `it is TOML, which dsys doesn't read; ${usual}` },

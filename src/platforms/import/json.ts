@@ -1,7 +1,9 @@
+import { parse as parseToml, TomlError } from 'smol-toml';
+import { parse as parseYaml, YAMLParseError } from 'yaml';
 import { jsonMistake, unquotedJsonMistake } from '../../base/json-mistake.ts';
 import { ImportError } from './network.ts';
 
-/** A value in a JSON document, with its path for error messages, such as `nodes[3].quorumSet.threshold`. */
+/** A value in a JSON, TOML or YAML document, with its path for error messages, such as `nodes[3].quorumSet.threshold`. */
 export class Json {
   private constructor(
     readonly value: unknown,
@@ -20,6 +22,24 @@ export class Json {
       const before = json.slice(0, at).split('\n');
       const place = `line ${before.length}, column ${(before.at(-1) as string).length + 1}`;
       throw new ImportError(`${path === '' ? '' : `\`${path}\`, `}${place}: invalid JSON (${reason})`);
+    }
+  }
+
+  /** Like `parse` with `isDiscreet`, since the messages of these parsers quote the text. */
+  static parseToml(text: string): Json {
+    try {
+      return new Json(parseToml(text), '', true);
+    } catch (error) {
+      throw error instanceof TomlError ? new ImportError(`line ${error.line}, column ${error.column}: invalid TOML`) : error;
+    }
+  }
+
+  static parseYaml(text: string): Json {
+    try {
+      return new Json(parseYaml(text, { merge: true, logLevel: 'error' }), '', true);
+    } catch (error) {
+      const [place] = (error instanceof YAMLParseError && error.linePos) || [];
+      throw new ImportError(`${place ? `line ${place.line}, column ${place.col}: ` : ''}invalid YAML`);
     }
   }
 

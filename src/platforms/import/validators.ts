@@ -1,9 +1,11 @@
 import { TableError } from '../../base/csv.ts';
 import { formatCount } from '../../base/units.ts';
 import { readBesuGenesis, refuseBesuInput } from './besu-genesis.ts';
+import { readCometManifest } from './comet-manifest.ts';
 import { readCosmosGenesis } from './cosmos-genesis.ts';
 import { explainForeignFormat } from './foreign-formats.ts';
 import { Json } from './json.ts';
+import { readParticipants } from './kurtosis.ts';
 import { ImportError } from './network.ts';
 import { isStakingAnswer, readStakingAnswer } from './staking-query.ts';
 import { quoted, type Validator, type ValidatorPage } from './validator.ts';
@@ -11,9 +13,11 @@ import { readValidatorTable } from './validator-table.ts';
 
 /**
  * Reads a genesis file, an answer of the staking query or of CometBFT's `/validators` (`Validators` in its `rpc/core/consensus.go`),
- * or a CSV file.
+ * the file that starts a testnet, or a CSV file.
  */
 export function readValidators(text: string): ValidatorPage {
+  if (/^[ \t]*\[node\.[\w"'-]/m.test(text)) return readCometManifest(Json.parseToml(text));
+  if (/^participants(_matrix)?:\s*(#.*\s*)*([-[{]|\w+:)/m.test(text)) return readParticipants(Json.parseYaml(text));
   try {
     return /^\s*[{[]/.test(text) ? readDocument(Json.parse(text, '', { isDiscreet: true })) : readValidatorTable(text);
   } catch (error) {
@@ -38,7 +42,8 @@ function unwrap(json: Json, name: string): Json {
 /** Joins the pages of one set, the largest stake first. A part of a set would give wrong shares, so it is refused. */
 export function wholeSet(pages: readonly ValidatorPage[]): Validator[] {
   const isGenesis = pages.some(({ chain }) => chain !== undefined);
-  if (isGenesis && pages.length > 1) throw new ImportError('a genesis file or a staking query has all validators; import it alone');
+  if (isGenesis && pages.length > 1)
+    throw new ImportError('a genesis file, a testnet or a staking query has all validators; import it alone');
   if (new Set(pages.map(({ height }) => height === undefined)).size > 1)
     throw new ImportError('give either JSON pages or CSV files, not both');
   const heights = [...new Set(pages.map(({ height }) => height))];

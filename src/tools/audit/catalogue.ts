@@ -128,7 +128,9 @@ export interface CatalogueEntry {
     /** Which readiness probe to use instead. */
     readonly help: string;
   };
-  /** Keys, or a pattern in the settings, with which dsys can't say what several members survive. */
+  /** Set if all its containers in a Compose project are one cluster, whatever their names. `help` says how large that must be. */
+  readonly network?: { readonly help: string };
+  /** Keys, or a pattern in the settings, with which dsys can't say what several members survive. With neither, it never can. */
   readonly doubts?: readonly { readonly keys?: readonly string[]; readonly configured?: string; readonly because: string }[];
   /** The calls of an imported system's workload, without which no run tests the product's `leads_to` properties. */
   readonly calls?: readonly string[];

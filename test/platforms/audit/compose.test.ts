@@ -36,6 +36,15 @@ test('numbered services form one quorum', () => {
   expect([of([1, 2]), of([1, 2, 3])]).toEqual([['kv'], ['']]);
 });
 
+test('validators form one chain whatever their names, and their unknown power leaves it open', () => {
+  const of = (...names: string[]) => ({
+    'compose.yaml': `services:\n${names.map((name) => `  ${name}: { image: "cometbft/cometbft:v0.38.12", command: node }\n`).join('')}`,
+  });
+  const four = of('north', 'south', 'east', 'west');
+  expect([points(of('val1', 'val2', 'val3')), points(four)]).toEqual([['val'], ['']]);
+  expect(auditOf(four).statements.map(({ gap }) => gap?.name)).toContain('doubtful-cluster');
+});
+
 test.each([
   'services: &a\n  b: *a',
   'services:\n  a: { extends: a }',

@@ -18,7 +18,8 @@ describe('library/products.json', () => {
     const { findings, statements } = audited(text);
     // Only Kafka's defaults leave no spare copy.
     expect(findings.map(({ code }) => code)).toEqual(name === 'Kafka' ? ['DS6004'] : []);
-    expect(statements.some(({ kind }) => kind === 'holds')).toBe(name !== 'Kafka');
+    // Only the genesis file has the power of each validator.
+    expect(statements.some(({ kind }) => kind === 'holds')).toBe(name !== 'Kafka' && name !== 'CometBFT');
     workspace.setText('file:///model.dsys', imported([text]));
     expect(workspace.check('file:///model.dsys').findings.filter(({ severity }) => severity === 'error')).toEqual([]);
   });

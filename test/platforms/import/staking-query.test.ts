@@ -37,9 +37,9 @@ test.each([
   ['comment', '// testnet\n{"chain_id": "a"}'],
   ['comment', '# testnet\n{"chain_id": "a"}'],
   ['web page', '<!DOCTYPE html>\n<html lang="en">'],
-  ['CometBFT', '[validators]\nnorth = 45\n\n[node.north]\nperturb = ["kill"]\n'],
-  ['CometBFT', 'initial_height = 1000\n\n[node.north]\n'],
-  ['Kurtosis', '# four nodes\nparticipants:\n  - el_type: reth\n    cl_type: prysm\n'],
+  ['CometBFT', '[validators]\nnorth = 45\n'],
+  ['config.toml', 'moniker = "north"\n[p2p]\nseeds = ""\n'],
+  ['Shadow', 'general:\n  stop_time: 10s\nhosts:\n  a:\n    network_node_id: 0\n'],
   ['TOML', 'moniker = "north"\n'],
   ['YAML', 'chain: a\nnodes: 4\n'],
 ])('a refusal names %s', (cause, text) => expect(() => readValidators(text)).toThrow(cause));

@@ -1,11 +1,14 @@
 import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { TableError } from '../../../base/csv.ts';
 import { printableLine } from '../../../base/printable.ts';
 import { describeUnread, type UnreadNote } from '../../../base/unread.ts';
 import { maxFileLength } from '../../../language/frontend/limits.ts';
+import { addCometConfig } from '../../../platforms/import/comet-config.ts';
 import { ImportError, type ImportedNetwork, trustedOnly } from '../../../platforms/import/network.ts';
 import { readStellar } from '../../../platforms/import/stellar.ts';
 import { readUniqueNodeLists } from '../../../platforms/import/unique-node-lists.ts';
+import { cometChain, type ValidatorPage } from '../../../platforms/import/validator.ts';
 import { readValidators, wholeSet } from '../../../platforms/import/validators.ts';
 import { writeNetwork } from '../../../platforms/import/write.ts';
 import { writeValidators } from '../../../platforms/import/write-validators.ts';
@@ -57,17 +60,28 @@ function graphText(terminal: Terminal, files: readonly string[], options: Import
 function validatorsText(terminal: Terminal, files: readonly string[]): string {
   const inputs = files.map((file) => readData(file));
   const pages = inputs.map(({ text, shown }) => importing(shown, () => readValidators(text)));
-  printNotes(
-    terminal,
-    inputs.flatMap(({ shown }, at) => pages[at]?.unread?.map((part) => describeUnread(shown, part)) ?? []),
-  );
-  const from = inputs.map(({ shown }) => shown).join(', ');
+  const notes = inputs.flatMap(({ shown }, at) => pages[at]?.unread?.map((part) => describeUnread(shown, part)) ?? []);
+  const config = findCometConfig(files, inputs[0]!.text, pages[0]!);
+  if (config) {
+    const { page, unread } = importing(config.shown, () => addCometConfig(pages[0]!, config.text));
+    pages[0] = page;
+    notes.push(...unread.map((part) => describeUnread(config.shown, part)));
+  }
+  printNotes(terminal, notes);
+  const from = [...inputs, ...(config ? [config] : [])].map(({ shown }) => shown).join(', ');
   return importing(from, () => {
     const text = formatted(writeValidators(wholeSet(pages), from, pages[0]?.chain));
     if (Buffer.byteLength(text) > maxFileLength)
       throw new ImportError(`${tooLarge}; remove columns, or merge the validators of each operator`);
     return text;
   });
+}
+
+/** A node keeps it in the folder of its genesis file. */
+function findCometConfig([file = '-']: readonly string[], text: string, { chain }: ValidatorPage): ReturnType<typeof readData> | null {
+  const path = join(dirname(file), 'config.toml');
+  const isGenesis = file !== '-' && chain?.product === cometChain.product && text.includes('"chain_id"');
+  return isGenesis && existsSync(path) ? readData(path) : null;
 }
 
 function networkText(format: NetworkFormat, [file = '', ...more]: readonly string[], onlyTrusted: boolean): string {

@@ -4,7 +4,7 @@ import { counted, listed } from '../../../base/units.ts';
 import type { Judge } from '../judge.ts';
 import { signerFindings, signerGaps } from '../signers/check.ts';
 import { sizeFindings } from '../size.ts';
-import { type AuditStatement, assumedAt, clause, statementAt, uncheckedAt } from '../statements.ts';
+import { type AuditStatement, assumedAt, clause, doubtAt, explained, statementAt, uncheckedAt } from '../statements.ts';
 import type { Application } from './application.ts';
 import { applicationsOf } from './application.ts';
 import { applicationText, importLines } from './application-text.ts';
@@ -46,11 +46,15 @@ export function checkTopology(topology: Topology, calls: readonly ObservedCall[]
       ),
     );
   const clusters = topology.parts.flatMap((part) => part.clusters);
+  // Only the clusters of pods get an assessment of their own.
+  const doubts = (topology.unit === 'container' ? clusters : []).flatMap(({ name, at, doubts = [] }) =>
+    doubts.map((doubt) => doubtAt(at, explained(name, `whether \`${name}\` survives a failure, because `, doubt))),
+  );
   return {
     applications,
     edges,
     findings: [...applications.flatMap((each) => findingsOf(each, judge)), ...signerFindings(clusters)],
-    statements: [...applications.flatMap(premisesOf), ...unreached, ...unknownStatements(unknown), ...signerGaps(clusters)],
+    statements: [...applications.flatMap(premisesOf), ...unreached, ...unknownStatements(unknown), ...signerGaps(clusters), ...doubts],
   };
 }
 

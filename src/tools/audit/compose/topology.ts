@@ -5,6 +5,7 @@ import type { Cluster } from '../cluster.ts';
 import { acceptancesIn } from '../kubernetes/annotations.ts';
 import { entryOfImage, imageName } from '../kubernetes/recognize.ts';
 import { withSigners } from '../signers/check.ts';
+import { type Clause, clause } from '../statements.ts';
 import { type ComposeProject, type ComposeService, mostContainersOf } from './project.ts';
 import { signerOf } from './signers.ts';
 import type { Tree } from './tree.ts';
@@ -23,9 +24,7 @@ export function composeTopology({ name, prefix, services }: ComposeProject): Top
   );
   const groups = Map.groupBy(
     services.filter((each) => !jobs.has(each.name)),
-    (each) =>
-      labelOf(each, 'dsys-service')?.text ??
-      (isUnreplicated(each) || signerOf(each) || !imageOf(each) ? each : `${stemOf(each)} ${imageOf(each)}`),
+    findGroupKey,
   );
   const homes = [...groups.values()].flatMap((group) => {
     const part = partOf(group, name);
@@ -51,11 +50,19 @@ export function composeTopology({ name, prefix, services }: ComposeProject): Top
   return { unit: 'container', parts: [...new Set(homes.map(({ part }) => part))], stated, resolve };
 }
 
+function findGroupKey(service: ComposeService): unknown {
+  const said = labelOf(service, 'dsys-service')?.text;
+  if (said !== undefined) return said;
+  if (isUnreplicated(service) || signerOf(service) || !imageOf(service)) return service;
+  const entry = productOf(service);
+  return entry?.network ? entry : `${stemOf(service)} ${imageOf(service)}`;
+}
+
 function partOf(group: readonly ComposeService[], application: string): Part {
   const first = group[0] as ComposeService;
   const { at } = first.tree;
   const label = (key: string): Tree | undefined => group.map((each) => labelOf(each, key)).find(Boolean);
-  const name = label('dsys-service')?.text ?? (group.length > 1 ? stemOf(first) : first.name);
+  const name = label('dsys-service')?.text ?? nameGroup(group);
   const members = group.flatMap((each) =>
     Array.from({ length: each.replicas }, (_, index) => ({ name: `${each.name}-${index + 1}`, at: each.tree.at })),
   );
@@ -82,8 +89,10 @@ function partOf(group: readonly ComposeService[], application: string): Part {
     members,
     product,
     accepted,
+    doubts: quorum || members.length < 2 ? [] : listDoubts(entry),
     isUnreplicated: isPlain,
     sharesVolume: sharesVolume(group),
+    ...(entry?.network && { help: { size: entry.network.help } }),
     ...(size && { help: { size }, isUnclustered: true }),
   };
   return {
@@ -101,6 +110,16 @@ function partOf(group: readonly ComposeService[], application: string): Part {
     },
     settings: () => group.flatMap(settingsOf),
   };
+}
+
+function nameGroup(group: readonly ComposeService[]): string {
+  const first = group[0] as ComposeService;
+  if (group.length === 1) return first.name;
+  return group.every((each) => stemOf(each) === stemOf(first)) ? stemOf(first) : imageName(imageOf(first));
+}
+
+function listDoubts(entry: CatalogueEntry | undefined): Clause[] {
+  return (entry?.doubts ?? []).flatMap(({ keys, configured, because }) => (keys || configured ? [] : clause('product', [], because)));
 }
 
 function sharesVolume(group: readonly ComposeService[]): boolean {

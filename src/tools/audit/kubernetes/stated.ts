@@ -53,7 +53,8 @@ export function compareSettings(
     const { workload, configuration } = part;
     for (const doubt of workload.operated?.doubts ?? []) doubts.push(doubt);
     for (const { keys = [], configured, because } of members.length > 1 ? [entry, part.entry].flatMap((each) => each?.doubts ?? []) : []) {
-      if (configuration.lookUp(keys) || (configured && new RegExp(configured).test(configuration.whole())))
+      const isCertain = keys.length === 0 && !configured;
+      if (isCertain || configuration.lookUp(keys) || (configured && new RegExp(configured).test(configuration.whole())))
         doubts.push(clause(`product-setting ${keys} ${configured}`, [], because));
     }
     const holdsData =
