@@ -152,8 +152,14 @@ function selectionOf(family: FaultFamily, kinds: FaultKinds, liesTwice: boolean)
 /**
  * Enumerates every admissible set of zone outages, smallest first, skipping sets that take down the same nodes. Maximal
  * sets alone aren't enough, because a member that is down no longer needs to be reachable.
+ * @param sites the zones whose outage matters apart from their nodes, such as the place of an external service.
  */
-export function* outageSubsets(family: FaultFamily, kinds: FaultKinds, work: Work): Generator<readonly number[]> {
+export function* outageSubsets(
+  family: FaultFamily,
+  kinds: FaultKinds,
+  work: Work,
+  sites: ReadonlySet<number> = new Set(),
+): Generator<readonly number[]> {
   const seen = new Set<string>();
   let sets: (readonly number[])[] = [[]];
   if (kinds.includes('crash')) {
@@ -164,7 +170,7 @@ export function* outageSubsets(family: FaultFamily, kinds: FaultKinds, work: Wor
     }
   }
   for (const set of sets.sort((a, b) => a.length - b.length)) {
-    const key = set.length === 0 ? '' : marked(family.nodesOf(set)).join();
+    const key = set.length === 0 ? '/' : `${marked(family.nodesOf(set))}/${set.filter((zone) => sites.has(zone))}`;
     if (seen.has(key)) continue;
     seen.add(key);
     work.spend(family.nodeCount);

@@ -227,13 +227,13 @@ function findPartitionOf(graph: Graph, family: FaultFamily, formula: Formula, hu
  * Minimizes a fault set by undoing outages and node faults, last declared first, as long as the rest still causes the
  * damage. The remaining node faults stay in `selection`.
  *
- * @param damages whether losing the marked nodes causes the damage.
+ * @param damages whether losing the marked nodes and these zones causes the damage.
  */
 export function minimalFaults(
   family: FaultFamily,
   outages: readonly number[],
   selection: FaultSelection,
-  damages: (gone: Uint8Array) => boolean,
+  damages: (gone: Uint8Array, zones: readonly number[]) => boolean,
 ): FaultSet {
   let zones = [...outages].sort((a, b) => a - b);
   const goneWith = (down: readonly number[]): Uint8Array => {
@@ -243,13 +243,13 @@ export function minimalFaults(
   };
   for (const zone of [...zones].reverse()) {
     const fewer = zones.filter((other) => other !== zone);
-    if (damages(goneWith(fewer))) zones = fewer;
+    if (damages(goneWith(fewer), fewer)) zones = fewer;
   }
   const down = family.nodesOf(zones);
   const gone = goneWith(zones);
   for (const node of [...selection.nodes].sort((a, b) => b - a)) {
     gone[node] = down[node] as number;
-    if (damages(gone)) selection.remove(node);
+    if (damages(gone, zones)) selection.remove(node);
     else gone[node] = 1;
   }
   return family.faultSet(zones, selection);
