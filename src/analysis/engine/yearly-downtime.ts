@@ -219,7 +219,9 @@ export class YearlyDowntime {
   perfectDomains(service: number): number[] {
     const { graph } = this;
     if (graph.domains.every(({ chance }) => chance !== null)) return [];
-    const unrated = [...graph.domains.keys()].filter((domain) => graph.domains[domain]?.chance === null);
+    // A copy of a part fails as a whole only if its line or a budget says so.
+    const mayFail = (domain: number): boolean => !this.system.zones[domain]?.isImplicit || this.isPlanned(domain);
+    const unrated = [...graph.domains.keys()].filter((domain) => graph.domains[domain]?.chance === null && mayFail(domain));
     const needed = new Set(this.listNodes(service));
     const isDuct = (domain: number): boolean => this.routesOf(service) !== null && this.system.zones[domain]?.links !== undefined;
     const sites = neededBy(graph, service).flatMap((component) => componentAt(graph, component).sites?.flat() ?? []);
@@ -229,13 +231,15 @@ export class YearlyDowntime {
 
   /** The perfect domains that the figure can't do without: a fault model expects them to fail, or one alone stops the service. */
   missingDomains(service: number): number[] {
-    const isPlanned = (domain: number): boolean =>
-      this.system.faultModels.some(({ budgets }) => budgets.some((budget) => budget.kind === 'outage' && budget.zones.includes(domain)));
     const stops = (domain: number): boolean =>
       !getOrInsert(this.outages, domain, () => new Outage(this.graph, { domains: [domain] })).isUp(service);
     return this.perfectDomains(service).filter(
-      (domain) => isPlanned(domain) || stops(domain) || this.routesOf(service)?.stopsAlone(domain),
+      (domain) => this.isPlanned(domain) || stops(domain) || this.routesOf(service)?.stopsAlone(domain),
     );
+  }
+
+  private isPlanned(domain: number): boolean {
+    return this.system.faultModels.some(({ budgets }) => budgets.some((each) => each.kind === 'outage' && each.zones.includes(domain)));
   }
 
   /** With the relays between them. */
