@@ -55,12 +55,15 @@ export function membersWithDisk({ protocols }: System, { protocol, members, role
 /** The most members (or the heaviest) whose disks can be lost at once, with one such set of them. */
 export function lostDisks(
   loss: DiskLoss,
-  { system, deployment, model }: Facts,
+  { system, deployment, model, members }: Facts,
   work: Work,
 ): { readonly value: number; readonly faults: FaultSet } {
-  const weights = loss === 'wiped_weight' ? system.nodes.map((node) => node.weight) : undefined;
-  const found = losses(loss, system, model)?.maximum(['crash'], membersWithDisk(system, deployment), work, weights);
-  return found ?? { value: 0, faults: noFaults };
+  const losing = losses(loss, system, model);
+  if (losing === null) return { value: 0, faults: noFaults };
+  const weights = loss === 'wiped_weight' ? members.nodes.map((node) => system.nodes[node]?.weight ?? 1) : undefined;
+  const family = members.family(system, losing.model, ['crash'], system.network);
+  const { value, faults } = family.maximum(['crash'], members.list(membersWithDisk(system, deployment)).value, work, weights);
+  return { value, faults: members.faultsToGlobal(faults) };
 }
 
 /** Whether the nodes that keep their data always contain a quorum. */

@@ -4,6 +4,7 @@ import { keyOfStake, renumberStake } from '../../language/model/stake.ts';
 import type { Budget, FaultModel, Network, System, SystemNode } from '../../language/model/system.ts';
 import type { QuorumSystem } from '../../language/model/values.ts';
 import { quorumContent } from '../../theory/federated/answers.ts';
+import { asSetIfLong } from '../../theory/node-lists.ts';
 import { FaultFamily, type FaultKinds, type FaultSet } from '../../theory/quorums/fault-sets.ts';
 import { keepInZones } from './zone-index.ts';
 
@@ -15,19 +16,6 @@ export interface Renumbered<T> {
 
 /** Keyed by the identity of the node list. */
 const known = new WeakMemo<readonly (number | SystemNode)[], NodeSubset>();
-
-const longLists = new WeakMemo<readonly number[], ReadonlySet<number>>();
-
-/** A list of nodes as a set, if it is much longer than `size`. In a large system, many small deployments look into the same long lists. */
-function asSetIfLong(nodes: readonly number[], size: number): ReadonlySet<number> | null {
-  return nodes.length > 8 * size ? longLists.get(nodes, () => new Set(nodes)) : null;
-}
-
-/** Whether a list of nodes includes any of the members. */
-export function includesAny(nodes: readonly number[], members: ReadonlySet<number>): boolean {
-  const listed = asSetIfLong(nodes, members.size);
-  return listed ? [...members].some((node) => listed.has(node)) : nodes.some((node) => members.has(node));
-}
 
 /**
  * A subset of a system's nodes, renumbered from 0. A query in this local numbering costs no more in a large system than

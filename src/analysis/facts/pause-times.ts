@@ -90,9 +90,10 @@ export function yearlyPauses(system: System, deployments: readonly Deployment[])
     return { count: times * sum(outcomes, ({ chance }) => chance), time: times * sum(outcomes, ({ chance, time }) => chance * time) };
   };
   const byNode = new Map<number, number>();
-  const involved = new Set([...signatures.keys()].map((node) => system.nodes[node]?.group));
-  const groups = system.groups
-    .filter(({ index }) => involved.has(index))
+  const involved = new Set([...signatures.keys()].map((node) => system.nodes[node]?.group ?? -1));
+  const groups = [...involved]
+    .sort((a, b) => a - b)
+    .flatMap((index) => system.groups[index] ?? [])
     .map(({ index, attributes }) => {
       const own = [...alike.values()].filter(([node = -1]) => system.nodes[node]?.group === index);
       const each = own.map((nodes) => totals({ ...noFaults, crashed: nodes.slice(0, 1) }, attributes, nodes, nodes.length));

@@ -35,8 +35,35 @@ export function keepInZones(
   zones: readonly Zone[],
   nodes: readonly number[],
   renumber: (all: readonly number[]) => readonly number[],
-): Zone[] {
-  const kept = [...emptyZones(zones)];
-  for (const at of listZonesAround(zones, nodes)) kept[at] = { ...(zones[at] as Zone), nodes: renumber((zones[at] as Zone).nodes) };
-  return kept;
+): readonly Zone[] {
+  const kept = listZonesAround(zones, nodes).map((at) => zones[at] as Zone);
+  return replaceZones(
+    emptyZones(zones),
+    kept.map((zone) => ({ ...zone, nodes: renumber(zone.nodes) })),
+  );
+}
+
+/** How a list of zones was made from another. Only `replaceZones` fills it. */
+const origins = new WeakMemo<readonly Zone[], { readonly base: readonly Zone[]; readonly changed: readonly Zone[] }>();
+
+/** Puts each changed zone at its index. */
+export function replaceZones(base: readonly Zone[], changed: readonly Zone[]): readonly Zone[] {
+  if (changed.length === 0) return base;
+  const zones = [...base];
+  for (const zone of changed) zones[zone.index] = zone;
+  origins.get(zones, () => ({ base, changed }));
+  return zones;
+}
+
+/** Maps the zones. For the result of `replaceZones`, it converts only the changed ones, and takes the others from `known`. */
+export function mapZones<Value>(
+  zones: readonly Zone[],
+  known: WeakMemo<readonly Zone[], readonly Value[]>,
+  convert: (zone: Zone) => Value,
+): readonly Value[] {
+  const origin = origins.peek(zones);
+  if (!origin) return known.get(zones, () => zones.map(convert));
+  const values = [...mapZones(origin.base, known, convert)];
+  for (const zone of origin.changed) values[zone.index] = convert(zone);
+  return values;
 }

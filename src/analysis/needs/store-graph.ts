@@ -13,7 +13,7 @@ export function storesOf({ standbys = [], backups = [], rebuilds = [], zones }: 
     ...standbys.flatMap(({ original, copy }) => [original, copy]),
     ...backups.map(({ original }) => original),
     ...rebuilds.map(({ group }): Store => ({ kind: 'group', group })),
-    ...zones.flatMap(({ fault }) => fault?.store ?? []),
+    ...zones.filter(({ fault }) => fault).flatMap(({ fault }) => fault?.store ?? []),
   ];
 }
 

@@ -1,4 +1,5 @@
 import { WeakMemo } from '../../base/memo.ts';
+import { once } from '../../base/once.ts';
 import type { ProtocolCode } from './code.ts';
 import { countNeighbors } from './degrees.ts';
 import { type Environment, evaluate as evaluateConstant } from './evaluate/evaluate.ts';
@@ -19,13 +20,13 @@ function makeSystemEnvironment(system: System): Environment {
   const constants = new Map(system.constants.map((constant) => [constant.name, constant.value]));
   const range = (first: number, size: number): number[] => Array.from({ length: size }, (_, i) => first + i);
   const groups = new Map(system.groups.map((group) => [group.name, range(group.first, group.size)]));
-  const zones = new Map(system.zones.map((zone) => [zone.name, zone.nodes]));
+  const zones = once(() => new Map(system.zones.map((zone) => [zone.name, zone.nodes])));
   const quorums = new Map(system.quorums.map((quorum) => [quorum.name, quorum.system]));
   return {
     constant: (name) => constants.get(name),
     quorum: (name) => quorums.get(name),
     group: (name) => groups.get(name),
-    zone: (name) => zones.get(name),
+    zone: (name) => zones().get(name),
     allNodes: () => range(0, system.nodes.length),
     weight: (node) => system.nodes[node]?.weight ?? 1,
     degrees: () => countNeighbors(system.network, system.nodes.length),

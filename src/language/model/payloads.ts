@@ -63,8 +63,10 @@ export function measuresCalls(system: System): boolean {
   return accessOf(system).isLimited || hasSchemes(system) || hasPayloadValues(system);
 }
 
+const withSchemes = new WeakMemo<System['groups'], boolean>();
+
 export function hasSchemes({ groups }: System): boolean {
-  return groups.some(({ attributes }) => attributes.signatures !== undefined);
+  return withSchemes.get(groups, () => groups.some(({ attributes }) => attributes.signatures !== undefined));
 }
 
 export function hasBundles({ workloads }: System): boolean {

@@ -5,6 +5,7 @@ import { ifDecided, OutOfWork, type Work } from '../../base/work.ts';
 import { isDomainBudget, needsChoice } from '../../language/model/domains.ts';
 import { isStakeBudget, withoutStake } from '../../language/model/stake.ts';
 import type { Budget, FaultModel, NodeFault, System } from '../../language/model/system.ts';
+import { includesAny } from '../node-lists.ts';
 import { FaultSelection, type NodeBudget } from './budget-matroid.ts';
 import { domainCases } from './domain-cases.ts';
 import { type Weighted, withHeaviestDomains } from './heaviest-domains.ts';
@@ -206,11 +207,11 @@ export class FaultFamily {
   budgetsThatReach(kinds: FaultKinds, members: readonly number[]): number[] {
     const inside = new Set(members);
     const reach = this.nodeBudgets
-      .filter((budget) => budget.capacity > 0 && kinds.includes(budget.kind) && budget.nodes.some((node) => inside.has(node)))
+      .filter((budget) => budget.capacity > 0 && kinds.includes(budget.kind) && includesAny(budget.nodes, inside))
       .map((budget) => budget.index);
     if (kinds.includes('crash')) {
       for (const budget of this.outageBudgets) {
-        if (budget.count > 0 && budget.zones.some((zone) => this.system.zones[zone]?.nodes.some((node) => inside.has(node)))) {
+        if (budget.count > 0 && budget.zones.some((zone) => includesAny(this.system.zones[zone]?.nodes ?? [], inside))) {
           reach.push(budget.index);
         }
       }

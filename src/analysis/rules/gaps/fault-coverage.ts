@@ -4,8 +4,8 @@ import type { QuestionName } from '../../../language/model/builtins/questions.ts
 import type { GivenName, ProtocolCode } from '../../../language/model/code.ts';
 import { measuredNames } from '../../../language/model/network-goal.ts';
 import type { Budget, BudgetKind, Deployment, System } from '../../../language/model/system.ts';
+import { includesAny } from '../../../theory/node-lists.ts';
 import { mentioned } from '../../facts/mentions.ts';
-import { includesAny } from '../../facts/node-subset.ts';
 
 type Word = GivenName | QuestionName;
 

@@ -3,8 +3,9 @@ import type { Budget } from '../../../language/model/budget.ts';
 import type { Service, Store } from '../../../language/model/service.ts';
 import { renumberStake } from '../../../language/model/stake.ts';
 import type { Constant, Deployment, Network, NodeGroup, System, Zone } from '../../../language/model/system.ts';
+import { asSetIfLong } from '../../../theory/node-lists.ts';
 import { mentioned } from '../../facts/mentions.ts';
-import { keepInZones } from '../../facts/zone-index.ts';
+import { keepInZones, replaceZones } from '../../facts/zone-index.ts';
 import { judgedByGoals } from '../../needs/judged-by-goals.ts';
 import { serviceGraphOf } from '../../needs/service-graph.ts';
 import { isLayered } from '../../services/traffic/pools.ts';
@@ -77,19 +78,24 @@ export function cutOut(whole: System, part: ClosedPart): System {
   };
 }
 
-function cutZones(whole: System, nodes: readonly number[], to: Numbering, has: (store: Store) => boolean): Zone[] {
-  return keepInZones(whole.zones, nodes, (all) => keepNumbered(all, to.node)).map((zone) => {
-    if (!zone.fault) return zone;
-    const { fault, ...plain } = zone;
-    return has(fault.store) ? { ...plain, fault: { ...fault, store: copyStore(fault.store, to) } } : plain;
-  });
+function cutZones(whole: System, nodes: readonly number[], to: Numbering, has: (store: Store) => boolean): readonly Zone[] {
+  const kept = keepInZones(whole.zones, nodes, (all) => keepNodes(all, nodes, to));
+  const ofStores = kept.filter(({ fault }) => fault);
+  const cut = ({ fault, ...plain }: Zone): Zone =>
+    fault && has(fault.store) ? { ...plain, fault: { ...fault, store: copyStore(fault.store, to) } } : plain;
+  return replaceZones(kept, ofStores.map(cut));
 }
 
-/** The place of each of these ascending numbers, and -1 for any other. */
+/** The place of each of these numbers, and -1 for any other. */
 function numberInOrder(numbers: readonly number[]): (index: number) => number {
-  const places = new Int32Array((numbers.at(-1) ?? -1) + 1).fill(-1);
-  for (const [at, each] of numbers.entries()) places[each] = at;
-  return (index) => places[index] ?? -1;
+  const places = new Map(numbers.map((each, at) => [each, at]));
+  return (index) => places.get(index) ?? -1;
+}
+
+/** Both lists are ascending, so it is enough to read the shorter one. */
+function keepNodes(all: readonly number[], kept: readonly number[], to: Numbering): number[] {
+  const listed = asSetIfLong(all, kept.length);
+  return keepNumbered(listed ? kept.filter((node) => listed.has(node)) : all, to.node);
 }
 
 function keepNumbered(items: readonly number[], placeOf: (index: number) => number): number[] {
@@ -132,7 +138,7 @@ function cutBudget(budget: Budget, to: Numbering, kept: readonly number[], canFa
     return zones.length === 0 ? [] : { ...budget, zones, count: Math.min(budget.count, zones.length) };
   }
   if (budget.kind === 'partition' || budget.nodes === null) return budget;
-  const nodes = keepNumbered(budget.nodes, to.node);
+  const nodes = keepNodes(budget.nodes, kept, to);
   if (nodes.length === 0) return [];
   if (!('count' in budget)) return { ...budget, nodes };
   return { ...budget, nodes, count: Math.min(budget.count, nodes.length), ...renumberStake(budget, () => kept) };
