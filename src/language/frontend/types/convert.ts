@@ -1,6 +1,7 @@
 import type { Fix } from '../../../base/finding.ts';
 import type { Conversion, Expression } from '../../model/code.ts';
 import type { Type } from '../../model/types.ts';
+import { someExpression } from '../../model/walk.ts';
 import { type Elaboration, errorExpression } from '../elaborate/context.ts';
 import { containsKind, INT, isAssignable, isCarriable, isError, isNodeSet, listOf, sameType, typeToString } from './type.ts';
 
@@ -71,9 +72,10 @@ export function rangeToList(range: Expression): Expression {
   return conversion('range-to-list', range, listOf(INT));
 }
 
-/** Whether the expression names a system's node through its group, as in `client` or `replica[0]`. */
+/** Whether the expression names a system's node through its group, as in `client`, `replica[0]` or `(east + west)[0]`. */
 function isGroupNode(expression: Expression): boolean {
-  return expression.kind === 'group' || (expression.kind === 'index' && expression.object.kind === 'group');
+  const isGroup = ({ kind }: Expression): boolean => kind === 'group';
+  return isGroup(expression) || (expression.kind === 'index' && someExpression(expression.object, isGroup));
 }
 
 function reportMismatch(expression: Expression, target: Type, context: Elaboration): void {
