@@ -2,9 +2,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { constructsOfBuiltIns, constructsOfGrammar, constructsOfText, unlistedTables } from './constructs.ts';
-import { partsDesigns } from './draw-parts.ts';
 import { networks } from './networks.ts';
-import { textOf } from './print.ts';
+import { packedTextOf } from './print-parts.ts';
 import { comparisons, drafts } from './systems.ts';
 
 /** What only these rules contain doesn't count either. */
@@ -33,10 +32,9 @@ const excused = Object.values(leftOut).flat();
 const possible = new Set([...constructsOfGrammar(skippedRules), ...constructsOfBuiltIns()]);
 // The seed is fixed, because another one could miss a rare construct.
 const texts = [
-  ...(await fc.sample(drafts, { numRuns: 1500, seed: 1 })).map(textOf),
+  ...(await fc.sample(drafts, { numRuns: 1500, seed: 1 })).map(packedTextOf),
   ...(await fc.sample(networks, { numRuns: 300, seed: 1 })).map(({ text }) => text),
   ...(await fc.sample(comparisons, { numRuns: 1, seed: 1 })).map(({ text }) => text),
-  ...(await fc.sample(partsDesigns, { numRuns: 60, seed: 1 })).flatMap(({ text, print }) => [text, print({ copies: 'named' })]),
 ];
 const generated = new Set(texts.flatMap(constructsOfText));
 

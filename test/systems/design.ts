@@ -20,6 +20,8 @@ export interface Design {
   readonly cables?: readonly Cable[] | undefined;
   /** Chooses among equivalent spellings and orders. 0 is the plainest. */
   readonly spelling: number;
+  /** Chooses how `print-parts.ts` spreads the lines over parts and a variant. 0 leaves them in one system. */
+  readonly packing: number;
 }
 
 /** What can fail and be repaired. */

@@ -8,8 +8,7 @@ export function addVirtualNode(dice: Dice, design: Design): Design {
   const isPlain = ({ edge, need }: Line): boolean =>
     edge === 'needs' && !('of' in need) && !['serving', 'called', 'active'].includes(need.kind);
   const [line] = dice.several(design.services.flatMap(({ lines }) => lines).filter(isPlain), 1);
-  // Links would have to reach the new node.
-  if (!line || design.cables || design.scenery.some(({ text }) => /\blink /.test(text))) return design;
+  if (!line) return design;
   const through: Line = { edge: 'needs', need: { kind: 'all', name: ledger.name } };
   return {
     ...design,

@@ -50,6 +50,7 @@ export const empty: Design = {
   traffic: [],
   scenery: [],
   spelling: 0,
+  packing: 0,
 };
 
 export function draw(dice: Dice, without: readonly Feature[] = []): Design {
@@ -67,7 +68,8 @@ export function draw(dice: Dice, without: readonly Feature[] = []): Design {
   const owning = hasOwn ? withEnoughCapacity(withoutAlternativeCycles(addOwnNeeds(own, varied))) : varied;
   const staked = !without.includes('stake') && own.chance(25) ? addStake(own, owning) : owning;
   const hasVirtual = features.includes('dependencies') && !without.includes('virtual') && own.chance(15);
-  return hasVirtual ? addVirtualNode(own, staked) : staked;
+  const packing = own.fork().chance(20) ? 1 + design.spelling : 0;
+  return { ...(hasVirtual ? addVirtualNode(own, staked) : staked), packing };
 }
 
 /** Bounds some repairs by a `for`, which can be above or below the `mttr`. Widens some budgets to all domains of their label. */
@@ -115,7 +117,7 @@ class Drawing {
     this.design = { ...this.design, scenery: sceneryOf(dice, this.design), spelling: dice.between(0, 999) };
   }
 
-  private add<Key extends Exclude<keyof Design, 'spelling' | 'cables'>>(key: Key, items: Design[Key]): void {
+  private add<Key extends Exclude<keyof Design, 'spelling' | 'packing' | 'cables'>>(key: Key, items: Design[Key]): void {
     this.design = { ...this.design, [key]: [...this.design[key], ...items] };
   }
 

@@ -8,7 +8,7 @@ import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
 import { check } from '../analysis/engine/commands.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
-import { textOf } from './print.ts';
+import { packedTextOf } from './print-parts.ts';
 import { systems } from './systems.ts';
 
 /** Every answer, and the size of every miss. Larger is worse. */
@@ -37,7 +37,7 @@ test('no offered fix worsens any score', async () => {
   let tried = 0;
   await fc.assert(
     fc.property(systems, (design) => {
-      const text = textOf(design);
+      const text = packedTextOf(design);
       const { checked, errors } = check(text, true);
       const before = listScores(checked);
       for (const fixed of new Set(errors.flatMap(({ fixes = [] }) => fixes.map(({ edits }) => withEdits(text, edits))))) {

@@ -26,7 +26,7 @@ import {
   withLines,
 } from './design.ts';
 import { textOf } from './print.ts';
-import { comparisons, drafts, draftsWithout, isValid } from './systems.ts';
+import { comparisons, drafts, draftsWithout, isValid, wholeDesigns } from './systems.ts';
 import { answersOf, conditionOf } from './verdicts.ts';
 
 const cases = casesOf(isSoak ? 2000 : 200);
@@ -69,6 +69,24 @@ test('equivalent spellings and orders give one verdict', async () => {
   );
 });
 
+function listVerdicts(design: Design) {
+  const { services, meetsGoals, errors } = answersOf(design);
+  // If no plan meets all goals, any of them may take the blame.
+  const hasChoice = design.standbys.length + design.backups.length > 0;
+  return [meetsGoals, errors.length > 0, hasChoice || Object.fromEntries(services.map(({ name, holds }) => [name, holds]))];
+}
+
+test('parts and variants change no verdict', async () => {
+  await fc.assert(
+    fc.property(fc.oneof({ arbitrary: drafts, weight: 9 }, wholeDesigns), fc.integer({ min: 1, max: 999 }), (design, packing) => {
+      // A shape such as `ring(nodes)` follows the order of the nodes, which copies change.
+      fc.pre(!design.scenery.some(({ text }) => /\blink \w+\(nodes/.test(text)));
+      expect(listVerdicts({ ...design, packing })).toEqual(listVerdicts({ ...design, packing: 0 }));
+    }),
+    cases,
+  );
+});
+
 const calling = (name: string, calls: number): Need => ({ kind: 'called', name, calls, cache: null, keys: null });
 
 test('the order of declarations changes no verdict', async () => {
@@ -82,19 +100,13 @@ test('the order of declarations changes no verdict', async () => {
     const traffic = namesOf(services).map((name) => ({ name, rate: 40, timeout: null, retries: null, extras: [] }));
     return { ...design, traffic, services: services.map((service, at) => ({ ...service, lines: linesAt(at) })) };
   };
-  const verdictsOf = (design: Design) => {
-    const { services, meetsGoals, errors } = answersOf(design);
-    // If no plan meets all goals, any of them may take the blame.
-    const hasChoice = design.standbys.length + design.backups.length > 0;
-    return [meetsGoals, errors.length > 0, hasChoice || Object.fromEntries(services.map(({ name, holds }) => [name, holds]))];
-  };
   await fc.assert(
     fc.property(drafts, fc.boolean(), (drawn, hasRing) => {
       const design = hasRing && drawn.services.length > 1 ? withRing(drawn) : drawn;
       fc.pre(isValid(design));
       const lists = ['services', 'externals', 'deployments', 'dependencies', 'standbys', 'backups', 'models', 'traffic'] as const;
       const reversed = { ...design, ...Object.fromEntries(lists.map((list) => [list, design[list].toReversed()])) };
-      expect(verdictsOf(design)).toEqual(verdictsOf(reversed));
+      expect(listVerdicts(design)).toEqual(listVerdicts(reversed));
     }),
     cases,
   );

@@ -16,10 +16,24 @@ import {
 } from './design.ts';
 import { protocols } from './protocols.ts';
 
-export const textOf = (design: Design): string => new Printer(design, true).file();
+/** The imports and protocols of a file, and the lines of its system. */
+export interface Source {
+  readonly heads: readonly string[];
+  readonly lines: readonly string[];
+}
+
+export const sourceOf = (design: Design): Source => new Printer(design, true).source();
+
+export const writeBlock = (head: string, lines: readonly string[]): string =>
+  [`${head} {`, ...lines.map((line) => `  ${line}`), '}'].join('\n');
+
+const writeFile = ({ heads, lines }: Source): string => [...heads, writeBlock('system Generated', lines)].join('\n');
+
+/** One system without parts, in which everything has its name from the design. */
+export const textOf = (design: Design): string => writeFile(sourceOf(design));
 
 /** The same text, except that each budget lists its targets. */
-export const textWithoutLabelsOf = (design: Design): string => new Printer(design, false).file();
+export const textWithoutLabelsOf = (design: Design): string => writeFile(new Printer(design, false).source());
 
 type Optional = string | null | false;
 
@@ -45,7 +59,7 @@ class Printer {
     this.labels = new Map(design.domains.map(({ name }) => [name, this.either('', labelOf(name))]));
   }
 
-  file(): string {
+  source(): Source {
     const { design } = this;
     const used = [...new Set(design.deployments.map(({ protocol }) => protocol))];
     const heads = used.map((name) => protocols[name].source ?? `import ${name} from "dsys/products"`);
@@ -59,7 +73,7 @@ class Printer {
     const isFixed = (line: string) => hasShape && line.startsWith('node ');
     const reversed = [...members.filter((line) => !isFixed(line)).toReversed(), ...members.filter(isFixed)];
     const lines = [...this.constants, ...this.either(members, reversed), ...domains];
-    return [...heads, 'system Generated {', ...lines.map((line) => `  ${line}`), '}'].join('\n');
+    return { heads, lines };
   }
 
   /** One of several equivalent spellings. */

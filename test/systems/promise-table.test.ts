@@ -12,7 +12,7 @@ import { systemSummary } from '../../src/pipeline/summary.ts';
 import { check } from '../analysis/engine/commands.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
 import type { Design } from './design.ts';
-import { textOf } from './print.ts';
+import { packedTextOf } from './print-parts.ts';
 import { systems, wholeDesigns } from './systems.ts';
 
 const designs = fc
@@ -22,7 +22,7 @@ const designs = fc
 const nameOf = ({ subject, kind, detail = '' }: PromiseRow) => `${subject} ${kind} ${detail}`.trim();
 
 function tabulate(design: Design) {
-  const { report, checked, system, errors } = check(textOf(design));
+  const { report, checked, system, errors } = check(packedTextOf(design));
   const statements = systemSummary(report, checked, { scenarios: 'apart' });
   const { rows, faultModels } = buildPromiseTable(report, checked, system, statements);
   const cells = rows.flatMap((row) =>

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { withEdits } from '../../src/base/edits.ts';
 import { errorsOf, repairFile, reportOn } from '../pipeline/repair/support.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
-import { textOf } from './print.ts';
+import { packedTextOf } from './print-parts.ts';
 import { systems } from './systems.ts';
 
 const listPlacements = /^\s*node (\w+)(\[\d+\])? in (\[[^\]]+\])/gm;
@@ -32,7 +32,7 @@ test('in generated systems', async () => {
   let tried = 0;
   await fc.assert(
     fc.property(systems, fc.boolean(), (design, hasConstants) => {
-      const text = textOf(design);
+      const text = packedTextOf(design);
       if (expectRepair(hasConstants ? withPlacementConstants(text) : text)) tried++;
     }),
     casesOf(scaleToSample(3000), scaleToSample(300)),

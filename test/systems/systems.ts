@@ -7,6 +7,7 @@ import { drawTiered, type Purpose } from './draw-tiered.ts';
 import { drawWhole } from './draw-whole.ts';
 import type { Feature } from './features.ts';
 import { textOf } from './print.ts';
+import { packedTextOf } from './print-parts.ts';
 import { answersOf } from './verdicts.ts';
 
 /** The errors that say that the text makes no sense, rather than that the system is weak. */
@@ -44,7 +45,7 @@ function* simpler(value: unknown, key = ''): Generator<unknown> {
 }
 
 function smaller(value: number, key: string): number[] {
-  if (key === 'spelling') return value === 0 ? [] : [0];
+  if (key === 'spelling' || key === 'packing') return value === 0 ? [] : [0];
   if (key === 'mtbf' || key === 'capacity' || key === 'rate') return [];
   return [...new Set([1, Math.ceil(value / 2), value - 1])].filter((other) => other >= 1 && other < value);
 }
@@ -74,7 +75,7 @@ class Systems extends fc.Arbitrary<Design> {
 
   /** Makes fast-check show a counterexample as source text. */
   private printable(design: Design): fc.Value<Design> {
-    return new fc.Value(Object.defineProperty(design, fc.toStringMethod, { value: () => `\n${textOf(design)}\n` }), undefined);
+    return new fc.Value(Object.defineProperty(design, fc.toStringMethod, { value: () => `\n${packedTextOf(design)}\n` }), undefined);
   }
 }
 

@@ -8,14 +8,14 @@ import { judge } from '../support/promises.ts';
 import { fileWith } from '../support/replays.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
 import { ordinarySystems, writeOrdinary } from './ordinary.ts';
-import { textOf } from './print.ts';
+import { packedTextOf } from './print-parts.ts';
 import { runnableTextOf } from './runnable.ts';
 import { systems, wholeDesigns } from './systems.ts';
 
 test('every generated scenario is valid, and stays within its fault model', async () => {
   let count = 0;
   const law = fc.property(fc.oneof(systems, wholeDesigns), (design) => {
-    const text = textOf(design);
+    const text = packedTextOf(design);
     const { checked, system } = check(text);
     const { code } = checked;
     const runs = [null, ...system.faultModels].flatMap((model) => planRuns(code, system, model));

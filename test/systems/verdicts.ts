@@ -2,7 +2,7 @@
 import type { RecoveryFigure } from '../../src/base/recovery-row.ts';
 import { check } from '../analysis/engine/commands.ts';
 import type { Design } from './design.ts';
-import { textOf } from './print.ts';
+import { packedTextOf, unpackNames } from './print-parts.ts';
 
 export type Verdict = boolean | 'undecided';
 
@@ -14,16 +14,18 @@ export function allHold(verdicts: readonly Verdict[]): Verdict {
 export const conditionOf = (figure: RecoveryFigure) => (figure as { metIf?: { names: string[]; limit: number } }).metIf;
 
 function ask(design: Design) {
-  const { checked, system, errors } = check(textOf(design));
-  const rows = checked.services.flatMap(({ name, recovery = [] }) => recovery.map((row) => ({ service: name, ...row })));
+  const { checked, system, errors: found } = check(packedTextOf(design));
+  const { errors, services } = unpackNames(design, { errors: found, services: checked.services });
+  const rows = services.flatMap(({ name, recovery = [] }) => recovery.map((row) => ({ service: name, ...row })));
   return {
+    /** It has the names of the text, such as `one.web`. */
     system,
     errors,
     rows,
-    services: checked.services,
+    services,
     /** Whether all `survives` lines are met. */
     meetsGoals: allHold(rows.flatMap(({ downtime, loss }) => [downtime.meetsGoal ?? true, loss.meetsGoal ?? true])),
-    service: (name: string) => checked.services.find((each) => each.name === name)!,
+    service: (name: string) => services.find((each) => each.name === name)!,
     row: (service: string, model: string) => rows.find((row) => row.service === service && row.faultModel === model),
     errorsOf: (service: string) => errors.filter((error) => error.service === service),
     /** Whether an error needs failures that follow each other, which the reference doesn't play. */
