@@ -2,8 +2,13 @@ import { uniqueBy } from './unique-by.ts';
 
 /* Reads and writes the names by which users accept items: "name", or "name: subject, subject". */
 
+interface Subjects {
+  readonly subjects: readonly string[];
+  readonly qualifiers?: readonly string[];
+}
+
 export interface NamedItem {
-  readonly gap: { readonly name: string; readonly subjects: readonly string[]; readonly qualifiers?: readonly string[] };
+  readonly gap: Subjects & { readonly name: string; readonly inCopy?: Subjects & { readonly copy: string } };
   /** Reports merge items with equal texts, so those count as one. */
   readonly text: string;
 }
@@ -28,6 +33,26 @@ export function matchedBy<Item extends NamedItem>(written: string, items: readon
     if (matched.length > 0) return matched;
   }
   return [];
+}
+
+/** The items that a written name accepts: the only one that it fits, or for a path such as `cell.Api` the only one in each copy. */
+export function listAccepted(written: string, items: readonly NamedItem[]): NamedItem[] {
+  const matched = matchedBy(written, items);
+  const lists = matched.length > 0 ? [matched] : [...listByCopy(items).values()].map((own) => matchedBy(written, own));
+  return lists.filter(({ length }) => length === 1).flat();
+}
+
+/** The name that fits this item in all copies of its part. */
+export function writePath(item: NamedItem, items: readonly NamedItem[]): string {
+  return writeName(toPath(item), listByCopy(items).get(item.gap.inCopy?.copy) ?? []);
+}
+
+function listByCopy(items: readonly NamedItem[]): Map<string | undefined, NamedItem[]> {
+  return Map.groupBy(items.filter(({ gap }) => gap.inCopy).map(toPath), ({ gap }) => gap.inCopy?.copy);
+}
+
+function toPath({ gap, text }: NamedItem): NamedItem {
+  return { gap: { ...gap, ...gap.inCopy }, text };
 }
 
 /** With more subjects, the name alone is easier to read. */

@@ -38,7 +38,13 @@ export interface Sentence<Kind extends string> {
   /** A shorter text for the terminal. */
   readonly briefText?: string;
   /** What the terminal says instead, for all the equal copies of a part. `path` is set if one names them all. */
-  readonly forTwins?: { readonly subject: string; readonly text: string; readonly path?: string };
+  readonly forTwins?: {
+    readonly subject: string;
+    readonly text: string;
+    readonly path?: string;
+    /** What the other copies say. */
+    readonly others: readonly { readonly text: string; readonly gap?: GapId | undefined }[];
+  };
   /** Set if another statement's `forTwins` covers it. */
   readonly isTwin?: true;
   /** Set on a result whose text has the name of its system. */

@@ -2,7 +2,7 @@ import { isPlaceholderReason } from '../analysis/harms/accept-lines.ts';
 import type { Gap } from '../analysis/views/summary/gap.ts';
 import type { Finding } from '../base/finding.ts';
 import { checkGapNames, runGapNames } from '../base/gap-names.ts';
-import { joinName, matchedBy, nameIn, writeName } from '../base/item-names.ts';
+import { joinName, listAccepted, matchedBy, nameIn, writeName } from '../base/item-names.ts';
 import { nearest } from '../base/nearest.ts';
 import { stringLiteral } from '../base/source-text.ts';
 import type { AcceptedGap } from '../language/model/system-code.ts';
@@ -37,7 +37,7 @@ function checkUncheckedLines(checked: CheckedSystem): Finding[] {
   if (lines.length === 0 || checked.system === null) return [];
   const lists: OpenLists = [notCheckedIn(checked, 'skipped'), notCheckedIn(checked, 'run')];
   const [items] = lists;
-  const accepted = lines.flatMap((line) => (line.scenario === null ? findOnlyMatch(line.item, items) : []));
+  const accepted = lines.flatMap((line) => (line.scenario === null ? listAccepted(line.item, items) : []));
   const unaccepted = items.filter(({ text }) => !accepted.some((each) => each.text === text));
   const others = listNames(unaccepted, items);
   return lines.flatMap((line): Finding[] => {
@@ -47,7 +47,7 @@ function checkUncheckedLines(checked: CheckedSystem): Finding[] {
     if (isOfCheck !== (line.scenario === null)) return [reportMisplaced(line, name)];
     // Only a run can tell what a scenario leaves out, and only a variation which values are unused.
     if (!isOfCheck || (name === 'unused-value' && !checked.unused) || checked.leftOpen) return [];
-    if (lists.some((list) => matchedBy(line.item, list).length === 1)) return [];
+    if (lists.some((list) => listAccepted(line.item, list).length > 0)) return [];
     return [reportIneffective(line, items, others)];
   });
 }

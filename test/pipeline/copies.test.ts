@@ -4,14 +4,18 @@ import { listShownRows } from '../../src/analysis/views/overview/promise-words.t
 import { foldNames } from '../../src/base/copy-names.ts';
 import { withEdits } from '../../src/base/edits.ts';
 import type { Finding } from '../../src/base/finding.ts';
+import { isOpenPromise } from '../../src/base/mark.ts';
 import { nodeLibrary } from '../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import { expand } from '../../src/language/model/expand/expand.ts';
 import { findShape } from '../../src/language/model/parts.ts';
 import { briefStatements } from '../../src/output/report/brief-statements.ts';
+import { writeAcceptance } from '../../src/output/report/gap-advice.ts';
+import { noLimits, shortLimits, tableOf } from '../../src/output/report/overview-parts.ts';
 import { thorough } from '../../src/pipeline/api.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
 import { showFindings } from '../../src/pipeline/copies/shown-findings.ts';
+import { mappedOverview } from '../../src/pipeline/mapped-overview.ts';
 import { buildPromiseTable } from '../../src/pipeline/promises/table.ts';
 import { insertionOf, withScenario } from '../../src/pipeline/replay/scenario-text.ts';
 import { systemSummary } from '../../src/pipeline/summary.ts';
@@ -190,5 +194,58 @@ describe('runs', () => {
     const { start, end, text: added } = insertionOf(text, code, [scenario]);
     for (const longer of [withScenario(text, code, scenario), text.slice(0, start) + added + text.slice(end)])
       expect(check(longer).systems.map(({ system }) => system?.scenarios.length)).toEqual([0, 1]);
+  });
+});
+
+describe('equal copies', () => {
+  const write = (size: number, more = ''): string => `import Etcd from "dsys/products"
+part Cell(size: Int) {
+  node api[2] (mtbf: 30d, mttr: 1min)
+  node store[size] (mtbf: 30d, mttr: 1min)
+  external Pay
+  run Etcd as db on store
+  service Api { needs any(api), db, Pay  requires availability >= 99% }
+}
+system S {
+  part cell[3] = Cell(size: ${size === 3 ? '[3, 3, 3]' : size})
+  faults F { crash any node }
+  ${more}
+}`;
+  const summarize = (text: string) => {
+    const report = check(text);
+    return { report, statements: systemSummary(report, report.systems[0]!, { scenarios: 'apart' }) };
+  };
+
+  test('share an unchecked item, and one line accepts it in all of them', () => {
+    const { statements } = summarize(write(3));
+    expect(statements.filter(isOpenPromise).map(({ gap }) => gap?.subjects)).toEqual([['cell[0].Api'], ['cell[1].Api'], ['cell[2].Api']]);
+    const shown = briefStatements(statements, false).filter(isOpenPromise);
+    expect(shown).toHaveLength(1);
+    const accepting = summarize(write(3, writeAcceptance(shown[0]!, statements)!.replace('…', 'It is up.')));
+    expect(accepting.statements.filter(isOpenPromise)).toEqual([]);
+    expect(accepting.report.findings.filter(({ code }) => code === 'DS2091')).toEqual([]);
+  });
+
+  test('keep their items open if a line names only one', () => {
+    const { statements } = summarize(write(3, 'accept unchecked "availability-inputs: cell[1].Api" because "It is up."'));
+    expect(statements.filter(isOpenPromise).map(({ gap }) => gap?.subjects)).toEqual([['cell[0].Api'], ['cell[2].Api']]);
+  });
+
+  test('share the rows of a short overview, unless their cells differ', () => {
+    const listRows = (text: string, limits = shortLimits): string[] => {
+      const report = check(text);
+      return tableOf(mappedOverview(report, report.systems[0]!).overview, limits).rows.map(({ row }) => row.name);
+    };
+    expect(listRows(write(3)).sort()).toEqual(['cell.Api', 'cell.Pay', 'cell.db']);
+    expect(listRows(write(3), noLimits)).toHaveLength(9);
+    const uneven = listRows(write(3).replace('[3, 3, 3]', '[3, 2, 3]'));
+    expect(uneven).toEqual(expect.arrayContaining(['cell[1].Api', 'cell[1].db', 'cell[0].db and cell[2].db']));
+  });
+
+  test('need no failure rate of their own for a goal for availability, unless a budget lets them fail', () => {
+    const countOpen = (more: string): number =>
+      summarize(write(3, more).replace('external Pay', 'external Pay (availability: 99.99%)')).statements.filter(isOpenPromise).length;
+    expect(countOpen('')).toBe(0);
+    expect(countOpen('faults G { outage any cell }  accept stops of cell.Api under G because "Cells fail alone."')).toBeGreaterThan(0);
   });
 });

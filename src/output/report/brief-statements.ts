@@ -6,7 +6,7 @@ import { foldedStatements, subjectKey } from './statement-lines.ts';
 export function briefStatements(statements: readonly Statement[], isStrict: boolean, showsHints: boolean = isStrict): Statement[] {
   const shown = statements.filter((each) => each.kind === 'breaks' || (!each.isDetail && (showsHints || !isHint(each))));
   const needed = isStrict ? shown : [...Map.groupBy(shown, subjectKey).values()].flatMap(listNeeded);
-  return foldedStatements(needed.map((each) => (each.kind === 'accepted' ? each : shorten(each))));
+  return foldedStatements(needed.map((each) => (each.kind === 'accepted' && !each.forTwins ? each : shorten(each))));
 }
 
 function shorten(statement: Statement): Statement {

@@ -1,5 +1,5 @@
 import type { GapId, GapName, RunObstacle } from '../../base/gap-names.ts';
-import { writeName } from '../../base/item-names.ts';
+import { writeName, writePath } from '../../base/item-names.ts';
 import { isOpenPromise } from '../../base/mark.ts';
 import { stringLiteral } from '../../base/source-text.ts';
 import type { Statement } from '../../base/statement.ts';
@@ -62,7 +62,10 @@ export function addWaysOut(statements: readonly Statement[]): Statement[] {
 const unfinished: readonly GapName[] = ['stopped', 'unfinished-runs', 'unfinished-search'];
 
 /** The line that accepts one of the statements. Null if none can, as in an audit, which has no system to add it to. */
-export function writeAcceptance({ subject, span, isStale, gap, text }: Statement, statements: readonly Statement[]): string | null {
+export function writeAcceptance(
+  { subject, span, isStale, gap, text, forTwins }: Statement,
+  statements: readonly Statement[],
+): string | null {
   if (subject === null || gap === undefined || isStale) return null;
   if (gap.name === 'errors' || /\.(ya?ml|json)$/i.test(span.uri)) return null;
   const [, scenario] = subject.split(/[. ]/);
@@ -70,7 +73,8 @@ export function writeAcceptance({ subject, span, isStale, gap, text }: Statement
   const items = statements
     .filter((each) => each.subject === subject && each.span.uri === span.uri)
     .flatMap((each) => (each.gap ? { text: each.openText ?? each.text, gap: each.gap } : []));
-  return `accept unchecked ${stringLiteral(writeName({ gap, text }, items))}${scenario ? ` in ${scenario}` : ''} because "…"`;
+  const name = (forTwins ? writePath : writeName)({ gap, text }, items);
+  return `accept unchecked ${stringLiteral(name)}${scenario ? ` in ${scenario}` : ''} because "…"`;
 }
 
 function writeBudget(line: string): string {

@@ -9,6 +9,7 @@ import {
   downtimeSentence,
   headlineSentence,
   type Limits,
+  listDowntimes,
   otherCause,
   otherFix,
   otherProblems,
@@ -52,7 +53,7 @@ export function topologyMarkdown(topology: SystemOverview['topology'] | null): s
 
 /** The parts of an overview as blocks of Markdown. */
 export function systemMarkdown(overview: SystemOverview, places: SourceLocator, limits: Limits): string[] {
-  const { system, headline, downtime } = overview;
+  const { system, headline } = overview;
   const list = (items: readonly string[]): string[] => (items.length === 0 ? [] : [items.map((item) => `- ${item}`).join('\n')]);
   const { fix, help } = headline;
   const { path, line } = places.of(fix?.edits[0]?.span ?? overview.span);
@@ -77,7 +78,7 @@ export function systemMarkdown(overview: SystemOverview, places: SourceLocator, 
     ...topologyMarkdown(overview.topology),
     ...loadMarkdown(overview),
     ...coalitionLists(overview).flatMap(({ title, items }) => [`**${markdownText(title)}**`, ...list(items.map(markdownText))]),
-    ...downtime.flatMap((yearly, at) => [
+    ...listDowntimes(overview, limits).flatMap((yearly, at) => [
       markdownText([downtimeSentence(yearly), ...yearly.omissions.map((omission) => `This leaves out ${omission}.`)].join(' ')),
       ...list(at > 0 && Number.isFinite(limits.causes) ? [] : causeRows(yearly, limits).map((row) => markdownText(row.join(': ')))),
     ]),

@@ -18,6 +18,7 @@ import { counted, formatSpacedTime } from '../../base/units.ts';
 import { joined } from '../../words/grammar.ts';
 import { withProductsFolded } from './statement-lines.ts';
 import type { CommandFailure } from './statements.ts';
+import { foldTwinDowntimes, foldTwinRows } from './twin-rows.ts';
 
 /* Selects and words the parts of an overview that fit on one screen. The text and the Markdown report show the same parts. */
 
@@ -72,7 +73,7 @@ function withOpenPromises(overview: SystemOverview, statements: readonly Stateme
   const helps = new Map(open.map(({ text, help }) => [text, help]));
   const notChecked = overview.notChecked.map((each) => {
     const help = helps.get(each.text);
-    return help ? { ...each, text: `${each.text}. ${help.slice(0, -1)}` } : each;
+    return help ? { ...each, text: `${mentionTwins(each)}. ${help.slice(0, -1)}`, twins: undefined } : each;
   });
   // The list leaves out what a headline tells.
   const told = open.find(({ text }) => overview.notChecked.some((each) => each.isTold && each.text === text));
@@ -82,6 +83,10 @@ function withOpenPromises(overview: SystemOverview, statements: readonly Stateme
   const text = `\`${overview.system}\` has ${counted(open.length, 'open promise')}`;
   const lead: Headline = { ...plainHeadline, verdict: 'not-checked', text, namesSystem: true, help, span: overview.span };
   return { ...overview, headline: lead, others: [headline, ...others], notChecked };
+}
+
+function mentionTwins({ text, twins }: Premise): string {
+  return twins ? `${text} (the same for ${twins})` : text;
 }
 
 export function withoutHints(overview: SystemOverview, statements: readonly Statement[]): SystemOverview {
@@ -154,7 +159,8 @@ export function columnTitles({ columns }: Pick<SystemOverview, 'columns'>): stri
 
 /** If there are too many rows, those with problems are kept, together with the rows above them. */
 export function tableOf(overview: SystemOverview, { rows: most }: Limits): Table {
-  const { rows, columns, headline } = overview;
+  const { columns, headline } = overview;
+  const rows = Number.isFinite(most) ? foldTwinRows(overview) : overview.rows;
   const harmless = severityOf({ status: 'pauses', isAccepted: false });
   const severity = ({ id, cells }: OverviewRow): number =>
     id === headline.row ? Infinity : Math.max(harmless, ...cells.filter((_, at) => columns[at]?.faultModels.length).map(severityOf));
@@ -218,6 +224,10 @@ function missesGoal({ status, isAccepted, pause, outcomes }: OverviewCell): bool
   return !isAccepted && pause !== null && (status === 'stops' || (status === 'unsafe' && outcomes.includes('stops')));
 }
 
+export function listDowntimes(overview: SystemOverview, { downtimes: most }: Limits): readonly YearlyOverview[] {
+  return Number.isFinite(most) ? foldTwinDowntimes(overview) : overview.downtime;
+}
+
 export function downtimeSentence({ row, name, text, goal }: YearlyOverview): string {
   const missed = goal?.holds === false ? ', so it is missed' : '';
   return `${row.startsWith('service:') ? name : `\`${name}\``} is ${text}.${goal === null ? '' : ` The goal of ${goal.text}${missed}.`}`;
@@ -249,12 +259,14 @@ export interface PremiseList {
 /** What was accepted, assumed and not checked. Empty lists are left out. */
 export function premiseLists({ accepted, assumed, notChecked }: SystemOverview, { premises: most }: Limits): PremiseList[] {
   const isShort = Number.isFinite(most);
-  const texts = (premises: readonly Premise[]): string[] => premises.map(({ text }) => text);
+  const isShown = ({ isTwin }: Premise): boolean => !isShort || !isTwin;
+  const texts = (premises: readonly Premise[]): string[] =>
+    premises.filter(isShown).map((each) => (isShort ? mentionTwins(each) : each.text));
   const lists: PremiseList[] = [
     {
       kind: 'accepted',
       label: 'Accepted',
-      items: [...new Set(accepted.map(({ text, briefText = text }) => (isShort ? briefText : text)))],
+      items: [...new Set(texts(accepted.map((each) => (isShort ? { ...each, text: each.briefText ?? each.text } : each))))],
     },
     { kind: 'assumed', label: 'Assumed', items: texts(isShort ? withProductsFolded(assumed) : assumed) },
     { kind: 'not-checked', label: 'Not checked', items: texts(notChecked.filter(({ isTold }) => !isTold)) },

@@ -15,6 +15,7 @@ import {
   downtimeSentence,
   headlineSentence,
   type Limits,
+  listDowntimes,
   noLimits,
   otherCause,
   otherFix,
@@ -214,7 +215,7 @@ class OverviewPrinter {
   /** Without `--verbose`, only the first figure gets its causes. With it, the details of each service have theirs. */
   private downtime(): string[] {
     const { style, verbose } = this.options;
-    const shown = this.overview.downtime.filter(({ row }) => !verbose || !row.startsWith('service:'));
+    const shown = listDowntimes(this.overview, this.limits).filter(({ row }) => !verbose || !row.startsWith('service:'));
     return shown.slice(0, this.limits.downtimes).flatMap((yearly, at) => {
       const sentence = this.lines('', downtimeSentence(yearly), yearly.goal?.holds === false ? style.red : String);
       if (at > 0 && !verbose) return sentence;

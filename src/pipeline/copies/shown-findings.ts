@@ -51,7 +51,8 @@ function groupByCopies(same: readonly Finding[]): Finding[][] {
   return [...Map.groupBy(same, (each) => same.find((one) => covers(one, each))).values()];
 }
 
-function nameCopies(code: SystemCode, twins: readonly Finding[]): Finding {
+/** The first of some equal findings, with the names of all their copies. */
+export function nameCopies(code: SystemCode, twins: readonly Finding[]): Finding {
   const [first] = twins as [Finding];
   const copies = [...new Set(twins.flatMap((each) => copyOf(code, each)?.name ?? []))];
   if (copies.length < 2) return copies.length === 0 ? first : { ...first, copies };

@@ -2,6 +2,7 @@ import { familyOf, foldNames } from '../../base/copy-names.ts';
 import type { Statement } from '../../base/statement.ts';
 import { listed } from '../../base/units.ts';
 import type { CheckedSystem } from '../api.ts';
+import { foldTwinGaps } from './twin-gaps.ts';
 
 /** The statement of one copy, without the name of its subject. */
 interface Twin {
@@ -11,7 +12,7 @@ interface Twin {
   readonly figures: unknown;
 }
 
-/** Of the claims and risks that equal copies share, the first stands for all in a brief summary, and the others become details. */
+/** Of the claims, risks and gaps that equal copies share, the first stands for all in a brief summary, and the others become details. */
 export function foldTwins({ code: { copies }, services }: CheckedSystem, statements: readonly Statement[]): Statement[] {
   if (!copies) return [...statements];
   const claims = new Map(services.map(({ name, predicate }) => [name, predicate]));
@@ -46,9 +47,12 @@ export function foldTwins({ code: { copies }, services }: CheckedSystem, stateme
     const { predicate } = all[0] as Twin;
     folded.set(first, {
       ...first,
-      forTwins: { subject, text: `${subject} ${predicate}`, ...(names.length === 1 && { path: names[0] as string }) },
+      forTwins: { subject, text: `${subject} ${predicate}`, others, ...(names.length === 1 && { path: names[0] as string }) },
     });
     for (const other of others) folded.set(other, { ...other, isDetail: true, isTwin: true });
   }
-  return statements.map((statement) => folded.get(statement) ?? statement);
+  return foldTwinGaps(
+    copies,
+    statements.map((statement) => folded.get(statement) ?? statement),
+  );
 }

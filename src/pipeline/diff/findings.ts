@@ -2,8 +2,11 @@ import { reasonSuffix } from '../../analysis/views/summary/accepted-gaps.ts';
 import type { Finding, Severities } from '../../base/finding.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import type { Versions } from '../../base/versions.ts';
-import { headlineOf } from '../../words/findings.ts';
+import type { SystemCode } from '../../language/model/system-code.ts';
+import { headlineOf, mentionTwins } from '../../words/findings.ts';
 import { onOneLine } from '../../words/grammar.ts';
+import { nameCopies } from '../copies/shown-findings.ts';
+import { groupTwins } from '../copies/twins.ts';
 import { fitted, type LocalChange, paired } from './change.ts';
 
 type Level = Severities[string];
@@ -40,6 +43,7 @@ export function findingChanges(
   findings: Versions<readonly KnownFinding[]>,
   growthOf: Growth,
   persists: (old: Finding) => boolean = () => false,
+  codes?: Versions<SystemCode>,
 ): LocalChange[] {
   const key = ({ finding, subject }: KnownFinding): string => `${finding.code} ${subject} ${finding.requirementKind}`;
   const full = (each: KnownFinding): string => `${key(each)} ${each.faults} ${each.finding.outcomes}`;
@@ -74,7 +78,28 @@ export function findingChanges(
       return finding.sharedCause === undefined ? each : `${change.label} ${finding.sharedCause}`;
     }),
   );
-  return changes.filter((each) => shown.has(each)).map(({ change }) => change);
+  const kept = changes.filter((each) => shown.has(each));
+  return codes ? foldTwinChanges(kept, codes) : kept.map(({ change }) => change);
+}
+
+/** The first of the changes that equal copies share stands for all. */
+function foldTwinChanges(
+  changes: readonly { readonly finding: Finding; readonly change: FindingChange }[],
+  codes: Versions<SystemCode>,
+): LocalChange[] {
+  const folded = new Map<LocalChange, LocalChange[]>();
+  for (const same of Map.groupBy(changes, ({ change }) => change.label).values()) {
+    const code = same[0]?.change.effect === 'better' ? codes.old : codes.now;
+    const byFinding = new Map(same.map(({ finding, change }) => [finding, change]));
+    for (const twins of code.copies ? groupTwins(code, [...byFinding.keys()]) : []) {
+      const all = twins.flatMap((finding) => byFinding.get(finding) ?? []);
+      const [first, ...others] = all as [FindingChange];
+      const text = `${first.text}${mentionTwins(nameCopies(code, twins))}`;
+      folded.set(first, [{ ...first, text, about: all.flatMap(({ about = [] }) => about) }]);
+      for (const other of others) folded.set(other, []);
+    }
+  }
+  return changes.flatMap(({ change }) => folded.get(change) ?? change);
 }
 
 function changeOf(

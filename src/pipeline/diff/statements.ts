@@ -31,6 +31,16 @@ function isWithin({ old, now }: Versions<Topic>, isSame: (old: string, now: stri
   return now.subjects.every((name) => old.subjects.some((before) => isSame(before, name)));
 }
 
+/** If all equal copies have changed, the statement that stands for them says so once. */
+function foldTwins(changed: readonly Statement[]): Statement[] {
+  const texts = new Set(changed.map(({ text }) => text));
+  const leaders = new Set(changed.filter(({ forTwins }) => forTwins?.others.every(({ text }) => texts.has(text))));
+  const covered = new Set([...leaders].flatMap(({ forTwins }) => forTwins?.others.map(({ text }) => text) ?? []));
+  return changed
+    .filter(({ text }) => !covered.has(text))
+    .map((each) => (leaders.has(each) ? { ...each, text: each.forTwins?.text ?? each.text } : each));
+}
+
 /** The risks, acceptances and gaps that are new or gone. */
 export function statementChanges(
   statements: Versions<readonly Statement[]>,
@@ -55,7 +65,7 @@ export function statementChanges(
   const kindOf = ({ kind }: Statement): LocalChange['kind'] =>
     kind === 'accepted' ? 'accepted' : kind === 'risk' ? 'finding' : 'coverage';
   return [
-    ...added.map(
+    ...foldTwins(added).map(
       (each): LocalChange => ({
         effect: 'worse',
         kind: kindOf(each),
@@ -65,7 +75,7 @@ export function statementChanges(
         risk: each.risk,
       }),
     ),
-    ...solved.map(
+    ...foldTwins(solved).map(
       (each): LocalChange => ({
         effect: 'better',
         kind: kindOf(each),

@@ -50,7 +50,8 @@ export function systemChanges(versions: Versions<CheckedVersion>, effort: number
   const persists = (harm: NamedHarm | undefined): boolean => harm !== undefined && stillHappens(match, subjects.now, harm);
   const hasSameNames = keepsNames(match);
   const growthOf: Growth = (pair) => specificationGrowth(pair, hasSameNames);
-  const findings = findingChanges({ old: known('old'), now: known('now') }, growthOf, (old) => persists(harmOf(old)));
+  const codes = inBoth(versions, ({ code }) => code);
+  const findings = findingChanges({ old: known('old'), now: known('now') }, growthOf, (old) => persists(harmOf(old)), codes);
   const { changes, shifts } = behaviorChanges(match, subjects);
   const reported = [
     ...findings,
@@ -155,7 +156,13 @@ function behaviorChanges(match: SystemMatch, subjects: Versions<Subjects>): { ch
     (effect === 'worse'
       ? all.some((other) => other.subject.deployment === null && other.kind === kind && other.effect === effect)
       : match.systems.now.services.length > 0);
-  return { changes: folded(all.filter((change) => !isRepeated(change))), shifts };
+  return {
+    changes: folded(
+      all.filter((change) => !isRepeated(change)),
+      match.systems.now.copies,
+    ),
+    shifts,
+  };
 }
 
 /** Whether the declarations that both versions have are in the same order and have the same names. */

@@ -60,7 +60,8 @@ export function headlinesOf(input: HeadlineInput): Headline[] {
     .filter(({ kind }) => kind === 'holds')
     .toSorted((a, b) => placeOf(a.service) - placeOf(b.service))
     .map((claim): Headline => {
-      const { text, span, service, namesSystem } = claim;
+      const { span, service, namesSystem } = claim;
+      const { text } = claim.forTwins ?? claim;
       return { ...plainHeadline, verdict: signOf(claim, statements), text, namesSystem, span, row: rows[placeOf(service)]?.id ?? null };
     });
   // If the first service survives something, a file that passes leads with that, and not with a decision that it has made.

@@ -47,7 +47,7 @@ type Reasoned = Pick<FirstScreen, 'table'> & { readonly reasons: readonly Pick<O
 export function addReasons(screen: FirstScreen, statements: readonly Statement[]): ReasonedPromises {
   const { system, rows } = screen.table;
   const own = statements.filter(({ subject }) => subject === system);
-  const open = own.filter(isOpenPromise);
+  const open = own.filter((each) => isOpenPromise(each) && !each.isTwin);
   const failure = own.find(({ failedModels }) => failedModels !== undefined);
   const hasErrors = failure !== undefined;
   const unplayed = hasErrors ? open.filter(({ gap }) => fateOf(gap!) === 'runs' && !gap!.obstacle) : [];
@@ -60,8 +60,13 @@ export function addReasons(screen: FirstScreen, statements: readonly Statement[]
   return { ...screen, reasons: shown.toSorted((a, b) => placeOf(a) - placeOf(b)) };
 }
 
-function toReason({ gap, text, help, span }: Statement): OpenReason {
-  return { ids: [identifyGap(gap!)], text, help: help ?? null, span };
+function toReason({ gap, text, help, span, forTwins }: Statement): OpenReason {
+  return {
+    ids: [{ gap }, ...(forTwins?.others ?? [])].map((each) => identifyGap(each.gap!)),
+    text: forTwins?.text ?? text,
+    help: help ?? null,
+    span,
+  };
 }
 
 /** A file with errors gets no generated runs. */

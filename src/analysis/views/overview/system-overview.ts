@@ -1,3 +1,4 @@
+import type { CopyName } from '../../../base/copy-names.ts';
 import type { Explanation } from '../../../base/explanation/explanation.ts';
 import type { FindingCode, Fix } from '../../../base/finding.ts';
 import type { OutcomeName } from '../../../base/outcomes.ts';
@@ -24,6 +25,8 @@ export interface SystemOverview {
   readonly columns: readonly FailureColumn[];
   /** Each service and deployment once, below the first row that needs it. The top-level rows with the worst results come first. */
   readonly rows: readonly OverviewRow[];
+  /** The copies of parts, whose equal rows a short report shows once. */
+  readonly copies?: readonly CopyName[];
   /** For the most important rows whose nodes have failure rates. */
   readonly downtime: readonly YearlyOverview[];
   /** For the first services that workloads call. Absent if there is none. */
@@ -309,6 +312,9 @@ export interface Premise {
   readonly isSpecific?: true;
   /** Set if a headline says the same. */
   readonly isTold?: true;
+  /** What a short report adds, if it stands for equal copies: "`cell.Api`". It leaves out their items, which are `isTwin`. */
+  readonly twins?: string | undefined;
+  readonly isTwin?: true;
   /** Set if it only says what the model of this product leaves out. Short reports name the products in one line instead. */
   readonly product?: string;
 }

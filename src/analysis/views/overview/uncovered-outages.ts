@@ -1,5 +1,6 @@
 // Outages that no fault model describes, so that no finding reports them. They keep the verdict from being green.
 
+import { familyOf } from '../../../base/copy-names.ts';
 import { certainStop } from '../../../base/explanation/check-outcomes.ts';
 import type { Explanation } from '../../../base/explanation/explanation.ts';
 import { formatSpacedTime, listed } from '../../../base/units.ts';
@@ -15,6 +16,7 @@ import { nodesBehind } from '../../needs/needed-nodes.ts';
 import { explainChain } from '../../services/chain-facts.ts';
 import type { ServiceGraph } from '../../services/graph.ts';
 import { Outage } from '../../services/what-if.ts';
+import { listFolded } from '../../wording/names.ts';
 import { plainHeadline, subjectOf } from './headlines.ts';
 import { type Headline, noFailure, type OverviewRow, type YearlyOverview } from './system-overview.ts';
 
@@ -29,7 +31,7 @@ export function externalOutages(
     .flatMap(({ budgets }) => budgets.flatMap(zonesOfBudget))
     .flatMap((zone) => system.zones[zone]?.fault ?? []);
   const failing = new Set(faults.filter(({ kind }) => kind === 'outage').map(({ name }) => name));
-  return externalFailures(graph).flatMap(({ external: { index, name, chance }, stopped: components }): Headline[] => {
+  const outages = externalFailures(graph).flatMap(({ external: { index, name, chance }, stopped: components }): ExternalOutage[] => {
     const stopped = rows.filter(({ component }) => components.has(component));
     const mttr = system.services[index]?.external?.mttr ?? 0;
     const goalOf = ({ kind, component }: OverviewRow): number =>
@@ -50,10 +52,30 @@ export function externalOutages(
     const cause = `the external service \`${name}\` is a single point of failure${also}${uncovered}`;
     const help = `Add an alternative to \`${name}\`, move it to \`prefers\` if you can do without it, or write \`${acceptHead('stops', name)} because "…"\`.`;
     const verdict = acceptances.some((line) => acceptsOutagesOf(line, name)) ? 'accepted' : 'at-risk';
-    return [
-      { ...plainHeadline, verdict, text, cause, help: verdict === 'accepted' ? null : help, span: row.span, row: `external:${name}` },
-    ];
+    const headline: Headline = {
+      ...plainHeadline,
+      verdict,
+      text,
+      cause,
+      help: verdict === 'accepted' ? null : help,
+      span: row.span,
+      row: `external:${name}`,
+    };
+    const paths = [name, row.name, ...more].map((each) => familyOf(system.copies, each));
+    return [{ name, headline, key: JSON.stringify([paths, verdict, chance, failing.has(name), late && [mttr, goalOf(late)]]) }];
   });
+  return [...Map.groupBy(outages, ({ key }) => key).values()].map((same) => {
+    const { headline } = same[0] as ExternalOutage;
+    const names = same.map(({ name }) => name);
+    return same.length === 1 ? headline : { ...headline, text: `${headline.text} (the same for ${listFolded(system, names, 3)})` };
+  });
+}
+
+interface ExternalOutage {
+  readonly name: string;
+  readonly headline: Headline;
+  /** Equal for the copies of a part that have the same outage. */
+  readonly key: string;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { matchedBy } from '../../../base/item-names.ts';
+import { listAccepted } from '../../../base/item-names.ts';
 import type { Statement } from '../../../base/statement.ts';
 import type { AcceptedGap } from '../../../language/model/system-code.ts';
 import { onOneLine } from '../../../words/grammar.ts';
@@ -7,10 +7,7 @@ import { onOneLine } from '../../../words/grammar.ts';
 export function withAcceptedGaps(statements: readonly Statement[], lines: readonly AcceptedGap[]): Statement[] {
   const open = statements.filter((each) => each.kind === 'not-checked');
   const reasons = new Map<string, string>();
-  for (const { item, because } of lines) {
-    const [matched, other] = matchedBy(item, open);
-    if (matched && !other) reasons.set(matched.text, because);
-  }
+  for (const { item, because } of lines) for (const { text } of listAccepted(item, open)) reasons.set(text, because);
   return statements.map((each) => (each.kind === 'not-checked' ? acceptedFor(each, reasons.get(each.text)) : each));
 }
 

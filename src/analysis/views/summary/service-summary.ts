@@ -1,4 +1,4 @@
-import { type CopyName, foldNames } from '../../../base/copy-names.ts';
+import { type CopyName, familyOf, findCopy, foldNames } from '../../../base/copy-names.ts';
 import type { FindingCode } from '../../../base/finding.ts';
 import type { GapId } from '../../../base/gap-names.ts';
 import { gapId } from '../../../base/gap-names.ts';
@@ -109,14 +109,25 @@ export function summarizeService(card: Scorecard, service: Service, remarks: Rem
     ...(!meetsGoals && { unmetGoals: listGapIds(card.system, name, remarks) }),
   };
   const claims = listClaims(answers, remarks.claims);
+  const { copies } = card.system;
+  const toPath = (external: string): string =>
+    findCopy(copies, external) === findCopy(copies, name) ? familyOf(copies, external) : external;
+  const forAllCopies = (): string[] =>
+    listClaims({ ...answers, ...(externals.length > 0 && { externals: externals.map(toPath) }) }, remarks.claims);
   const uncounted = remarks.claims.length > 0 ? describeUncounted(card, service, answers) : '';
-  const predicate = `${claims.join('. It ')}${uncounted}`;
-  const claim = claims.length > 0 ? `${name} ${predicate}` : null;
+  const join = (sentences: readonly string[]): string => `${sentences.join('. It ')}${uncounted}`;
+  const claim = claims.length > 0 ? `${name} ${join(claims)}` : null;
   const isInCopy = claim !== null && service.span.copy !== undefined;
   const errors = remarks.findings.filter(({ severity }) => severity === 'error');
   const worst = errors.find(({ code }) => code === 'DS3905') ?? errors[0] ?? remarks.findings[0];
   const headline = worst?.message.replace(/\.$/, '') ?? claim ?? `It is unknown whether ${name} stays up`;
-  return { ...answers, claim, ...(isInCopy && { predicate }), headline, ...(worst?.explanation && { code: worst.code }) };
+  return {
+    ...answers,
+    claim,
+    ...(isInCopy && { predicate: join(forAllCopies()) }),
+    headline,
+    ...(worst?.explanation && { code: worst.code }),
+  };
 }
 
 type Answers = Omit<ServiceSummary, 'claim' | 'headline'>;
