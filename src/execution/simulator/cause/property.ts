@@ -107,8 +107,8 @@ function readByFunction(name: string, protocol: ProtocolCode, called = new Set<s
   return variables;
 }
 
-/** The bindings of a counterexample that refer to nodes: `a = replica[0], b = replica[2]`. */
+/** The bindings of a counterexample that refer to nodes: `a = replica[0], b = cell[1].replica[2]`. */
 function namedNodes(nodeNames: readonly string[], detail: string): readonly { readonly name: string; readonly node: number }[] {
-  const named = [...detail.matchAll(/(?:^|, )(\w+) = (\w+(?:\[(?:\d+|"(?:[^"\\]|\\.)*")\])?)(?=, \w+ = |$)/g)];
+  const named = [...detail.matchAll(/(?:^|, )(\w+) = ((?:[\w.]|\[(?:\d+|"(?:[^"\\]|\\.)*")\])+)(?=, \w+ = |$)/g)];
   return named.map(([, name = '', value = '']) => ({ name, node: nodeNames.indexOf(value) })).filter(({ node }) => node >= 0);
 }

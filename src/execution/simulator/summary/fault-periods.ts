@@ -1,3 +1,4 @@
+import { findCopy } from '../../../base/copy-names.ts';
 import type { Fault, FaultKind } from '../../../base/explanation/trigger.ts';
 import type { Span } from '../../../base/source.ts';
 import { counted, enumerated } from '../../../base/units.ts';
@@ -78,7 +79,7 @@ function describeAction(system: System, action: PlainAction, left: number): Effe
     case 'crash': {
       // A crash that waits for messages or syncs is only certain to have happened once its `within` has passed.
       if ((action.after_sends || action.after_syncs) && (action.within ?? Infinity) >= left) return hit(action.nodes, 'due-crash', 'down');
-      const zone = findZone(system, action.nodes);
+      const zone = findCopyOf(system, action.nodes) ?? findZone(system, action.nodes);
       return hit(action.nodes, zone ? 'outage' : 'crash', 'down', zone);
     }
     case 'leave':
@@ -142,10 +143,15 @@ function describeCut(system: System, from: readonly number[], to: readonly numbe
 }
 
 /** The zone that consists of exactly these nodes, if they are several. */
-function findZone({ zones }: System, nodes: readonly number[]): Victims | undefined {
+function findZone({ zones }: Pick<System, 'zones'>, nodes: readonly number[]): Victims | undefined {
   const all = nodes.toSorted((a, b) => a - b).join();
   const zone = nodes.length > 1 ? zones.find((each) => each.nodes.length === nodes.length && each.nodes.join() === all) : undefined;
   return zone && { noun: zoneNoun(zone), names: [zone.name] };
+}
+
+/** A copy of a part can fill a zone, whose failure would be written as an `outage`. */
+function findCopyOf({ zones, copies }: System, nodes: readonly number[]): Victims | undefined {
+  return copies && findZone({ zones: zones.filter(({ name }) => findCopy(copies, name)?.name === name) }, nodes);
 }
 
 function listVictims({ names, noun }: Victims): string {
