@@ -249,3 +249,32 @@ system S {
     expect(countOpen('faults G { outage any cell }  accept stops of cell.Api under G because "Cells fail alone."')).toBeGreaterThan(0);
   });
 });
+
+test('`atleast` and `majority` count the quorums of copies, as if they were listed', () => {
+  const quorumsOf = (votes: string) =>
+    check(`part Org { node validator[3]  quorum Vote = atleast(2, validator) }
+system S { part org[3] = Org  quorum Two = atleast(2, ${votes})  quorum Most = majority(${votes}) }`)
+      .systems[0]!.system!.quorums.filter(({ name }) => !name.includes('.'))
+      .map(({ system }) => system);
+  expect(quorumsOf('org.Vote')).toHaveLength(2);
+  expect(quorumsOf('org.Vote')).toEqual(quorumsOf('[org[0].Vote, org[1].Vote, org[2].Vote]'));
+});
+
+test.each([
+  ['needs Cell.web', 'needs cell.web'],
+  ['needs web', 'needs cell.web'],
+])('the fix for `%s` names the copies', (written, meant) => {
+  const write = (need: string): string => `part Cell { node web[2] }\nsystem S { part cell[2] = Cell  service A { ${need} } }`;
+  expect(showErrors(write(written)).map(({ fixes }) => withEdits(write(written), fixes![0]!.edits))).toEqual([write(meant)]);
+});
+
+test('an array with a label is called by its name, unless other lines share the label', () => {
+  const fold = (more: string): readonly string[] => {
+    const { code, system } = check(`part Site { node key }\nsystem S { part operator site[2] = Site  ${more} }`).systems[0]!;
+    return foldNames(
+      code.copies,
+      system!.groups.map(({ name }) => name),
+    );
+  };
+  expect([fold(''), fold('part operator acme = Site')]).toEqual([['site.key'], ['operator.key']]);
+});

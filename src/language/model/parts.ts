@@ -1,4 +1,4 @@
-import type { CopyName } from '../../base/copy-names.ts';
+import { type CopyName, familyOf } from '../../base/copy-names.ts';
 import { contains, type Span } from '../../base/source.ts';
 import { fingerprintOf } from './fingerprint.ts';
 import type { Value } from './values.ts';
@@ -35,6 +35,19 @@ export function findReshaped({ shape = {} }: Origins, read: (name: string) => Va
     const value = read(name);
     return value !== undefined && fingerprintOf(value) !== fingerprintOf(shape[name] as Value);
   });
+}
+
+/** The constants of the copies that a path such as `pod.aggs` or `pod[0].rack.hosts` names. */
+export function listConstantsAt(
+  { copies, constants }: Origins & { readonly constants: readonly { name: string }[] },
+  path: string,
+): string[] {
+  const steps = path.split('.');
+  const isAt = (name: string): boolean => {
+    const [own, family] = [name.split('.'), familyOf(copies, name).split('.')];
+    return own.length === steps.length && steps.every((step, at) => [own[at], own[at]?.split('[')[0], family[at]].includes(step));
+  };
+  return constants.map(({ name }) => name).filter(isAt);
 }
 
 /** Whether a span is in the text of a system, of one of its bases, or of a part that it has a copy of. */

@@ -41,6 +41,7 @@ test('findings name their systems and copies, also under --set', async () => {
   expect(await listErrors(' --set sizes=[3,2,3] --set cell[2].size=2')).toEqual([
     { systems: ['Production', 'Staging'], copies: ['cell[1]', 'cell[2]'] },
   ]);
+  expect(await listErrors(' --set cell.size=3')).toEqual([]);
 });
 
 test('diff compares two systems of one file', async () => {

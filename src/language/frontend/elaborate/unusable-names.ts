@@ -1,9 +1,12 @@
+import type { AstNode } from 'langium';
 import type { Span } from '../../../base/source.ts';
 import { contains } from '../../../base/source.ts';
 import type { System, Zone } from '../generated/ast.ts';
 import { nameSpanOf, spanOf } from '../syntax.ts';
 import type { Elaboration } from './context.ts';
 import type { FileNames } from './file-names.ts';
+import type { MarkedConst } from './parts/marks.ts';
+import { childrenOf } from './walk.ts';
 
 interface Unusable {
   /** Whether it is valid if a line that didn't parse places nodes by this constant. */
@@ -41,9 +44,16 @@ function ofSystem(name: string, use: Span, { members }: System): Unusable | null
     help,
     declared,
   });
-  const isInConstant = members.some(
-    (member) => member.$type === 'Const' && member.value !== undefined && contains(spanOf(member.value), use),
+  // The argument of a copy has its own place, outside the constant that uses it.
+  const holdsUse = (each: AstNode): boolean => contains(spanOf(each), use) || childrenOf(each).some(holdsUse);
+  const constant = members.find(
+    (member): member is MarkedConst => member.$type === 'Const' && member.value !== undefined && holdsUse(member.value),
   );
+  const isInConstant = constant !== undefined;
+  if (constant?.isParameter && node.$type === 'NodeGroup') {
+    const help = `Values are computed before nodes are placed. Give it a number or a constant, or write \`${name}.size\` in the lines that need it.`;
+    return tooEarly(`the value of the parameter \`${constant.name}\` can't depend on the nodes \`${name}\``, help);
+  }
   switch (node.$type) {
     case 'Zone':
     case 'NodeGroup':

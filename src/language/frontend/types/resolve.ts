@@ -74,7 +74,7 @@ function resolveNamed(node: TypeNode, scope: Scope, context: Elaboration): Type 
     });
     return ERROR;
   }
-  const suggestion = nearest(name, candidates) ?? foreignNames.get(name.toLowerCase()) ?? null;
+  const suggestion = plurals.get(name) ?? nearest(name, candidates) ?? foreignNames.get(name.toLowerCase()) ?? null;
   context.unknown(
     'DS1002',
     span,
@@ -164,3 +164,9 @@ function arity(node: TypeNode, wanted: number, form: string, context: Elaboratio
   );
   return false;
 }
+
+/** The singular would be the nearest name, but isn't what they mean. */
+const plurals: ReadonlyMap<string, string> = new Map([
+  ['Nodes', 'Set<Node>'],
+  ['Zones', 'List<Zone>'],
+]);

@@ -164,7 +164,7 @@ export class CopyTree {
     const count = this.countOf(line, outer);
     const given = part && this.arguments.match(line, part, outer);
     if (!part || count === null || !given || line.name === undefined) return null;
-    const family = qualify(outer.family, line.noun ?? line.name);
+    const family = qualify(outer.family, this.nameSiblings(line, outer));
     const copies: Frame[] = [];
     for (let at = 0; at < count; at++) {
       if (!this.hasRoom(count - at, line, outer)) return null;
@@ -188,6 +188,13 @@ export class CopyTree {
       this.createAll(copy);
     }
     return copies;
+  }
+
+  /** The word for the copies of a line and their equals. An array has its own name, unless other lines share its label. */
+  nameSiblings({ noun, name, size }: ast.Copy, outer: Frame): string {
+    const meaning = outer.names.get(noun ?? name)?.meaning;
+    const isAlone = size !== undefined && meaning !== undefined && this.labeled.get(meaning)?.length === 1;
+    return isAlone ? name : (noun ?? name);
   }
 
   /** Adds a `const` line of the system or a part. */

@@ -13,6 +13,7 @@ import type { SystemContext } from '../system-context.ts';
 import { zoneNames } from '../system-nodes.ts';
 import { elaborateWholeSystem, type Surroundings } from '../whole-system.ts';
 import type { Frame } from './frames.ts';
+import { suggestPath } from './guess-path.ts';
 import type { SourceFile, Template } from './template.ts';
 import { WriteOut } from './write-out.ts';
 
@@ -24,8 +25,6 @@ export class FlatSystem {
   readonly codes: readonly SystemCode[];
   /** Each is in the text of the template, and appears once. */
   readonly findings: readonly Finding[];
-  /** The findings that report an unknown name. */
-  readonly missing: ReadonlySet<Finding>;
 
   constructor(
     readonly template: Template,
@@ -50,8 +49,12 @@ export class FlatSystem {
     };
     const codes = elaborateWholeSystem(writer.system, surroundings, this.context, applied, (system) => this.runChecks(system));
     this.codes = codes.map((code) => ({ ...code, ...origins }));
-    this.findings = this.collectFindings();
-    this.missing = this.context.missing;
+    this.findings = this.collectFindings().map((finding) => this.addPath(finding));
+  }
+
+  /** The findings that report an unknown name. */
+  get missing(): ReadonlySet<Finding> {
+    return this.context.missing;
   }
 
   get hasErrors(): boolean {
@@ -108,6 +111,14 @@ export class FlatSystem {
     const outside = all.filter((each) => isError(each) && !contains(own, each.span));
     const errors = outside.length > 0 ? outside : notes.fallbacks;
     return uniqueBy([...inside, ...errors.map((each) => this.move(each))], ({ code, span }) => `${code} ${textKey(span)}`);
+  }
+
+  private addPath(finding: Finding): Finding {
+    const { context, writer } = this;
+    if (!context.missing.has(finding)) return finding;
+    const advised = suggestPath(finding, context.textOf(finding.span), writer.root, writer.copies);
+    context.missing.add(advised);
+    return advised;
   }
 
   private move(finding: Finding): Finding {

@@ -3,7 +3,7 @@ import type { Span } from '../../../../base/source.ts';
 import { textKey } from '../../../model/span-key.ts';
 import type * as ast from '../../generated/ast.ts';
 import { placeOf, spanOf, textOf } from '../../syntax.ts';
-import { NODES } from '../../types/type.ts';
+import { NODES, QUORUM } from '../../types/type.ts';
 import type { Arguments } from './arguments.ts';
 import { type Frame, failed, hasKind, hasNodes, type Item, isPlural, listCopies, type Meaning, namedLines, qualify } from './frames.ts';
 import type { Hidden, Paths, Writing } from './paths.ts';
@@ -106,6 +106,8 @@ export class Rewriter {
     if (hasKind(first, 'Const')) return trees.list(terms, at, text);
     const named = first?.kind === 'passed' ? first.type === null : hasKind(first, 'Run', 'Service', 'External', 'Workload');
     const isNeed = isInNeeds(at);
+    const isCounted = called === 'atleast' || called === 'majority';
+    if (isCounted && (hasKind(first, 'Quorum') || (first?.kind === 'passed' && first.type === QUORUM))) return trees.list(terms, at, text);
     if (hasKind(first, 'Quorum') && isNeed) return trees.join('and', terms, at, text);
     // As for a single name, a node group wins over a deployment of the same name, except in needs and goals.
     const isNodes = hasKind(first, 'NodeGroup') && !isNeed && !this.subject;
@@ -114,7 +116,7 @@ export class Rewriter {
       return terms.length > 1 || hasKind(first, 'Link') ? union : trees.typed(union, NODES, at, text);
     }
     if (this.subject && named) return this.pickSubject(this.subject, terms, at);
-    if (named && (called === 'atleast' || called === 'majority')) return trees.list(terms, at, text);
+    if (named && isCounted) return trees.list(terms, at, text);
     if (named && isNeed) return trees.join('and', terms, at, text);
     notes.error('DS1296', spanOf(at), `\`${textOf(at)}\` is in several copies, but only one fits here`, {
       help: `Choose one, such as \`${textOf(terms[0] as ast.Expression)}\`.`,
