@@ -4,6 +4,7 @@ import type { Finding, Fix } from '../../src/base/finding.ts';
 import { predicateOf } from '../../src/base/outcomes.ts';
 import { type LineIndex, spanNear } from '../../src/base/source.ts';
 import { uniqueBy } from '../../src/base/unique-by.ts';
+import { enumerated } from '../../src/base/units.ts';
 import { isLibraryUri } from '../../src/language/frontend/library.ts';
 import { type PreviewParams, previewCommand, repairCommand, simulateCommand } from '../../src/output/editor-api/messages.ts';
 import { forEditor, listMergedWith } from '../../src/output/report/brief-findings.ts';
@@ -15,6 +16,7 @@ import { removeMarkup, toTextEdit } from '../host/convert.ts';
 import { chooseFitting, limits } from '../host/limits.ts';
 import { replayParams } from '../runs/failure-scenarios.ts';
 import type { Session } from '../runs/session.ts';
+import { acceptInCopies } from './accept-copies.ts';
 import { previewFix } from './previews.ts';
 import { openRisks, titleAcceptance } from './risks.ts';
 
@@ -137,12 +139,14 @@ function acceptance(session: Session, finding: Finding, lines: LineIndex): Fix[]
   if (!/^DS(21|3|4)/.test(code) || code === 'DS3090' || expected) return [];
   const indentation = findIndentation(lines, lines.position(span.start).line);
   for (const system of session.workspace.check(span.uri).systems) {
+    const under = finding.faultModel && system.faultModels.length > 1 ? ` under ${finding.faultModel}` : '';
+    const ofCopies = isInSystem(system, finding) ? acceptInCopies(system, [finding], lines) : null;
+    if (ofCopies) return [{ title: titleAcceptance(enumerated(ofCopies.subjects), finding.outcomes ?? [], under), edits: [ofCopies.edit] }];
     const subject = [...system.runs, ...system.services].find((each) => each.span.start <= span.start && span.end <= each.span.end);
     const accepts = subject && acceptLines(system, [finding]);
-    if (!subject || !accepts) continue;
+    if (!subject || !accepts || subject.span.copy !== undefined) continue;
     const { start } = subject.span;
     const text = accepts.map((accept) => `${accept}\n${indentation}`).join('');
-    const under = finding.faultModel && system.faultModels.length > 1 ? ` under ${finding.faultModel}` : '';
     const title = titleAcceptance(finding.deployment ?? finding.service ?? finding.caller ?? 'it', finding.outcomes ?? [], under);
     return [{ title, edits: [{ span: spanNear(span, { start, end: start }), text }] }];
   }

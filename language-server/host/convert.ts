@@ -3,7 +3,7 @@ import type { Finding, TextEdit as FixEdit, Label, Severity } from '../../src/ba
 import type { LineIndex, Span } from '../../src/base/source.ts';
 import { isLibraryUri } from '../../src/language/frontend/library.ts';
 import type { Pages } from '../../src/language/frontend/pages.ts';
-import { headlineOf, listNotes, writeWhy } from '../../src/words/findings.ts';
+import { headlineOf, listNotes, mentionTwins, writeWhy } from '../../src/words/findings.ts';
 import { toPlainText } from '../../src/words/grammar.ts';
 
 /** Looks up a file's line index. Returns undefined if the file is unavailable. */
@@ -48,7 +48,9 @@ export function toDiagnostic(finding: Finding, linesOf: LinesOf, pages: Pages, d
     code: finding.code,
     codeDescription: link === undefined ? undefined : { href: link },
     source: 'dsys',
-    message: isBrief ? removeMarkup(finding.headline ?? headlineOf(finding), finding) : writePlainMessage(finding),
+    message: isBrief
+      ? removeMarkup(`${finding.headline ?? headlineOf(finding)}${mentionTwins(finding)}`, finding)
+      : writePlainMessage(finding),
     tags: finding.tags?.map((tag) => (tag === 'unnecessary' ? 1 : 2)),
     relatedInformation: related.length > 0 ? related : undefined,
   };

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { CompletionItem, DocumentSymbol, Location, WorkspaceEdit } from 'vscode-languageserver-protocol';
+import type { CodeAction, CompletionItem, DocumentSymbol, Location, WorkspaceEdit } from 'vscode-languageserver-protocol';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { LspClient } from '../support/lsp-client.ts';
 
@@ -68,4 +68,31 @@ test('equal copies get one diagnostic, and the outline has each line once', asyn
     ['Site', ['home', 'size', 'signer', 'rack']],
     ['S', ['a', 'n', 'site', 'F']],
   ]);
+});
+
+const risky = `import Kafka from "dsys/products"
+part Bus(zones: List<Zone>) {
+  node broker[3] in zones
+  run Kafka(replication_factor: 2) as log on broker
+}
+system S {
+  zone a, b, c
+  part bus[2] = Bus([a, b, c])
+  faults Power { outage any zone }
+}
+`;
+
+test.each([
+  ['an error', system('faults F { crash any site.signer }'), 'DS3004', 'of site.key '],
+  ['a risk', risky, 'risk', 'of bus.log '],
+])('one quick fix accepts %s of all equal copies', async (_, text, code, subject) => {
+  const { uri, document, diagnostics: before } = await at(`${text}|`);
+  const [diagnostic, twin] = before.filter((each) => each.code === code);
+  expect(twin).toBeUndefined();
+  const params = { textDocument: { uri }, range: diagnostic!.range, context: { diagnostics: [diagnostic] } };
+  const actions = await client.request<CodeAction[]>('textDocument/codeAction', params);
+  const edits = actions.flatMap(({ edit }) => edit?.changes?.[uri] ?? []).filter(({ newText }) => newText.startsWith('accept '));
+  expect(edits[0]?.newText).toContain(subject);
+  const { diagnostics } = await at(`${TextDocument.applyEdits(document, edits.slice(0, 1))}|`);
+  expect(diagnostics.filter((each) => each.severity === 1 || (code === 'risk' && each.code === code))).toEqual([]);
 });
