@@ -173,6 +173,23 @@ describe('in Chromium', { skip: (await findChromium()) ? false : howToGetChromiu
     await page.keyboard.insertText(text);
   }
 
+  test('the guide to parts opens with colors, has one error for all copies, and simulates it', () =>
+    visit('docs/guides/parts.html', async (page, panel) => {
+      await page.getByRole('link', { name: 'Try it' }).click();
+      await hasNoErrors(page);
+      await sees(page, '.cm-line span', /^part$/);
+      await panel.locator('.system-name option', { hasText: 'Staging' }).waitFor({ state: 'attached' });
+      const [, text] = /```dsys\n(.*?)```/s.exec(readFileSync(here('../../docs/guides/parts.md'), 'utf8'));
+      await replaceText(page, text.replace('zones: [a, b, c]', 'zones: [a, b]'));
+      await sees(page, '#problems .error', 'cell[0].Api');
+      assert.equal(await page.locator('#problems .error', { hasText: 'cell[1].Api' }).count(), 0);
+      await panel
+        .getByRole('button', { name: /^Simulate/ })
+        .first()
+        .click();
+      await panel.getByRole('button', { name: 'Back to the system' }).waitFor();
+    }));
+
   test('"Run again" runs all seeds after an edit, and a single seed says that it ran alone', () =>
     visit(linkTo(outage('a')), async (page, panel) => {
       await page.locator('#run').click();
