@@ -63,3 +63,31 @@ test("--save refuses a scenario that doesn't fit a variant", async () => {
   expect([code, readFileSync(join(own, 'cells.dsys'), 'utf8')]).toEqual([2, lacking]);
   rmSync(own, { recursive: true });
 });
+
+test('the summary of a run names a copy that fills its zone, and the nodes of copies that disagree', async () => {
+  const own = folderWith({
+    'split.dsys': `protocol Pick {
+  var choice = 0
+  operation Choose(value: Int)
+  on op: Choose { choice = op.value  reply }
+  invariant Same { forall a, b in members: a.choice == 0 or b.choice == 0 or a.choice == b.choice }
+}
+part Site(home: Zone) { node host[2] in home }
+system S {
+  zone east, west
+  part site[2] = Site([east, west])
+  node user
+  run Pick on site.host
+  scenario Down (duration: 2s, seeds: 1) { at 1s crash(site[0]) }
+  scenario Split (duration: 3s, seeds: 1) {
+    at 1s call Choose(value: 1) from user to site[0].host[1]
+    at 2s call Choose(value: 2) from user to site[1].host[0]
+  }
+}`,
+  });
+  const tell = async (scenario: string): Promise<string> => (await dsys.runNext(['run', 'split.dsys', scenario], own)).stdout;
+  const [down, split] = [await tell('Down'), await tell('Split')];
+  expect([down.includes('`site[0]`'), down.includes('`east`')]).toEqual([true, false]);
+  expect(split).toMatch(/`site\[0\]\.host\[1\]`.*`site\[1\]\.host\[0\]`|`site\[1\]\.host\[0\]`.*`site\[0\]\.host\[1\]`/);
+  rmSync(own, { recursive: true });
+});
