@@ -58,7 +58,7 @@ const measures: ReadonlySet<string> = new Set([
   ...Object.keys(probabilityQuestions).filter((name) => name !== 'confirmations_for'),
   ...Object.keys(flowQuestions),
   ...['resilience', 'load', 'capacity', 'splitting', 'quorum_latency', 'utilisation', 'slow_utilisation'],
-  ...['flood_messages', 'gossip_reach', 'random_connectivity'],
+  ...['flood_messages', 'gossip_reach', 'gossip_miss', 'random_connectivity'],
 ]);
 
 const comparisons: ReadonlySet<string> = new Set(['<', '<=', '>', '>=', '==']);

@@ -1,4 +1,5 @@
 import type { GivenName, RunName } from '../../language/model/builtins/names.ts';
+import { countCores, findCores } from '../../language/model/cores.ts';
 import type { Type } from '../../language/model/types.ts';
 import type { Context, Module } from '../context.ts';
 import { maskOf } from '../runtime/node-set.ts';
@@ -12,6 +13,7 @@ export function emitGiven(name: GivenName, type: Type, c: Context): string {
 
 const emitters: Readonly<Record<RunName, (type: Type, c: Context) => string>> = {
   n: (_, c) => String(c.module.deployment.members.length),
+  cores: (_, { module }) => String(countCores(module.deployment.members, (node) => findCores(module.system, node))),
   members: (type, c) => memberNodes('MEMBERS', type, c),
   correct: (type, c) => memberNodes('CORRECT', type, c),
   self: (_, c) => ofNode('this.node', c),

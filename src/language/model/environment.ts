@@ -1,5 +1,6 @@
 import { WeakMemo } from '../../base/memo.ts';
 import type { ProtocolCode } from './code.ts';
+import { countCores, findCores } from './cores.ts';
 import { countNeighbors } from './degrees.ts';
 import { type Environment, evaluate as evaluateConstant } from './evaluate/evaluate.ts';
 import { isBehindNat } from './network/nat.ts';
@@ -30,6 +31,7 @@ function makeSystemEnvironment(system: System): Environment {
     weight: (node) => system.nodes[node]?.weight ?? 1,
     degrees: () => countNeighbors(system.network, system.nodes.length),
     isBehindNat: (node) => isBehindNat(system, node),
+    cores: (node) => findCores(system, node),
     zonesAround: zonesAround(system.nodes, system.zones),
     nodeName: (node) => system.nodes[node]?.name ?? String(node),
   };
@@ -98,6 +100,7 @@ export function protocolEnvironment(
       if (found !== undefined) return found;
       if (name === 'n') return scope.members.length;
       if (name === 'members') return { kind: 'set', items: scope.members };
+      if (name === 'cores') return countCores(scope.members, (node) => outer.cores?.(node));
       if (name === 'seed_index') return outer.seedIndex?.() ?? 0;
       if (name === 'delay') return scope.delay ?? undefined;
       return undefined;

@@ -1,9 +1,11 @@
 import { WeakMemo } from '../../base/memo.ts';
 import { type FunctionName, functions, isRunFunction } from './builtins/functions.ts';
 import type { Expression, ProtocolCode } from './code.ts';
+import { deploymentEnvironment } from './environment.ts';
+import { EvaluationError, evaluate } from './evaluate/evaluate.ts';
 import { accessOf } from './network/access.ts';
 import { payloadText } from './network/message-size.ts';
-import type { System } from './system.ts';
+import type { Deployment, System } from './system.ts';
 import { someExpression, walkStatements } from './walk.ts';
 import type { Generator, WorkloadCall } from './workload.ts';
 
@@ -78,5 +80,24 @@ export function hasPayloadCpu({ workloads, scenarios, protocols }: System): bool
 
 /** Whether signatures, payloads or messages take time on the `cores` of nodes. */
 export function usesCores(system: System): boolean {
-  return hasSchemes(system) || hasPayloadCpu(system) || system.protocols.some(({ messages }) => messages.some(({ cpu }) => cpu));
+  return coreUsers.get(
+    system,
+    () => hasSchemes(system) || hasPayloadCpu(system) || system.deployments.some((each) => hasMessageCpu(system, each)),
+  );
+}
+
+const coreUsers = new WeakMemo<System, boolean>();
+
+function hasMessageCpu(system: System, deployment: Deployment): boolean {
+  return system.protocols[deployment.protocol]!.messages.some(({ cpu }) => cpu !== undefined && !isZero(cpu, system, deployment));
+}
+
+function isZero(cpu: Expression, system: System, deployment: Deployment): boolean {
+  if (!isFixedSize(cpu)) return false;
+  try {
+    return evaluate(cpu, deploymentEnvironment(system, deployment)) === 0;
+  } catch (error) {
+    if (error instanceof EvaluationError) return false;
+    throw error;
+  }
 }

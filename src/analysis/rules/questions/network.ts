@@ -14,6 +14,7 @@ import {
   randomConnectivity,
 } from '../../../theory/graphs/random-graph.ts';
 import type { Facts } from '../../facts/facts.ts';
+import { findGossipMiss } from '../../facts/gossip-miss.ts';
 import { lossInARow } from '../../facts/message-loss.ts';
 import { type Answer, type Answerer, type AskedQuestion, NoAnswer, nodesAt, type Refutation } from './answer.ts';
 import { amountAt, numberAt } from './numbers.ts';
@@ -24,6 +25,7 @@ export const networkAnswerers: Readonly<Record<keyof typeof networkQuestions, An
   least_links: leastLinksAsked,
   random_connectivity: randomConnectivityAsked,
   gossip_reach: gossipReachAsked,
+  gossip_miss: gossipMissAsked,
   gossip_rounds: gossipRoundsAsked,
   flood_messages: floodMessagesAsked,
   loss_in_a_row: (asked) => ({ value: lossInARow(asked.facts, numberAt(asked, 0, 'messages')) }),
@@ -98,6 +100,11 @@ function gossipReachAsked(asked: AskedQuestion): Answer {
       }. Each member tells ${formatNumber(fanout)} random others ${rounds === 1 ? 'once' : `in ${rounds} rounds`}, ${loss === 0 ? 'and no message is lost' : 'not counting lost messages'}.`,
     ],
   };
+}
+
+function gossipMissAsked(asked: AskedQuestion): Answer {
+  const [fanout, share, rounds] = ['fanout', 'share', 'rounds'].map((name, at) => Math.max(0, numberAt(asked, at, name)));
+  return { value: findGossipMiss(asked.facts, { fanout: fanout!, share: share!, rounds: rounds! }) };
 }
 
 function failedOf(facts: Facts): number {

@@ -243,6 +243,13 @@ export const networkQuestions = {
       'The probability that a rumor reaches all members left after the worst allowed faults, if each tells this many random others once, or in each of `rounds` rounds despite `message_loss`. Without `rounds`, it is exact up to 1,000 members, and e^(−e^(−c)) beyond (Kermarrec, Massoulié & Ganesh 2003).',
     example: 'requires liveness gossip_reach(n) >= 90%',
   },
+  gossip_miss: {
+    signature: 'gossip_miss(fanout: Int, share: Real, rounds: Int): Real',
+    unit: 'ratio',
+    summary:
+      'A bound on the probability that some member is told of a message by none of its neighbors, after the allowed faults. In each round, each tells `fanout` of its neighbors, or this share if that is more. Below 0.1%, it is undecided if so few members join two parts of the network that a whole part is likelier to miss it.',
+    example: 'requires liveness gossip_miss(6, 25%, 3) <= 0.1%',
+  },
   gossip_rounds: {
     signature: 'gossip_rounds(): Int',
     summary: 'About how many rounds push gossip needs, if each informed member tells one other per round: ⌈log₂ n + ln n⌉ (Pittel 1987).',
