@@ -2,6 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { constructsOfBuiltIns, constructsOfGrammar, constructsOfText, unlistedTables } from './constructs.ts';
+import { lateStandbys } from './draw-catch-up.ts';
 import { partsDesigns } from './draw-parts.ts';
 import { networks } from './networks.ts';
 import { textOf } from './print.ts';
@@ -36,6 +37,7 @@ const texts = [
   ...(await fc.sample(drafts, { numRuns: 1500, seed: 1 })).map(textOf),
   ...(await fc.sample(networks, { numRuns: 300, seed: 1 })).map(({ text }) => text),
   ...(await fc.sample(comparisons, { numRuns: 1, seed: 1 })).map(({ text }) => text),
+  ...(await fc.sample(lateStandbys, { numRuns: 1, seed: 1 })).map(({ text }) => text),
   ...(await fc.sample(partsDesigns, { numRuns: 60, seed: 1 })).flatMap(({ text, print }) => [text, print({ copies: 'named' })]),
 ];
 const generated = new Set(texts.flatMap(constructsOfText));

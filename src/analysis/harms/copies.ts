@@ -1,7 +1,7 @@
 import type { Fact } from '../../base/explanation/explanation.ts';
 import type { CopyObstacle } from '../../base/explanation/recovery-facts.ts';
 import type { Span } from '../../base/source.ts';
-import type { Store } from '../../language/model/service.ts';
+import type { Standby, Store } from '../../language/model/service.ts';
 import type { System } from '../../language/model/system.ts';
 import type { Course } from '../engine/index.ts';
 import type { Copy, Restore, StandbyCopy } from '../services/graph.ts';
@@ -82,7 +82,11 @@ function blame(copy: Copy['kind'], name: string, obstacle: CopyObstacle): Fact[]
 export function findCopyLine(system: System, { kind, name }: Copy): Span | undefined {
   if (kind === 'backup') return system.backups?.find((backup) => backup.name === name)?.nameSpan;
   if (kind === 'rebuild') return system.rebuilds?.find(({ group }) => group === name)?.span;
-  return system.standbys?.find(({ copy }) => nameStore(system, copy) === name)?.span;
+  return findStandby(system, name)?.span;
+}
+
+export function findStandby(system: System, name: string): Standby | undefined {
+  return system.standbys?.find(({ copy }) => nameStore(system, copy) === name);
 }
 
 function nameStore({ deployments, services }: System, store: Store): string | undefined {

@@ -70,7 +70,8 @@ export function locateFigure(code: SystemCode, { figure, owner }: ForbiddingFigu
   const standby = standbys.find(({ copy }) => nameStore(code, copy) === owner);
   const spans: Record<typeof figure, Span[]> = {
     lag: locate(standby, 'lag'),
-    promotion: locate(standby, 'failover'),
+    // With `catch_up`, a promotion takes longer than its `failover`.
+    promotion: locate(standby, 'catch_up').length > 0 ? [] : locate(standby, 'failover'),
     restore: locate(
       backups.find(({ name }) => name === owner),
       'restore',

@@ -7,6 +7,7 @@ import { uncapitalised } from '../../../words/grammar.ts';
 import { type Course, type Engine, exceeds, type Harm, type LostData } from '../../engine/index.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';
 import { findLastingCongestion } from '../../harms/congestion.ts';
+import { findStandby } from '../../harms/copies.ts';
 import { adviseSharing } from '../../harms/shared-load.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
 import { explainChain } from '../../services/chain-facts.ts';
@@ -20,6 +21,7 @@ import { stationText } from '../../wording/load-words.ts';
 import { conditionText } from '../../wording/recovery-words.ts';
 import { nameOf, nodesText } from '../../wording/service-words.ts';
 import { failoverSettings } from '../downtime/findings.ts';
+import { adviseOnCatchUp } from './catch-up-advice.ts';
 
 export type GoalHarm = Harm & { readonly cause: { readonly kind: 'rto' | 'rpo' } };
 
@@ -54,7 +56,7 @@ export function adviseOnMiss(engine: Engine, service: number, harm: GoalHarm): s
   if (ofLoad) return ofLoad;
   if (root?.kind === 'nodes' && root.load && root.load.capacity > 0)
     return `${adviseSharing(graph, service, root.nodes) ?? `Add capacity to ${nodesText(graph, root.nodes)} in a place that survives this`}.`;
-  const help = timeHelp(engine, course, goal, plainGroupOf(engine, root));
+  const help = catchUpHelp(engine, course, goal, parts) ?? timeHelp(engine, course, goal, plainGroupOf(engine, root));
   const awaited = course.details && findAwaitedStart(course.details().timeline, service, course);
   if (!awaited) return help;
   return `Let ${nameOf(graph, awaited.user)} start without ${conditionText(graph, awaited.need)} (\`starts_after\`). Or ${uncapitalised(help)}`;
@@ -104,6 +106,14 @@ function standbyHelp({ system, graph }: Engine, course: Course, stores: readonly
   return `The standby ${nameOf(graph, standby)} can't take over: ${phraseReasons(explainChain(graph, outage.chainOf(standby)))}. Put it and its needs in a place that survives this.`;
 }
 
+/** Null unless the service waits for a standby that has to catch up, or that never does. */
+function catchUpHelp({ system, graph }: Engine, course: Course, { rto }: RecoveryGoal, stores: readonly number[]): string | null {
+  const awaited = criticalPath(course).flatMap((step) => (step.kind === 'copy' ? step.copy : []));
+  const tooSlow = stores.flatMap((store) => copiesOf(graph, store)).filter(({ time }) => time > (rto ?? Infinity));
+  const standbys = [...(rto === null ? [] : awaited), ...tooSlow].filter(({ kind }) => kind === 'standby');
+  return standbys.flatMap(({ name }) => adviseOnCatchUp(name, findStandby(system, name)?.catchUp) ?? [])[0] ?? null;
+}
+
 /** @param stateless a node group that the service lacks, and that may hold no data. */
 function timeHelp(engine: Engine, course: Course, { rto }: RecoveryGoal, stateless: string | undefined): string {
   const { system, graph } = engine;
@@ -137,8 +147,9 @@ function lossHelp(graph: ServiceGraph, { store, amount, copies = [], cutOff }: L
   if (cutOff === Infinity) return `Say how long a partition lasts, as in \`partition with (for: 1min)\`. ${apart}`;
   if (cutOff && rpo !== null) return `End partitions sooner (\`for\`), or raise the \`rpo\` to ${durationLiteral(amount)}. ${apart}`;
   if (amount < Infinity) {
+    const fetched = copies[0]?.kind === 'standby' ? ' If the standby fetches it from others, as in a chain, give it a `catch_up`.' : '';
     if (rpo === null)
-      return `Without an \`rpo\`, no write may be lost. If this loss is acceptable, add \`rpo: ${durationLiteral(amount)}\`.`;
+      return `Without an \`rpo\`, no write may be lost. If this loss is acceptable, add \`rpo: ${durationLiteral(amount)}\`.${fetched}`;
     if (copies[0]?.kind !== 'backup') return `Lower the lag${copies.length > 1 ? '' : ` to ${formatTime(rpo, 6)}`}, or raise the \`rpo\`.`;
     if (copies.length > 1) return 'Back up more often, lower the lag, or raise the `rpo`.';
     const stateless =

@@ -72,6 +72,13 @@ export const survivesAttributes = {
 export const standbyAttributes = {
   lag: { ...time, required: true, summary: 'How far the standby can be behind. These writes are lost if it takes over.', example: '5s' },
   failover: { ...time, required: true, summary: 'The time to notice the failure, decide, and promote the standby.', example: '15min' },
+  catch_up: {
+    takes: 'Real',
+    allowed: { allowed: 'more than 1, or it never catches up', holds: (speed: number) => speed > 1 },
+    summary: 'How many times faster than real time it fetches what it lacks from others. Its `lag` then costs downtime instead of data.',
+    otherwise: 'nobody else has those writes',
+    example: '20',
+  },
 } as const satisfies AttributeWords;
 
 export const backupAttributes = {

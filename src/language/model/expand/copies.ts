@@ -2,7 +2,7 @@ import type { Span } from '../../../base/source.ts';
 import { Attributes, allRead } from '../attributes.ts';
 import { assumeAttributes, backupAttributes, rebuildAttributes, standbyAttributes } from '../builtins/services.ts';
 import type { Backup, Dependencies, Rebuild, Standby, Store } from '../service.ts';
-import type { Deployment, System } from '../system.ts';
+import type { Deployment, FaultModel, System } from '../system.ts';
 import type { BackupCode, RebuildCode, StandbyCode } from '../system-code.ts';
 import type { ExpandContext } from './context.ts';
 import { expandNeed } from './services.ts';
@@ -11,13 +11,14 @@ import { expandNeed } from './services.ts';
 export function expandCopies(
   context: ExpandContext,
   deployments: readonly Deployment[],
+  faultModels: readonly FaultModel[],
 ): Pick<System, 'standbys' | 'backups' | 'rebuilds'> {
   const { standbys, backups, rebuilds, domains } = context.code;
   for (const { original, span } of [...(standbys ?? []), ...(backups ?? [])]) rejectMembers(context, deployments, original, span);
   for (const { copy, span } of standbys ?? []) rejectMembers(context, deployments, copy, span);
   for (const { fault, span } of domains) if (fault) rejectMembers(context, deployments, fault.store, span);
   return {
-    ...(standbys && { standbys: standbys.map((code) => expandStandby(context, code)) }),
+    ...(standbys && { standbys: standbys.map((code) => expandStandby(context, code, faultModels)) }),
     ...(backups && { backups: backups.map((code) => expandBackup(context, code)) }),
     ...(rebuilds && { rebuilds: rebuilds.map((code) => expandRebuild(context, deployments, code)) }),
   };
@@ -89,11 +90,20 @@ function ownerOf({ groups, nodes }: ExpandContext, deployments: readonly Deploym
   return deployments.find(({ members }) => members.some((node) => nodes[node]?.group === group));
 }
 
-function expandStandby(context: ExpandContext, { attributes, ...code }: StandbyCode): Standby {
-  const { lag, failover, ...unread } = new Attributes(context, standbyAttributes, attributes).values();
+function expandStandby(context: ExpandContext, { attributes, ...code }: StandbyCode, faultModels: readonly FaultModel[]): Standby {
+  const { lag, failover, catch_up: speed, ...unread } = new Attributes(context, standbyAttributes, attributes).values();
   allRead(unread);
   context.broken ||= lag === null || failover === null;
-  return { ...code, lag: lag ?? Infinity, failover: failover ?? Infinity };
+  if (speed === null || lag === null || failover === null) return { ...code, lag: lag ?? Infinity, failover: failover ?? Infinity };
+  // The others go on while it fetches, so it gains only `speed` - 1 on them.
+  const partition = findLongestPartition(faultModels);
+  const time = Math.round((lag + partition) / (speed - 1));
+  return { ...code, lag: 0, failover: failover + time, catchUp: { lag, partition, time } };
+}
+
+function findLongestPartition(faultModels: readonly FaultModel[]): number {
+  const budgets = faultModels.flatMap((model) => model.budgets);
+  return Math.max(0, ...budgets.map((budget) => (budget.kind === 'partition' ? (budget.for ?? Infinity) : 0)));
 }
 
 function expandBackup(context: ExpandContext, { attributes, place, needs, ...code }: BackupCode): Backup {
