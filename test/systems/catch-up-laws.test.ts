@@ -13,15 +13,15 @@ function answersTo(text: string): unknown {
   return { rows: JSON.stringify(rows, (key, value) => (/span$/i.test(key) ? undefined : value)), errors: errors.map(({ code }) => code) };
 }
 
-test('`check` answers as for the expansion', () => {
+test('`check` answers as for the expansion', async () => {
   const law = ({ text, expanded, promotion, rto }: LateStandby): void => {
     expect(answersTo(text)).toEqual(answersTo(expanded));
     if (promotion > rto) expect(check(text).errors).not.toEqual([]);
   };
-  fc.assert(fc.property(lateStandbys, law), casesOf(300));
+  await fc.assert(fc.property(lateStandbys, law), casesOf(300));
 });
 
-test('a run is down for as long', () => {
+test('a run is down for as long', async () => {
   const law = ({ text, promotion }: LateStandby): void => {
     const { checked, system } = check(`${text.slice(0, -1)}
   scenario Takeover under HomeDown (duration: 10min, seeds: 1) {
@@ -32,7 +32,7 @@ test('a run is down for as long', () => {
 }`);
     expect(scenarioProblems(checked.code, system.scenarios[0]!)).toEqual([]);
   };
-  fc.assert(fc.property(lateStandbys, law), casesOf(100, 10));
+  await fc.assert(fc.property(lateStandbys, law), casesOf(100, 10));
 });
 
 test('after a partition without an end, it may never catch up', () => {

@@ -33,12 +33,12 @@ system S {
   return { text, load: percent / 100 };
 }
 
-test('`cpu_use` is rate × validation ÷ cores, whatever the mesh', () => {
+test('`cpu_use` is rate × validation ÷ cores, whatever the mesh', async () => {
   const law = ({ text }: Gossiping): void => {
     const { code, system } = verdictOf(text).report.systems[0]!;
     expect(scenarioProblems(code, system!.scenarios[0]!)).toEqual([]);
   };
-  fc.assert(
+  await fc.assert(
     fc.property(
       drawnBy((dice) => draw(dice, [10, 25, 50, 75])),
       law,
@@ -47,11 +47,11 @@ test('`cpu_use` is rate × validation ÷ cores, whatever the mesh', () => {
   );
 });
 
-test('`check` fails exactly if that share reaches 100%', () => {
+test('`check` fails exactly if that share reaches 100%', async () => {
   const law = ({ text, load }: Gossiping): void => {
     expect(verdictOf(text).errors.map(({ code }) => code)).toEqual(load < 1 ? [] : ['DS3002']);
   };
-  fc.assert(
+  await fc.assert(
     fc.property(
       drawnBy((dice) => draw(dice, [50, 95, 100, 105, 300])),
       law,
