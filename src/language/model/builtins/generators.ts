@@ -9,8 +9,7 @@ export const generators = {
   },
   payload: {
     signature: 'payload(size: Size, cpu?: Duration): String',
-    summary:
-      'Like `unique`, but the value counts as this size in every message that carries it. It costs `cpu` whenever it arrives from another member.',
+    summary: 'Like `unique`, but it counts as this size in every message, and costs receivers `cpu`.',
     example: 'payload(128KB)',
   },
   uniform_key: {

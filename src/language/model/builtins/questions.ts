@@ -20,21 +20,20 @@ export const quorumQuestions = {
   },
   keeps_disks: {
     signature: 'keeps_disks(quorum: Quorum): Bool',
-    summary:
-      'Whether the nodes that keep their disks always contain a quorum, despite crashes and outages with `loses: all`. Given a set of nodes, all of them must keep their disks.',
+    summary: 'Whether a quorum, or all of a set, always keeps its disks despite crashes and outages with `loses: all`.',
     example: 'requires safety keeps_disks(members)',
     page: 'DS3008',
   },
   keeps_writes: {
     signature: 'keeps_writes(quorum: Quorum): Bool',
     summary:
-      'Whether the nodes that keep all their writes always contain a quorum, despite crashes and outages with `recovers` and `loses: unsynced`, which lose the writes since the last `sync`. Given a set of nodes, all of them must keep their writes.',
+      'Whether a quorum, or all of a set, always keeps its writes since the last `sync`, despite crashes and outages with `recovers` and `loses: unsynced`.',
     example: 'requires safety keeps_writes(members)',
   },
   keeps_data: {
     signature: 'keeps_data(quorum: Quorum): Bool',
     summary:
-      'Whether the nodes that still have their data always contain a quorum, despite permanent losses: crashes and outages without `recovers`, or with `loses: all`. Given a set of nodes, all of them must keep their data.',
+      'Whether a quorum, or all of a set, always keeps its data despite permanent losses: crashes and outages without `recovers`, or with `loses: all`.',
     example: 'requires safety keeps_data(majority(members))',
   },
   can_lose: {
@@ -199,7 +198,7 @@ export const timeQuestions = {
   },
   rounds: {
     signature: 'rounds(deadline: Duration): Int',
-    summary: 'How many sequential messages fit into `deadline`, if each takes the longest delay Δ that the timing model allows.',
+    summary: 'How many sequential messages fit into `deadline`, if each takes the longest delay Δ.',
     example: 'requires liveness rounds(1s) >= 4',
   },
 } as const satisfies Questions;
@@ -208,13 +207,12 @@ export const timeQuestions = {
 export const flowQuestions = {
   messages_per: {
     signature: 'messages_per(operation: String): Real',
-    summary: 'How many messages between members one call of the operation causes, with no faults and no other calls.',
+    summary: 'The messages between members for one call, without faults or other calls.',
     example: 'requires liveness messages_per("Submit") <= 2 * n',
   },
   message_delays: {
     signature: 'message_delays(operation: String): Real',
-    summary:
-      'How many message delays pass from a call of the operation to its answer, including the call and the answer themselves, with no faults and no other calls.',
+    summary: 'The message delays from a call to its answer, including both, without faults or other calls.',
     example: 'requires liveness message_delays("Submit") <= 4',
   },
 } as const satisfies Questions;
@@ -222,51 +220,49 @@ export const flowQuestions = {
 export const networkQuestions = {
   eccentricity: {
     signature: 'eccentricity(node: Node): Int',
-    summary: 'How many links away the farthest member is: the time to live that a flood from this node needs.',
+    summary: 'The hops to the farthest member, which a flood from this node needs.',
     example: 'requires liveness eccentricity(members.first) <= 2',
   },
   least_links: {
     signature: 'least_links(from: Set<Node>, to: Set<Node>): Int',
-    summary: 'To how many nodes of `to` each node of `from` has a direct link at least. A node counts as linked to itself.',
+    summary: 'The fewest direct links from a node of `from` into `to`, counting one to itself.',
     example: 'requires liveness least_links(members, members) > faulty',
   },
   flood_messages: {
     signature: 'flood_messages(): Int',
-    summary:
-      'How many messages one flood sends over the links between members, if each member forwards it once to all neighbors except the sender: 2|E| − n + 1.',
+    summary: 'The messages of a flood in which each member forwards once to all neighboring members but the sender: 2|E| − n + 1.',
     example: 'requires liveness flood_messages() <= n * n',
   },
   gossip_reach: {
     signature: 'gossip_reach(fanout: Real, rounds?: Int): Real',
     unit: 'ratio',
     summary:
-      'The probability that a rumor reaches all members left after the worst allowed faults, if each tells this many random others once, or in each of `rounds` rounds despite `message_loss`. Without `rounds`, it is exact up to 1,000 members, and e^(−e^(−c)) beyond (Kermarrec, Massoulié & Ganesh 2003).',
+      'The probability that a rumor reaches all survivors of the worst faults, if each tells this many random others once, or in each of `rounds` rounds despite `message_loss`. Without `rounds`, it is exact up to 1,000 members, and e^(−e^(−c)) beyond (Kermarrec, Massoulié & Ganesh 2003).',
     example: 'requires liveness gossip_reach(n) >= 90%',
   },
   gossip_miss: {
     signature: 'gossip_miss(fanout: Int, share: Real, rounds: Int): Real',
     unit: 'ratio',
     summary:
-      'A bound on the probability that some member is told of a message by none of its neighbors, after the allowed faults. In each round, each tells `fanout` of its neighbors, or this share if that is more. Below 0.1%, it is undecided if so few members join two parts of the network that a whole part is likelier to miss it.',
+      'A bound on the probability that some member hears from no working neighbor, if each tells `fanout` neighbors per round, or this share if larger. Bottlenecks can leave it undecided.',
     example: 'requires liveness gossip_miss(6, 25%, 3) <= 0.1%',
   },
   gossip_rounds: {
     signature: 'gossip_rounds(): Int',
-    summary: 'About how many rounds push gossip needs, if each informed member tells one other per round: ⌈log₂ n + ln n⌉ (Pittel 1987).',
+    summary: 'The approximate rounds of push gossip with a fanout of 1: ⌈log₂ n + ln n⌉ (Pittel 1987).',
     example: 'requires liveness gossip_rounds() <= 10',
   },
   loss_in_a_row: {
     signature: 'loss_in_a_row(messages: Int): Real',
     unit: 'ratio',
-    summary:
-      'The probability that a link between two members loses this many messages in a row, for the worst link, including bursts and the fault model.',
+    summary: 'The probability that the worst link between members loses this many messages in a row, including bursts and the fault model.',
     example: 'requires liveness loss_in_a_row(5) <= 0.001%',
   },
   random_connectivity: {
     signature: 'random_connectivity(degree: Real): Real',
     unit: 'ratio',
     summary:
-      'The probability that a random graph of all members is connected, if a member has this many neighbors on average. It is exact up to 1,000 members (Gilbert 1959), and e^(−e^(−c)) beyond (Erdős & Rényi 1959).',
+      'The probability that a random graph of all members with this mean degree is connected. It is exact up to 1,000 members (Gilbert 1959), and e^(−e^(−c)) beyond (Erdős & Rényi 1959).',
     example: 'requires liveness random_connectivity(n - 1) >= 99%',
   },
 } as const satisfies Questions;

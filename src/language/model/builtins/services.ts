@@ -75,7 +75,7 @@ export const standbyAttributes = {
   catch_up: {
     takes: 'Real',
     allowed: { allowed: 'more than 1, or it never catches up', holds: (speed: number) => speed > 1 },
-    summary: 'How many times faster than real time it fetches what it lacks from others. Its `lag` then costs downtime instead of data.',
+    summary: 'How many times faster than real time it fetches what it lacks. Its `lag` then costs downtime, not data.',
     otherwise: 'nobody else has those writes',
     example: '20',
   },
