@@ -2,6 +2,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { constructsOfBuiltIns, constructsOfGrammar, constructsOfText, unlistedTables } from './constructs.ts';
+import { lateStandbys } from './draw-catch-up.ts';
+import { addLayers } from './draw-layers.ts';
 import { networks } from './networks.ts';
 import { packedTextOf } from './print-parts.ts';
 import { comparisons, drafts } from './systems.ts';
@@ -35,6 +37,8 @@ const texts = [
   ...(await fc.sample(drafts, { numRuns: 1500, seed: 1 })).map(packedTextOf),
   ...(await fc.sample(networks, { numRuns: 300, seed: 1 })).map(({ text }) => text),
   ...(await fc.sample(comparisons, { numRuns: 1, seed: 1 })).map(({ text }) => text),
+  ...(await fc.sample(lateStandbys, { numRuns: 1, seed: 1 })).map(({ text }) => text),
+  ...(await fc.sample(drafts, { numRuns: 100, seed: 1 })).map((design) => addLayers(packedTextOf(design), 'over')),
 ];
 const generated = new Set(texts.flatMap(constructsOfText));
 
