@@ -161,6 +161,8 @@ export interface Host {
   cancelTimer(node: number, timer: number): void;
   emit(node: number, event: number, payload: Payload): void;
   replyCall(node: number, call: CallHandle, value: unknown): void;
+  /** False if `now` can't be called. */
+  readonly hasClock?: boolean;
   /** The node's local clock in nanoseconds. With `monotonic`, clock jumps are left out. */
   now(node: number, monotonic?: boolean): number;
   /** A uniform draw in [0, 1) from the protocol's own random stream of that node. */

@@ -54,6 +54,8 @@ function helpWith(fact: Fact): string | null {
       return fact.cause === 'omission' ? 'Routes avoid only relays that crash, so link these nodes directly.' : 'Lower `reroute`.';
     case 'failover-setting':
       return `Lower ${quote(fact.name)}, or relax the expectation.`;
+    case 'wrong-clocks':
+      return 'Let a time service such as NTP set the clocks.';
     case 'stays-behind':
       return `Let ${quote(fact.name)} catch up faster than the others go on.`;
     case 'last-reached':

@@ -1,6 +1,6 @@
 import type { MemberTurns, TurnFact, TurnOutcome } from '../base/explanation/turn-facts.ts';
 import { counted, formatCount, formatTime } from '../base/units.ts';
-import { agree, type FactTable, joined, type OutcomeTable, quote } from './grammar.ts';
+import { agree, type FactTable, joined, listNames, type OutcomeTable, quote } from './grammar.ts';
 
 const maxNamed = 3;
 
@@ -27,6 +27,10 @@ export const turnFacts: FactTable<TurnFact> = {
       const slow = members.map(({ name, time }) => `${formatTime(time)} for ${quote(name)}`);
       return `a ${quote(event)} turn usually takes ${formatTime(usual)}, but ${listSome(slow)}`;
     },
+  },
+  'wrong-clocks': {
+    sentence: ({ names, offset }) =>
+      `the ${agree(names, 'clock', 'clocks')} of ${listNames(names)} ${agree(names, 'is', 'are')} ${formatTime(Math.abs(offset))} ${offset < 0 ? 'behind' : 'ahead'}`,
   },
   'stays-behind': { sentence: ({ name, since }) => `${quote(name)} hasn't caught up since its fault ended at ${formatTime(since)}` },
 };

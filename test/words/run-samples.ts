@@ -25,6 +25,7 @@ export function runFactSamples(count: number): Fact[] {
       { event: 'Signed', deployment: 'chain', members: [missing('validator[7]', 3), missing('validator[12]', 28)], others: 1 },
     ],
     'slow-turns': [{ event: 'Led', usual: 120e6, members: [{ name: 'validator[7]', time: 1.5e9 }] }],
+    'wrong-clocks': [{ names, offset: -600e9 }],
     'stays-behind': [{ name: 'validator[12]', since: 80e9 }],
     'empty-cache': [{ name: 'cache' }],
     'queue-wait': [{ name: 'api', time: 2.4e8 }],

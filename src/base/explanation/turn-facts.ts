@@ -31,5 +31,7 @@ export type TurnFact =
       readonly usual: number;
       readonly members: readonly { readonly name: string; readonly time: number }[];
     }
+  /** At the end of the run. `offset` is negative for clocks that are behind. */
+  | { readonly kind: 'wrong-clocks'; readonly names: readonly string[]; readonly offset: number }
   /** It has done no turn since its own fault ended. */
   | { readonly kind: 'stays-behind'; readonly name: string; readonly since: number };

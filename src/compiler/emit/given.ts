@@ -17,6 +17,7 @@ const emitters: Readonly<Record<RunName, (type: Type, c: Context) => string>> = 
   self: (_, c) => ofNode('this.node', c),
   now: (_, c) => ofNode('this.h.now(this.node)', c),
   monotonic: (_, c) => ofNode('this.h.now(this.node, true)', c),
+  has_clock: (_, c) => ofNode('(this.h.hasClock !== false)', c),
   peers: (type, c) => ofNode(type.kind === 'List' ? 'constantList(this.peerList)' : 'this.peers', c),
   neighbors: (type, c) => nodesFrom(ofNode('this.h.neighbors(this.node)', c), type, c, 'ofFixed'),
   refusing: (type, c) => nodesFrom(ofNode('this.h.refusing(this.node)', c), type, c),

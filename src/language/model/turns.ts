@@ -25,7 +25,7 @@ export function findTurnFields(fields: readonly Field[]): TurnFields | TurnFlaw 
   if (due < 0 || done < 0) return 'no-fields';
   if (!isSetOfNodes(fields[due]!.type)) return 'due';
   if (!isSetOfNodes(fields[done]!.type)) return 'done';
-  if (took >= 0 && fields[took]!.type.kind !== 'Duration') return 'took';
+  if (took >= 0 && !isTime(fields[took]!.type)) return 'took';
   const keys = Math.min(due, done, took < 0 ? due : took);
   return keys === 0 ? 'no-key' : { keys, due, done, took };
 }
@@ -35,6 +35,11 @@ export function reportsTurns(fields: readonly Field[]): boolean {
 }
 
 type Positions = [number, number, number];
+
+/** `none` says that the time of a turn is unknown, or not its member's doing. */
+function isTime(type: Type): boolean {
+  return (type.kind === 'Optional' ? type.of : type).kind === 'Duration';
+}
 
 function isSetOfNodes(type: Type): boolean {
   return type.kind === 'Set' && type.of.kind === 'Node';

@@ -1,6 +1,6 @@
 // The explanation of a harm, with its names resolved, so that the words and the picture number and mark the same things.
 
-import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
+import type { Explanation, Fact, FactOf } from '../../../base/explanation/explanation.ts';
 import { unpackInfinities } from '../../../base/explanation/infinities.ts';
 import type { Box } from '../../../output/diagram/diagram.ts';
 import type { PlayedRun, TopologyView } from '../../../output/editor-api/view-model.ts';
@@ -39,7 +39,8 @@ export class Account {
       const own = find(names);
       return { number: at + 1, fact, names, nodes: own.length > 0 ? own : find(fact.nodes ?? fact.links?.flat() ?? []) };
     });
-    const lists = [...(explanation ? listHeadlineNames(explanation) : []), ...this.facts.map(({ names }) => names)];
+    const missing = listMissedTurns(explanation).map(({ members }) => members.map(({ name }) => name));
+    const lists = [...(explanation ? listHeadlineNames(explanation) : []), ...missing, ...this.facts.map(({ names }) => names)];
     this.named = new Set(lists.map(find).flatMap((list) => (list.length <= maxNamed + 1 ? list : [])));
   }
 
@@ -64,6 +65,10 @@ export class Account {
 export function explainRun({ summary, cause }: Pick<PlayedRun, 'summary' | 'cause'>): Explanation | undefined {
   const summed = unpackInfinities(summary?.explanation);
   return summary?.isInferred || summary?.explainsDelay ? summed : (cause?.explanation ?? summed);
+}
+
+export function listMissedTurns(explanation: Explanation | undefined): FactOf<'missed-turns'>[] {
+  return [...(explanation?.facts ?? []), ...(explanation?.asides ?? [])].filter((fact) => fact.kind === 'missed-turns');
 }
 
 /** A protocol's rule gives way to two facts with a figure about the user's system. A long chain keeps its start and its root. */

@@ -5,6 +5,8 @@ import { isTurnMetric, type Metric } from '../../../language/model/metric.ts';
 import { explainHarm, explainHarmless, type ObservedRun } from './account.ts';
 import { blameOutage, listOutagesOf } from './blame.ts';
 
+const turnKinds: readonly Fact['kind'][] = ['missed-turns', 'slow-turns', 'stays-behind', 'wrong-clocks'];
+
 /** Null unless the metric is about turns, and a chosen member has had one. */
 export function explainTurns(run: ObservedRun, metric: Metric): Explanation | null {
   const outcome = run.findTurns?.(metric);
@@ -17,7 +19,7 @@ export function explainTurns(run: ObservedRun, metric: Metric): Explanation | nu
   }
   if (outcome.done === outcome.due) return explainHarmless(run, subject, outcome);
   const isOwn = (node: number): boolean => run.system.nodes[node]?.name === outcome.name;
-  const isExcused = metric.excusesOwnFaults && causes.length === 0;
+  const isExcused = metric.excusesOwnFaults && !causes.some(({ kind }) => kind === 'stays-behind');
   const own = isExcused ? [] : run.faults.filter(({ nodes }) => nodes.some(isOwn));
   const isOfOthers = own.length === 0 && run.faults.length > 0 && run.isMetWithoutFaults?.(metric);
   return explainHarm(run, subject, outcome, { faults: isOfOthers ? run.faults : own, causes });
@@ -29,5 +31,5 @@ export function addTurnFacts({ turnFacts = [] }: ObservedRun, explanation: Expla
 
 export function listTurnFacts(explanation: Explanation | undefined): Fact[] {
   const facts = [...(explanation?.facts ?? []), ...(explanation?.asides ?? [])];
-  return facts.filter(({ kind }) => kind === 'missed-turns' || kind === 'slow-turns' || kind === 'stays-behind');
+  return facts.filter(({ kind }) => turnKinds.includes(kind));
 }

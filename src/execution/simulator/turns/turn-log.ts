@@ -7,7 +7,7 @@ export interface Turn {
   readonly at: number;
   readonly due: readonly number[];
   readonly done: ReadonlySet<number>;
-  /** In ns. Null if its event has no such field. */
+  /** In ns. Null if the report doesn't say. */
   readonly took: number | null;
 }
 
@@ -46,7 +46,7 @@ export class TurnLog {
       at,
       due: [...listNodes(values[due])],
       done: new Set(listNodes(values[done])),
-      took: took < 0 ? null : (values[took] as number),
+      took: typeof values[took] === 'number' ? values[took] : null,
     });
   }
 }

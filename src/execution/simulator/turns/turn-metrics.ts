@@ -4,6 +4,7 @@ import type { Fact } from '../../../base/explanation/explanation.ts';
 import { formatTime } from '../../../base/units.ts';
 import { isTurnMetric, type TurnMetric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
+import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Kernel } from '../kernel.ts';
 import { listAskedMetrics } from '../verdicts/asked-metrics.ts';
@@ -38,7 +39,7 @@ function estimate(host: DeploymentHost, metric: TurnMetric, applied: readonly Fa
   if (progress.kind === 'halts') {
     const { last } = progress;
     const cause = last === null ? '(no turn is ever done)' : `(no turn is done after ${formatTime(last)})`;
-    return { value: 0, doubt: null, cause, explain: () => [], turns: { kind: 'turns-halt', last } };
+    return { value: 0, doubt: null, cause, explain: () => describeClocks(host), turns: { kind: 'turns-halt', last } };
   }
   const chosen = members.filter((node) => metric.callers?.nodes?.includes(node) ?? true);
   const faults = metric.excusesOwnFaults ? listOwnFaults(kernel.system, applied) : null;
@@ -59,9 +60,18 @@ function estimate(host: DeploymentHost, metric: TurnMetric, applied: readonly Fa
     value: done / due,
     doubt,
     ...(done < due && { cause: `(${name} does ${done} of ${due})` }),
-    explain: () => facts,
+    explain: () => (behind?.isOverdue || done === due ? facts : describeClocks(host)),
     turns: { kind: 'turns-done', name, due, done },
   };
+}
+
+/** Only members that read `now` can mind a jump. */
+function describeClocks({ kernel: { system, status, exposures }, members }: DeploymentHost): Fact[] {
+  const misled = members.filter((node) => status.skew[node] !== 0 && exposures.readWallClock[node]! >= 0);
+  return [...Map.groupBy(misled, (node) => status.skew[node]!)].map(([offset, nodes]) => {
+    const names = nodeNames(system, nodes);
+    return { kind: 'wrong-clocks', names, offset, nodes: names };
+  });
 }
 
 /** Nothing is asked of a member whose fault outlasts the run. */

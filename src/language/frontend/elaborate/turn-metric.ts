@@ -12,7 +12,7 @@ const flaws: Readonly<Record<TurnFlaw, string>> = {
   'no-key': 'its first field must say which turn it is',
   due: 'its `due` must be a Set<Node>',
   done: 'its `done` must be a Set<Node>',
-  took: 'its `took` must be a Duration',
+  took: 'its `took` must be a Duration, or an optional one',
 };
 
 /** Whether it is the `success` of an event. Anything that can be called hides an event of the same name. */

@@ -56,7 +56,28 @@ export function readsClock(code: NodeCode): boolean {
   return clockIn(builtinsReadBy(code)) !== undefined;
 }
 
-export function clockIn(given: ReturnType<typeof builtinsReadBy>): 'now' | 'monotonic' | undefined {
+/** The first read of a clock that the code can't do without, because it isn't behind `has_clock`. */
+export function findNeededClock({ handlers, functions, state }: NodeCode): Extract<Expression, { kind: 'given' }> | undefined {
+  const parts: Expression[] = [];
+  const collect = (part: Expression): void => void parts.push(part);
+  for (const { body } of [...handlers, ...functions]) walkStatements(body, () => {}, collect);
+  for (const { initial } of state) walkExpression(initial, collect);
+  const guarded = new Set<Expression>();
+  for (const part of parts.flatMap(listBehindClock)) walkExpression(part, (inner) => void guarded.add(inner));
+  const reads = parts.filter((part) => part.kind === 'given').filter((part) => !guarded.has(part));
+  return reads.find(({ name }) => name === 'now') ?? reads.find(({ name }) => name === 'monotonic');
+}
+
+function listBehindClock(part: Expression): Expression[] {
+  const asksForClock = (condition: Expression): boolean =>
+    condition.kind === 'binary' && condition.operator === 'and'
+      ? asksForClock(condition.left) || asksForClock(condition.right)
+      : condition.kind === 'given' && condition.name === 'has_clock';
+  if (part.kind === 'conditional') return asksForClock(part.condition) ? [part.then] : [];
+  return part.kind === 'binary' && part.operator === 'and' && asksForClock(part.left) ? [part.right] : [];
+}
+
+function clockIn(given: ReturnType<typeof builtinsReadBy>): 'now' | 'monotonic' | undefined {
   return (['now', 'monotonic'] as const).find((name) => given.has(name));
 }
 

@@ -12,7 +12,7 @@ import {
   adversariesOf,
   budgetsOf,
   builtinsReadBy,
-  clockIn,
+  findNeededClock,
   membersOf,
   type NodeCode,
   pauseBudgetsIn,
@@ -212,15 +212,13 @@ function refusedCode(
     const why = 'Each such value is new, so equal states would never be recognized.';
     found.push({ ...at(span), message, why, help: 'Pass the payload in a `call`, or declare the message `with (payload: …)`.' });
   }
-  const given = builtinsReadBy(protocol);
-  const clock = clockIn(given);
-  const clockRead = clock && given.get(clock);
+  const clockRead = findNeededClock(protocol);
   if (clockRead && !hasClock) {
     const why = 'The protocol depends on the clock, and an exploration without a `duration` does not model time.';
     const help = 'Give the exploration a `duration`, such as `duration: 500ms`.';
     found.push({
-      ...at(clockRead),
-      message: `\`${displayName(protocol)}\` reads \`${clock}\`, so the exploration needs a \`duration\``,
+      ...at(clockRead.span),
+      message: `\`${displayName(protocol)}\` reads \`${clockRead.name}\`, so the exploration needs a \`duration\``,
       why,
       help,
     });

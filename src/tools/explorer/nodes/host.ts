@@ -182,6 +182,9 @@ export class StepHost extends HonestHost implements Host {
     effects.endsAtSync = true;
     return true;
   }
+  get hasClock(): boolean {
+    return this.clock !== null;
+  }
   now(_node: number, monotonic = false): number {
     if (this.clock === null) throw new Error('an exploration without a duration has no clock');
     const { drift, offset } = this.effects.nodeClock;

@@ -103,6 +103,9 @@ export class LogHost extends HonestHost implements Host {
     if (this.missedSyncs > 0 || (this.crashesNext && this.losesUnsynced())) this.missedSyncs += 1;
     return this.missedSyncs === 0;
   }
+  get hasClock(): boolean {
+    return (this.line?.now ?? null) !== null;
+  }
   now(_node: number, monotonic = false): number {
     const time = (monotonic ? this.line?.monotonic : null) ?? this.line?.now ?? null;
     if (time === null) this.missing = 'the handler uses a clock; log it as `now`';

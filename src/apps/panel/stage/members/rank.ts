@@ -9,8 +9,9 @@ const countingKinds: readonly Fact['kind'][] = ['too-few', 'overlap', 'quorum-lo
 
 export function rankMembers(film: Footage): Rank {
   const { topology, account, fork, run } = film;
-  const { subject, trigger, facts = [] } = account.explanation ?? {};
+  const { subject, outcome, trigger, facts = [] } = account.explanation ?? {};
   if (topology.nodes.length === 0) return null;
+  if (outcome?.kind === 'turns-done' && outcome.done < outcome.due) return 'leads';
   if (isAboutLinks(film) || trigger?.run?.isHarmless || !agreesWithFacts(film)) return 'follows';
   if (trigger?.phase || subject?.kind === 'caller') return 'leads';
   if (fork && isForkedByPartition(film, run.cause?.timeMs ?? 0)) return 'leads';

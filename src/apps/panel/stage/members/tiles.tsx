@@ -12,6 +12,7 @@ import { classes, measure } from '../page.ts';
 import { asButton, asOverlay } from '../picture.ts';
 import type { Tile } from './layout.ts';
 import { formatWeight, type Scene } from './scene.ts';
+import { describeMisses, drawMisses, findMisses, stripHeight } from './turns.tsx';
 
 interface Row {
   readonly height: number;
@@ -68,7 +69,10 @@ function drawTile(scene: Scene, tile: Tile, isNamed: boolean, isTabStop: boolean
   const state = readState(scene, node);
   const weight = roster.counted.get(node);
   const share = roster.noun && weight !== undefined ? formatWeight(roster, weight) : '';
-  const label = [describeNode(film.topology.nodes[node]?.name ?? '', state), share].filter(Boolean).join(', ');
+  const misses = findMisses(film, node);
+  const label = [describeNode(film.topology.nodes[node]?.name ?? '', state), share, ...misses.map(describeMisses)]
+    .filter(Boolean)
+    .join(', ');
   const numbers = scene.marks.get(`node ${node}`) ?? [];
   const look = classes(state.condition, state.leads && 'leader', state.camp >= 0 && lookOfCamp(state.camp).hue);
   const isTarget = scene.callers.some(({ targets }) => targets.includes(node));
@@ -79,6 +83,7 @@ function drawTile(scene: Scene, tile: Tile, isNamed: boolean, isTabStop: boolean
         'stage-node tile',
         look,
         isTarget && 'is-target',
+        misses.length > 0 && 'misses-turns',
         roster.absent.has(node) && 'pause',
         weight === undefined && 'is-uncounted',
         node === selected && 'selected',
@@ -91,9 +96,10 @@ function drawTile(scene: Scene, tile: Tile, isNamed: boolean, isTabStop: boolean
       </g>
       {Math.min(tile.width, tile.height) > minTextRoom && (
         <g {...asOverlay} transform={translate(findMiddle(tile))}>
-          {stackRows(listRows(scene, tile, state, isNamed, share), tile.height - 4)}
+          {stackRows(listRows(scene, tile, state, isNamed, share), tile.height - 4 - 2 * stripHeight * misses.length)}
         </g>
       )}
+      {drawMisses(scene, tile, misses)}
       <FactMarks numbers={numbers} x={tile.x + 16} y={tile.y + 16} />
     </g>
   );
@@ -134,6 +140,7 @@ function listDetails({ film, roster, sides, needed }: Scene, node: number, { lea
   const isShared = roster.quorums.length > 0 && roster.quorums.every((quorum) => quorum.has(node));
   return [
     role !== undefined && role !== roster.groups.get(node)?.name && role !== group ? role : '',
+    ...findMisses(film, node).map(describeMisses),
     leads ? `${isInMinority ? 'still ' : ''}leads` : '',
     isShared ? `${condition === 'byzantine' ? 'can vote ' : ''}in both` : '',
     ...(roster.noun ? [] : labels.map(({ name, text }) => `${name} ${text}`)),
