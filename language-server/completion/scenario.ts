@@ -46,7 +46,8 @@ export function runMembers(text: string, context: CompletionContext, names: Name
   if (!protocol || !calling.has(block)) return null;
   if (statement === 'call') return calls(names.within(protocol, 'operation'), names);
   const word = expectationWords().find(({ declaration }) => declaration.name === parentheses?.callee);
-  const inRun = subjects(word?.of ?? null, names).filter(({ uri, span }) => uri === protocol.uri && contains(protocol.span, span));
+  const offered = [...subjects(word?.of ?? null, names), ...listTurns(parentheses?.callee, names)];
+  const inRun = offered.filter(({ uri, span }) => uri === protocol.uri && contains(protocol.span, span));
   return inRun.map((each) => declarationItem(each, CompletionItemKind.Reference));
 }
 
@@ -175,9 +176,17 @@ function subjectsOf({ declaration, of }: ExpectationWord, names: NamesAt): Decla
   return [
     ...(kinds.includes('service') ? subjects('Service', names) : []),
     ...(kinds.includes('operation') ? subjects('Operation', names) : []),
+    ...listTurns(declaration.name, names),
     ...(declaration.name === 'downtime' || declaration.name === 'lost_data' ? names.deployments() : []),
     ...(kinds.includes('workload') ? names.ofSystem('workload') : []),
   ];
+}
+
+/** The events that a metric takes besides calls. */
+function listTurns(metric: string | null | undefined, names: NamesAt): Declaration[] {
+  const hasTurns = (event: Declaration): boolean =>
+    ['due', 'done'].every((wanted) => names.within(event, 'field').some(({ name }) => name === wanted));
+  return metric === 'success' ? names.ofProtocols('event').filter(hasTurns) : [];
 }
 
 function subjects(of: ExpectationWord['of'], names: NamesAt): Declaration[] {

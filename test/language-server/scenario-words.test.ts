@@ -260,6 +260,10 @@ describe('expectations', () => {
   });
 
   test('the callers that a line can choose, and what they take for an error', async () => {
+    const withTurns = (line: string) =>
+      scenario(line).replace('  timer tick', '  event Led(round: Int, due: Set<Node>, done: Set<Node>)  timer tick');
+    expect(await labels(withTurns('expect success(|)'))).toEqual(['Put', 'Get', 'Led', 'Calls']);
+    expect(await hover(withTurns('expect success(L|ed) >= 99% on server'))).toContain('event Led');
     expect(await labels(scenario('expect success(Calls.|)'))).toEqual(['Put']);
     expect(await labels(scenario('expect success(Put) >= 99% |'))).toContain('on');
     expect(await labels(scenario('expect success(Put) >= 99% on |'))).toContain('user');

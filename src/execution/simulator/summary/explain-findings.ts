@@ -5,6 +5,8 @@ import type { Span } from '../../../base/source.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
 import type { System } from '../../../language/model/system.ts';
+import { reportsTurns } from '../../../language/model/turns.ts';
+import { describeFact } from '../../../words/facts.ts';
 import { tell } from '../../../words/findings.ts';
 import { writeRunHelp } from '../../../words/run-help.ts';
 import type { ScenarioResult, Verdict } from '../result.ts';
@@ -40,11 +42,18 @@ export function explainFindings(
   };
   const explained = new Map(result.verdicts.map((verdict) => [spanKey(verdict.span), explain(verdict)]));
   const find = (span: Span): Explained | null | undefined => explained.get(spanKey(span));
+  const describeTurnsOf = (span: Span): string[] => {
+    const { seed = null } = result.verdicts.find((verdict) => spanKey(verdict.span) === spanKey(span) && verdict.measured) ?? {};
+    const hasTurns = system.protocols.some(({ events }) => events.some(({ fields }) => reportsTurns(fields)));
+    return seed !== null && hasTurns ? (observe(seed)?.observations?.turnFacts ?? []).map(describeFact) : [];
+  };
   return {
     verdicts: result.verdicts.map((verdict) => (find(verdict.span)?.hasCaveats ? { ...verdict, hasCaveats: true } : verdict)),
     findings: result.findings.map((finding) => {
       const explanation = finding.code === 'DS5005' && find(finding.span)?.explanation;
-      return explanation ? { ...finding, ...tell(explanation), help: writeRunHelp(explanation) } : finding;
+      if (explanation) return { ...finding, ...tell(explanation), help: writeRunHelp(explanation) };
+      const notes = finding.code === 'DS5005' ? describeTurnsOf(finding.span) : [];
+      return notes.length > 0 ? { ...finding, notes: [...notes, ...(finding.notes ?? [])] } : finding;
     }),
   };
 }

@@ -105,6 +105,31 @@ describe.runIf(hasBrowser)('the picture of members', () => {
     await panel.expectTidyAtBothWidths();
   });
 
+  test('marks the missed turns of each validator, where they lie in the run', async () => {
+    await panel.showSystem(
+      'turns',
+      `import CometBFT from "dsys/products"
+      system Chain {
+        node validator[7]
+        link mesh(validator) with (latency: 5ms)
+        channel validator[5] -- validator with (latency: 700ms)
+        run CometBFT(replay: 300ms) on validator
+        scenario Behind (duration: 100s, seeds: 1) {
+          at 50s crash(validator[2], for: 20s)
+          expect success(Signed) >= 95% on validator[2]
+        }
+      }`,
+    );
+    const { explanation } = (await panel.showScenario('turns-run'))!.summary!;
+    const { members } = explanation!.asides!.find((fact) => fact.kind === 'missed-turns')!;
+    const titles = await read('.tile.misses-turns title');
+    expect(titles.map((title) => title.split(':')[0])).toEqual(['validator[2]', 'validator[5]']);
+    for (const { name, due, done } of members) expect(titles.find((title) => title.startsWith(name))).toContain(`${due - done} of ${due}`);
+    const [strip, miss] = await Promise.all(['.turns', '.missed'].map((part) => panel.page.locator(`.tile ${part}`).first().boundingBox()));
+    expect((miss.x - strip.x) / strip.width).toBeCloseTo(0.5, 1);
+    await panel.expectTidyAtBothWidths();
+  });
+
   test('gives a service no need that only another one has', async () => {
     await panel.showSystem(
       'shared',

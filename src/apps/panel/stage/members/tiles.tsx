@@ -12,7 +12,7 @@ import { classes, measure } from '../page.ts';
 import { asButton, asOverlay } from '../picture.ts';
 import type { Tile } from './layout.ts';
 import { formatWeight, type Scene } from './scene.ts';
-import { describeMisses, drawMisses, findMisses, stripHeight } from './turns.tsx';
+import { describeMisses, drawMisses, findMisses, fitMisses, stripHeight } from './turns.tsx';
 
 interface Row {
   readonly height: number;
@@ -128,7 +128,8 @@ function listRows(scene: Scene, tile: Tile, state: NodeState, isNamed: boolean, 
     return measure(index) + 3 < width ? [...(height > 60 && width > 36 ? drawSign(state) : []), writeRow(index, 'dim')] : [];
   }
   const title = writeRow(shorten(name, width - 6, `600 ${size}px`), 'name', size);
-  const details = [share, ...listDetails(scene, findNode(tile), state)].filter((text) => text && measure(text) + 8 < width);
+  const misses = findMisses(scene.film, findNode(tile)).map((each, at) => (at === 0 ? fitMisses(each, width - 8) : describeMisses(each)));
+  const details = [share, ...misses, ...listDetails(scene, findNode(tile), state)].filter((text) => text && measure(text) + 8 < width);
   const sign = height > 48 ? drawSign(state) : [];
   return [...sign, title, ...details.map((text) => writeRow(text, text === share ? 'dim' : ''))];
 }
@@ -140,7 +141,6 @@ function listDetails({ film, roster, sides, needed }: Scene, node: number, { lea
   const isShared = roster.quorums.length > 0 && roster.quorums.every((quorum) => quorum.has(node));
   return [
     role !== undefined && role !== roster.groups.get(node)?.name && role !== group ? role : '',
-    ...findMisses(film, node).map(describeMisses),
     leads ? `${isInMinority ? 'still ' : ''}leads` : '',
     isShared ? `${condition === 'byzantine' ? 'can vote ' : ''}in both` : '',
     ...(roster.noun ? [] : labels.map(({ name, text }) => `${name} ${text}`)),

@@ -2,10 +2,12 @@
 
 import type { VNode } from 'preact';
 import type { MemberTurns } from '../../../../base/explanation/turn-facts.ts';
+import { formatCount } from '../../../../base/units.ts';
 import { countMissed } from '../../../../words/turns.ts';
 import { listMissedTurns } from '../account.ts';
 import type { Film } from '../film.ts';
 import type { Box } from '../geometry.ts';
+import { measure } from '../page.ts';
 import { asOverlay } from '../picture.ts';
 import type { Scene } from './scene.ts';
 
@@ -26,6 +28,11 @@ export function findMisses({ account, topology }: Film, node: number): Misses[] 
 
 export function describeMisses(misses: Misses): string {
   return `misses ${countMissed(misses)} ${misses.event}`;
+}
+
+export function fitMisses(misses: Misses, width: number): string {
+  const whole = describeMisses(misses);
+  return measure(whole) < width ? whole : `misses ${formatCount(misses.due - misses.done)}`;
 }
 
 export function drawMisses({ film }: Scene, tile: Box, all: readonly Misses[]): VNode[] {
