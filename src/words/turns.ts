@@ -15,17 +15,22 @@ export const turnOutcomes: OutcomeTable<TurnOutcome> = {
 export const turnFacts: FactTable<TurnFact> = {
   'missed-turns': {
     sentence({ event, members, others }) {
-      const [first] = members;
-      const rest = others > 0 ? `; the other ${agree(others, 'one misses', `${formatCount(others)} miss`)} none` : '';
-      if (first && members.length === 1)
-        return `${quote(first.name)} misses ${countMissed(first)} ${quote(event)} turns ${phraseWhen(first)}${rest}`;
-      return `${quote(event)} turns are missed by ${listSome(members.map((each) => `${quote(each.name)} (${countMissed(each)})`))}${rest}`;
+      const { named, more } = chooseNamed(members);
+      const phrases = named.map((each, at) =>
+        at === 0 ? `${quote(each.name)} misses ${countMissed(each)} ${quote(event)} turns` : `${quote(each.name)} ${countMissed(each)}`,
+      );
+      const when = members.length === 1 ? ` ${phraseWhen(members[0]!)}` : '';
+      if (more > 0) return joined([...phrases, `${formatCount(more)} more miss some`]);
+      const rest = others > 0 && named.length < maxNamed ? '; the others miss none' : '';
+      return `${joined(phrases)}${when}${rest}`;
     },
   },
   'slow-turns': {
     sentence({ event, usual, members }) {
-      const slow = members.map(({ name, time }) => `${formatTime(time)} for ${quote(name)}`);
-      return `a ${quote(event)} turn usually takes ${formatTime(usual)}, but ${listSome(slow)}`;
+      const { named, more } = chooseNamed(members);
+      const slow = named.map(({ name, time }) => `${formatTime(time)} for ${quote(name)}`);
+      const all = more > 0 ? [`up to ${slow[0]}`, `${formatCount(members.length - 1)} more`] : slow;
+      return `${quote(event)} usually takes ${formatTime(usual)}, but ${joined(all)}`;
     },
   },
   'wrong-clocks': {
@@ -39,12 +44,12 @@ export function countMissed({ due, done }: MemberTurns): string {
   return `${formatCount(due - done)} of ${formatCount(due)}`;
 }
 
-export function phraseWhen({ missed }: MemberTurns): string {
+function phraseWhen({ missed }: MemberTurns): string {
   const [from, to] = [missed[0]?.from ?? 0, missed.at(-1)?.to ?? 0].map((time) => formatTime(time));
   return from === to ? `at ${from}` : `from ${from} to ${to}`;
 }
 
-function listSome(phrases: readonly string[]): string {
-  const more = phrases.length - maxNamed;
-  return joined(more > 0 ? [...phrases.slice(0, maxNamed), `${formatCount(more)} more`] : phrases);
+function chooseNamed<Member>(members: readonly Member[]): { readonly named: readonly Member[]; readonly more: number } {
+  const named = members.length > maxNamed ? members.slice(0, maxNamed - 1) : members;
+  return { named, more: members.length - named.length };
 }

@@ -22,9 +22,9 @@ export function runFactSamples(count: number): Fact[] {
     unanswered: [{ name: 'db', operation: 'Put' }],
     'missed-turns': [
       { event: 'Signed', deployment: 'chain', members: [missing('validator[7]', 3)], others: 29 },
-      { event: 'Signed', deployment: 'chain', members: [missing('validator[7]', 3), missing('validator[12]', 28)], others: 1 },
+      { event: 'Signed', deployment: 'chain', members: names.slice(0, 5).map((name) => missing(name, 28)), others: 1 },
     ],
-    'slow-turns': [{ event: 'Led', usual: 120e6, members: [{ name: 'validator[7]', time: 1.5e9 }] }],
+    'slow-turns': [{ event: 'Led', usual: 120e6, members: names.slice(0, 5).map((name) => ({ name, time: 1.5e9 })) }],
     'wrong-clocks': [{ names, offset: -600e9 }],
     'stays-behind': [{ name: 'validator[12]', since: 80e9 }],
     'empty-cache': [{ name: 'cache' }],

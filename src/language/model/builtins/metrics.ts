@@ -22,14 +22,14 @@ const ofProtocols: readonly SubjectKind[] = ['operation', 'deployment'];
 export const eventMetrics = {
   count: {
     signature: 'count(event: Event): Int',
-    summary: 'How often the event happens in a run, across all nodes.',
+    summary: 'How often the event happens in a run, on any node.',
     example: 'expect count(Committed) >= 10',
     unit: 'number',
     on: 'emitters',
   },
   reach: {
     signature: 'reach(event: Event): Real',
-    summary: 'The share of members on which the event happens at least once.',
+    summary: 'The share of members on which it ever happens.',
     example: 'expect reach(Committed) >= 99%',
     unit: 'ratio',
   },
@@ -47,7 +47,7 @@ export const operationMetrics = {
   success: {
     signature: 'success(operation: Operation): Real',
     summary:
-      'The share of calls that are answered in time, and not with an error (`fails`). Of an event with `due` and `done`, the lowest share of its turns that any member does; `on` chooses the members.',
+      'The share of calls that are answered in time, and not with an error (`fails`). For an event with `due` and `done`, the lowest share of turns that any chosen member does.',
     example: 'expect success(Submit) >= 99.9%',
     unit: 'ratio',
     subjects: anySubject,
@@ -56,21 +56,21 @@ export const operationMetrics = {
   },
   messages_per: {
     signature: 'messages_per(operation: Operation): Real',
-    summary: 'Messages that the protocol sends per answered call.',
+    summary: 'Protocol messages per answered call.',
     example: 'expect messages_per(Submit) <= 8',
     unit: 'number',
     subjects: ofProtocols,
   },
   rounds: {
     signature: 'rounds(operation: Operation): Real',
-    summary: 'The median number of sequential message delays between a call and its answer.',
+    summary: 'The median number of message delays from call to answer.',
     example: 'expect rounds(Submit) <= 4',
     unit: 'number',
     subjects: ofProtocols,
   },
   repeated_results: {
     signature: 'repeated_results(operation: Operation): Int',
-    summary: 'The number of calls that got the same result as an earlier one. For a generator of ids, it must be 0.',
+    summary: 'How many calls repeat an earlier result. For a generator of ids, it must be 0.',
     example: 'expect repeated_results(Submit) <= 1000',
     unit: 'number',
     subjects: ofProtocols,
@@ -91,15 +91,14 @@ export const failoverMetrics = {
   },
   lost_writes: {
     signature: 'lost_writes(operation: Operation): Int',
-    summary: 'The number of acknowledged writes that are gone at the end of a run. Calls must write `unique` values.',
+    summary: 'How many acknowledged writes are gone at the end. Calls must write `unique` values.',
     example: 'expect lost_writes(Submit) == 0',
     unit: 'number',
     subjects: ofProtocols,
   },
   anomalies: {
     signature: 'anomalies(operation: Operation): Int',
-    summary:
-      "The number of anomalies in all calls to the program that offers the operation. Its external protocol must name one of Maelstrom's workloads.",
+    summary: "The anomalies in all calls to the operation's program. Its external protocol must name one of Maelstrom's workloads.",
     example: 'expect anomalies(Txn) == 0',
     unit: 'number',
     subjects: ofProtocols,
@@ -117,8 +116,7 @@ export const serviceMetrics = {
   },
   utilization: {
     signature: 'utilization(service: Service): Real',
-    summary:
-      'The share of the run for which the busiest node behind the service is busy with requests. `check` takes the worst moment after any allowed fault.',
+    summary: 'The share of the run that its busiest node spends on requests. `check` takes the worst moment after any allowed fault.',
     example: 'expect utilization(Checkout) <= 80%',
     unit: 'ratio',
     subjects: ['service'],
@@ -209,7 +207,7 @@ export const callDurations = {
 export const runDurations = {
   time_to: {
     signature: 'time_to(event: Event): Durations',
-    summary: 'The time from the start of each run to the first such event.',
+    summary: 'When it first happens in each run.',
     example: 'expect max(time_to(Committed)) <= 5s',
     unit: 'duration',
   },
@@ -232,7 +230,7 @@ export const spreadMetrics = {
   },
   duplicates: {
     signature: 'duplicates(message: Message): Real',
-    summary: 'The mean number of further copies that a member gets of a content that it has. The first field identifies the content.',
+    summary: 'How many further copies of a content a member gets on average. The first field identifies the content.',
     example: 'expect duplicates(Copy) <= 6',
     unit: 'number',
   },
@@ -258,20 +256,19 @@ export const spreadMetrics = {
   },
   time_to_all: {
     signature: 'time_to_all(event: Event): Duration',
-    summary:
-      'The time from the start of the run until every correct member whose role emits the event has done so. It is infinite if one never does.',
+    summary: 'The time until every correct member whose role emits the event has done so, or infinite.',
     example: 'expect time_to_all(Committed) <= 5s',
     unit: 'duration',
   },
   uplink_use: {
     signature: 'uplink_use(nodes: Set<Node>): Real',
-    summary: 'The share of the time for which the busiest `uplink` of the nodes sends.',
+    summary: 'The share of time that their busiest `uplink` sends.',
     example: 'expect uplink_use(nodes) <= 80%',
     unit: 'ratio',
   },
   cpu_use: {
     signature: 'cpu_use(nodes: Set<Node>): Real',
-    summary: 'The share of the time for which the busiest of the nodes works on messages and calls.',
+    summary: 'The share of time that the busiest node works on messages and calls.',
     example: 'expect cpu_use(nodes) <= 80%',
     unit: 'ratio',
   },
@@ -308,7 +305,7 @@ export const statistics = {
   },
   p50: {
     signature: 'p50(durations: Durations): Duration',
-    summary: 'The median: half of the durations are at most this long.',
+    summary: 'The median.',
     example: 'expect p50(latency(Submit)) <= 50ms',
     share: 0.5,
   },
