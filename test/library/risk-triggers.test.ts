@@ -47,7 +47,7 @@ describe('every risk of the library names its faults', () => {
       split_brain: ['Tangle'],
     },
     'a healthy server can answer late': { duplicates: ['MeshProxy', 'Retry'] },
-    'healthy clocks drift': { lost_writes: ['LeaderlessStore'] },
+    'healthy clocks drift': { lost_writes: ['LeaderlessStore'], stops: ['Qbft'] },
     'the settings are invalid': { stops: ['Pulsar'] },
   };
 

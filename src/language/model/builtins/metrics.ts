@@ -147,7 +147,7 @@ export const runMetrics = {
   },
   bytes: {
     signature: 'bytes(message?: Message): Size',
-    summary: 'Bytes sent in a run, or only in messages of one type.',
+    summary: 'Bytes sent in a run, or in one type of message.',
     example: 'expect bytes <= 10MB',
     unit: 'size',
   },
@@ -194,7 +194,7 @@ export const callDurations = {
   latency: {
     signature: 'latency(operation: Operation): Durations',
     summary:
-      'The time from each call of an operation or a service to its answer. A failed call is infinitely late, unless another line limits `success`.',
+      'The time from each call to its answer. A failed call is infinitely late, unless another line limits `success`.',
     example: 'expect p99(latency(Submit)) <= 500ms',
     unit: 'duration',
     subjects: anySubject,
@@ -236,13 +236,13 @@ export const spreadMetrics = {
   },
   hops: {
     signature: 'hops(message: Message): Real',
-    summary: 'The mean number of hops after which a member first gets a content. The first field identifies the content.',
+    summary: 'The mean hops until a member first gets a content. The first field identifies the content.',
     example: 'expect hops(Copy) <= 6',
     unit: 'number',
   },
   upload: {
     signature: 'upload(nodes: Set<Node>): Size',
-    summary: 'The mean bytes that each of the nodes sends to others in a run.',
+    summary: 'The mean bytes that each node sends to others.',
     example: 'expect upload(nodes) <= 10MB',
     unit: 'size',
   },
