@@ -17,7 +17,7 @@ const size = 8;
 const all = [...Array(size).keys()];
 const node = fc.nat(size - 1);
 const lists = fc.array(
-  fc.array(fc.integer({ min: 0, max: 9 }), { minLength: size, maxLength: size }).map((rolls) => all.filter((at) => rolls[at] < 7)),
+  fc.array(fc.integer({ min: 0, max: 9 }), { minLength: size, maxLength: size }).map((rolls) => all.filter((at) => rolls[at]! < 7)),
   { minLength: size, maxLength: size },
 );
 
@@ -68,7 +68,7 @@ system S {
 }
 
 function countDeliveries({ middle, members, relays, cut, hasRouter }: Stack, low: number[][], faulty: number) {
-  const isListed = (a: number, b: number) => low[a].includes(b) && (middle?.[a].includes(b) ?? true);
+  const isListed = (a: number, b: number) => low[a]!.includes(b) && (middle?.[a]?.includes(b) ?? true);
   const isCut = (a: number, b: number) => !hasRouter && cut.includes(a) && cut.includes(b);
   const peersOf = (a: number) => all.filter((b) => a !== b && b !== faulty && isListed(a, b) && isListed(b, a) && !isCut(a, b));
   const reachedFrom = (sender: number) => {
@@ -81,9 +81,9 @@ function countDeliveries({ middle, members, relays, cut, hasRouter }: Stack, low
 
 test('a broadcast reaches exactly those whom a plain search of the connections finds', async () => {
   const law = fc.property(stacks, (stack) => {
-    const [{ verdicts }] = resultsOf(fileWith(writeStack(stack)).systems[0]);
+    const { verdicts } = resultsOf(fileWith(writeStack(stack)).systems[0]!)[0]!;
     const expected = countDeliveries(stack, stack.early, -1) + countDeliveries(stack, stack.late, stack.faulty);
-    expect(verdicts[0].measured?.[0].value, writeStack(stack)).toBe(expected);
+    expect(verdicts[0]?.measured?.[0]?.value, writeStack(stack)).toBe(expected);
   });
   await fc.assert(law, casesOf(scaleToSample(1000)));
 });
@@ -108,7 +108,9 @@ system S {
   scenario Calm (duration: 4s, seeds: 1) { expect messages >= 0  expect bytes >= 0B  expect throughput(${call.split('(')[0]}) >= 0/s }
 }`;
     const measure = (place: 'over' | 'beside') =>
-      resultsOf(fileWith(addLayers(text, place)).systems[0])[0].verdicts.flatMap(({ measured = [] }) => measured.map(({ value }) => value));
+      resultsOf(fileWith(addLayers(text, place)).systems[0]!)[0]!.verdicts.flatMap(({ measured = [] }) =>
+        measured.map(({ value }) => value),
+      );
     expect(measure('over')).toEqual(measure('beside'));
     expect(measure('over')[0]).toBeGreaterThan(0);
   });

@@ -16,7 +16,7 @@ function measureAll(times: number[][], relays: boolean[], target: number) {
   const best = Array.from({ length: count }, (_, each) => (each === target ? 0 : Infinity));
   for (const _ of best) {
     for (const [from, row] of times.entries()) {
-      for (const [via, time] of row.entries()) if (via === target || relays[via]) best[from] = Math.min(best[from], time + best[via]);
+      for (const [via, time] of row.entries()) if (via === target || relays[via]) best[from] = Math.min(best[from]!, time + best[via]!);
     }
   }
   return best;
@@ -28,7 +28,7 @@ function expectFastest(routes: ChangingRoutes, times: number[][], relays: boolea
     const via = routes.findNext(from, target);
     if (from === target) return 0;
     if (via < 0) return Infinity;
-    return via === target || relays[via] ? times[from][via] + best[via] : -1;
+    return via === target || relays[via] ? times[from]![via]! + best[via]! : -1;
   });
   expect(found).toEqual(best);
 }
@@ -44,7 +44,7 @@ test('after any changes, each first step is on a fastest way', async () => {
         routes.setRelay(each.relay, each.isOn);
       } else if ('target' in each) expectFastest(routes, times, relays, each.target % 3);
       else if (each.from !== each.to) {
-        times[each.from][each.to] = each.time;
+        times[each.from]![each.to] = each.time;
         routes.setArc(each.from, each.to, each.time);
       }
     }

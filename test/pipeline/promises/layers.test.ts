@@ -81,9 +81,9 @@ system Chain {
 }`;
 
 function run(actions: string) {
-  const [code] = fileWith(chain(`scenario X (duration: 30s, seeds: 1) { ${actions}  expect count(Decided) >= 30 }`)).systems;
+  const code = fileWith(chain(`scenario X (duration: 30s, seeds: 1) { ${actions}  expect count(Decided) >= 30 }`)).systems[0]!;
   const request = { code, scenarios: [], seed: null, runs: 1, trace: false, summary: true, constants: {}, limits: defaultLimits };
-  const { explanation, result } = runScenarios(request).results[0].summary!;
+  const { explanation, result } = runScenarios(request).results[0]!.summary!;
   return { result, explanation: explanation!, split: findFact(explanation!.facts, 'split-layer') };
 }
 

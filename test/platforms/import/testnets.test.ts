@@ -10,7 +10,7 @@ const stakesOf = (text: string) => Object.fromEntries(wholeSet([readValidators(t
 async function listStops(text: string) {
   const page = readValidators(text);
   const { errors } = await judge(writeValidators(wholeSet([page]), 'file', page.chain));
-  return errors.filter(({ outcomes }) => outcomes?.includes('stops')).flatMap(({ explanation }) => explanation?.trigger.faults[0].names);
+  return errors.filter(({ outcomes }) => outcomes?.includes('stops')).flatMap(({ explanation }) => explanation?.trigger.faults[0]?.names);
 }
 
 describe("CometBFT's manifest", () => {
@@ -54,9 +54,9 @@ describe("Kurtosis's participants", () => {
     const text = `# a net\nnetwork_params:\n  num_validator_keys_per_node: 8\n  seconds_per_slot: 6\n${three}  - validator_count: 3\n    vc_type: teku\n`;
     const { validators, chain } = readValidators(text);
     expect(validators.map(({ stake }) => stake)).toEqual([8, 8, 8, 8, 3]);
-    expect(Object.fromEntries(validators[4].domains)).toEqual({ execution: 'geth', consensus: 'lighthouse', signer: 'teku' });
+    expect(Object.fromEntries(validators[4]!.domains)).toEqual({ execution: 'geth', consensus: 'lighthouse', signer: 'teku' });
     expect(chain?.settings).toEqual(['seconds_per_slot: 6s']);
-    expect(readValidators(three).validators[0].domains.has('signer')).toBe(false);
+    expect(readValidators(three).validators[0]!.domains.has('signer')).toBe(false);
   });
 
   test.each([
