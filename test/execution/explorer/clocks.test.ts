@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { unsupportedFeatures } from '../../../src/tools/explorer/environment/unsupported.ts';
 import { stepChanges } from '../../../src/tools/explorer/search/step-semantics.ts';
 import { checkedFile } from '../../support/library.ts';
 import { numbersOf } from '../../support/tries.ts';
@@ -7,6 +8,39 @@ import { checked, reportOf } from './kit.ts';
 
 const resultOf = (text: string) => reportOf(text).results[0]!;
 const brokenIn = (text: string) => resultOf(text).explored?.found.map(({ what, scenario }) => (scenario ? what : `${what}, not repeated`));
+
+describe('`has_clock`', () => {
+  const timed = (read: string, options = '') => `protocol P {
+  var is_late = false
+  timer look
+  on start { set look after 20ms }
+  on timeout look { is_late = ${read} }
+  invariant Early { members.all(m => not m.is_late) }
+}
+system S {
+  node r
+  run P on r
+  explore Q ${options} { }
+}`;
+  const countRefusals = (text: string) => {
+    const system = checkedFile('clock.dsys', text).systems[0]!.system!;
+    return unsupportedFeatures(system, system.explorations[0]!).length;
+  };
+
+  test.each(['has_clock and now > 0s', 'if has_clock then monotonic > 0s else false'])('lets `%s` do without a duration', (read) => {
+    expect(brokenIn(timed(read))).toEqual([]);
+    expect(brokenIn(timed(read, '(duration: 40ms)'))).toEqual(['Early']);
+  });
+
+  test.each(['has_clock or now > 0s', 'now > 0s and has_clock', 'if has_clock then true else now > 0s'])("doesn't guard `%s`", (read) => {
+    expect(countRefusals(timed(read))).toBe(1);
+  });
+
+  test.each(['Qbft', 'Jolteon', 'Minimmit'])('keeps %s free of the need for one', (name) => {
+    const imported = `import ${name} from "dsys/consensus/${name.toLowerCase()}"`;
+    expect(countRefusals(`${imported}\nsystem S {\nnode r[6]\nrun ${name} on r\nexplore Q { }\n}`)).toBe(0);
+  });
+});
 
 describe('wrong clocks', () => {
   /** The first node stops after `holds`, and the second one takes over once its `clock` has passed 100ms. */
