@@ -193,8 +193,7 @@ export const networkMetrics = {
 export const callDurations = {
   latency: {
     signature: 'latency(operation: Operation): Durations',
-    summary:
-      'The time from each call to its answer. A failed call is infinitely late, unless another line limits `success`.',
+    summary: 'The time from each call to its answer. A failed call is infinitely late, unless another line limits `success`.',
     example: 'expect p99(latency(Submit)) <= 500ms',
     unit: 'duration',
     subjects: anySubject,
