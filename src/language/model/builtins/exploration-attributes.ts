@@ -23,7 +23,7 @@ export const explorationAttributes = {
     takes: 'Duration',
     allowed: bounds.positive,
     summary:
-      'With a `duration`: the interval between the moments at which messages arrive, clients call and faults are injected. If a protocol reads `now`, these events can also happen halfway between two steps.',
+      'With a `duration`: the grid on which messages arrive, clients call and faults happen. If a protocol reads `now`, these events can also happen halfway between two steps.',
     otherwise:
       'a tenth of the duration; if that finds no violation, also the `delay` of the timing model, provided that it adds few states',
     example: '50ms',

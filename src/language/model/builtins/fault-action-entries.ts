@@ -20,7 +20,7 @@ export const leaderEntry: WordEntry = {
 
 export const connectionsEntry: WordEntry = {
   signature: 'connections(layer, node)',
-  summary: 'In a fault action, the peers that a member of a layer lists at that moment.',
+  summary: 'In a fault action, the peers that the node lists then.',
   example: 'at 1min crash(connections(peers, replica[0]))',
 };
 

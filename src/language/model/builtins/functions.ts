@@ -109,7 +109,7 @@ export const valueFunctions = {
   scheme: {
     signature: 'scheme(size: Size, sign: Duration, verify: Duration, each: Duration, aggregates: Bool): Scheme',
     summary:
-      'A scheme for the `signatures` of nodes, with its times on one core. `each` is the time for each further signature of a certificate, which has only one if the scheme `aggregates`.',
+      'A scheme for the `signatures` of nodes, with its times on one core. `each` is for each further signature of a certificate, which has only one if the scheme `aggregates`.',
     example: 'scheme(size: 64B, sign: 16us, verify: 46us, each: 23us, aggregates: false) == ed25519',
     special: true,
   },

@@ -49,14 +49,14 @@ export const probabilityQuestions = {
     signature: 'committee_failure(pool: Int, faulty: Int, size: Int, most: Int, committees?: Int): Real',
     unit: 'ratio',
     summary:
-      'The probability that a random committee of `size` members from `pool` has more than `most` of the `faulty` ones. With `committees`, that at least one of so many does. It is exact for disjoint committees, or an upper bound if that takes too long.',
+      'The probability that a random committee of `size` from `pool` has more than `most` of the `faulty` ones. With `committees`, that at least one of so many does. It is exact for disjoint committees, or an upper bound if that takes too long.',
     example: 'requires safety committee_failure(100, faulty: 20, size: 40, most: 19) < 0.1%',
   },
   double_spend: {
     signature: 'double_spend(share: Real, confirmations: Int, ahead?: Int): Real',
     unit: 'ratio',
     summary:
-      'The probability that an attacker with this share of the mining power replaces a block after the given number of confirmations, without network delay. `ahead` is how many blocks the attacker has already found (Rosenfeld 2014; Grunspan & Pérez-Marco 2017).',
+      'The probability that an attacker with this share of the mining power replaces a block after `confirmations`, without network delay. `ahead` counts the blocks that it already has (Rosenfeld 2014; Grunspan & Pérez-Marco 2017).',
     example: 'requires safety double_spend(10%, confirmations: 6) < 0.1%',
     page: 'DS3501',
   },
@@ -64,7 +64,7 @@ export const probabilityQuestions = {
     signature: 'double_spend_delayed(share: Real, confirmations: Int, delay_over_interval: Real): Real',
     unit: 'ratio',
     summary:
-      'An upper bound on the same probability for any attack, if blocks take up to `delay_over_interval` mean block intervals to arrive (Guo & Ren 2022, Theorem 2).',
+      'An upper bound on this for any attack, if blocks take up to `delay_over_interval` mean block intervals to arrive (Guo & Ren 2022, Theorem 2).',
     example: 'requires safety double_spend_delayed(10%, confirmations: 20, delay_over_interval: 0.01) < 0.1%',
     page: 'DS3501',
   },
@@ -138,14 +138,14 @@ export const probabilityQuestions = {
     signature: 'copyset_loss(nodes: Int, copies: Int, failures: Int, copysets: Int): Real',
     unit: 'ratio',
     summary:
-      'The probability that `failures` random nodes, lost at once, hold all `copies` of some piece of data, if the data is spread over `copysets` different sets of nodes (Cidon et al. 2013).',
+      'The probability that `failures` random nodes, lost at once, hold all `copies` of some piece of data, if the data is on `copysets` different sets (Cidon et al. 2013).',
     example: 'requires safety copyset_loss(1000, copies: 3, failures: 10, copysets: 1000) < 1%',
   },
   stale_read: {
     signature: 'stale_read(n: Int, write: Int, read: Int, versions?: Int): Real',
     unit: 'ratio',
     summary:
-      'The probability that `read` random replicas out of `n` all miss the last write, which `write` replicas have: C(n − w, r) / C(n, r). With `versions`, the probability that they miss that many of the latest writes (Bailis et al. 2012).',
+      'The probability that `read` random replicas out of `n` all miss the last write, which `write` replicas have: C(n − w, r) / C(n, r). With `versions`, that they miss so many of the latest writes (Bailis et al. 2012).',
     example: 'requires safety stale_read(5, write: 3, read: 3) == 0',
   },
 } as const satisfies Readonly<Record<string, QuestionEntry>>;

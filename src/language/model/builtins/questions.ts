@@ -7,7 +7,7 @@ export const quorumQuestions = {
   intersect: {
     signature: 'intersect(first: Quorum, second?: Quorum, third?: Quorum): Bool',
     summary:
-      'Whether any two quorums always share a non-Byzantine node, which need not be a member. With two or three quorum systems, one quorum of each must share it (three, for example, in Fast Paxos). For federated slices, quorums with only Byzantine nodes are ignored.',
+      'Whether any two quorums always share a non-Byzantine node, member or not. With two or three quorum systems, as in Fast Paxos, one quorum of each must share it. For federated slices, quorums with only Byzantine nodes are ignored.',
     example: 'requires safety intersect(Majority)',
     page: 'DS3003',
   },
@@ -73,7 +73,7 @@ export const quorumQuestions = {
   latest_up: {
     signature: 'latest_up(copies: Set<Node>, least: Int): Bool',
     summary:
-      'Whether an up-to-date replica among these nodes is always up, given that at least `least` of them are up to date. This is false if all of those can be down at once after the others have fallen behind, because of earlier faults, slowness or a partition.',
+      'Whether one of the `least` or more up-to-date replicas among these nodes is always up. It is false if all of those can be down at once after the others have fallen behind, because of earlier faults, slowness or a partition.',
     example: 'requires liveness latest_up(members, 2)',
   },
   masking: {
@@ -117,7 +117,7 @@ export const quorumQuestions = {
   capacity: {
     signature: 'capacity(quorum: Quorum, writes?: Quorum, reads?: Real): Rate',
     summary:
-      'The throughput without faults, if quorums are chosen optimally. An operation costs each node of its quorum one message of its mean `cpu`, unless the node has a `read_capacity` and a `write_capacity`. The result has no value if some quorum has no `cpu`. `writes` and `reads` work as in `load`.',
+      'The throughput without faults, if quorums are chosen optimally. An operation costs each node of its quorum one message of its mean `cpu`, unless the node has a `read_capacity` and a `write_capacity`. It has no value if some quorum has no `cpu`. `writes` and `reads` work as in `load`.',
     example: 'requires liveness capacity(Majority) >= 1000/s',
   },
   splitting: {
@@ -140,7 +140,7 @@ export const timeQuestions = {
   quorum_latency: {
     signature: 'quorum_latency(quorum: Quorum, from?: Node): Duration',
     summary:
-      'How long `from` waits for a quorum of answers after it asks all members, assuming that the allowed faults silence the fastest members. It uses the mean latencies and service times along the routes. Without `from`, it is the wait of the slowest member.',
+      'How long `from` waits for a quorum of answers after it asks all members, if the allowed faults silence the fastest members. It uses mean latencies and service times. Without `from`, the longest wait.',
     example: 'requires liveness quorum_latency(Majority) <= 50ms',
   },
   quorum_delay: {
@@ -180,20 +180,20 @@ export const timeQuestions = {
   transfer_time: {
     signature: 'transfer_time(size: Size, quorum?: Quorum): Duration',
     summary:
-      'The time that bandwidth adds to the latency until a broadcast of this size has reached a quorum, or else over half of the weight. A requirement is judged at two bounds, and not checked if they disagree. A pause uses the upper bound.',
+      'What bandwidth adds to the time until a broadcast of this size reaches a quorum, or else over half of the weight. A requirement is judged at two bounds, and not checked if they disagree. A pause uses the upper bound.',
     example: 'requires liveness transfer_time(1MB, Majority) < 1s',
   },
   rival_share: {
     signature: 'rival_share(size: Size, every: Duration): Real',
     unit: 'ratio',
     summary:
-      'The share of the weight that gets the later of two competing broadcasts of this size first. Like `transfer_time`, it is judged at two bounds. The upper one is a half. So is the lower one, unless a broadcast reaches all members at once and in less than `every`, which leaves the later sender alone.',
+      'The share of the weight that gets the later of two competing broadcasts of this size first. It has two bounds, like `transfer_time`. Both are a half, but the lower one is less if a broadcast reaches all members at once and in less than `every`, which leaves the later sender alone.',
     example: 'requires safety rival_share(1MB, every: 10s) <= 50%',
   },
   election_time: {
     signature: 'election_time(timeouts: Range<Duration>, candidates: Int, spare: Int, quantile?: Real): Duration',
     summary:
-      'The mean time, or this quantile, from the last heartbeat until the winner of a randomized election times out. It includes repeats after split votes. `spare` is how many votes the winner can do without.',
+      'The mean time, or this quantile, from the last heartbeat until the winner of a randomized election times out. Split votes count. `spare` is how many votes the winner can do without.',
     example: 'requires liveness election_time(150ms..300ms, candidates: n - 1, spare: 0, quantile: 99%) <= 1s',
   },
   rounds: {
