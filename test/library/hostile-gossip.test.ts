@@ -1,6 +1,7 @@
 /* What Byzantine members can do to `GossipSub`: the bound of `check`, and runs in which they fill the mesh. */
 import { expect, test } from 'vitest';
 import { findMissChance, listSilences } from '../../src/theory/graphs/lazy-gossip.ts';
+import { judge } from '../support/promises.ts';
 import { scenarioProblems } from '../support/scenario-problems.ts';
 import { verdictOf } from './verdict.ts';
 
@@ -50,4 +51,19 @@ scenario Squat under Hostile (duration: 30s, seeds: 1) {
   const { code, system } = check(body).report.systems[0]!;
   expect(listCodes(body)).toEqual(['DS3090']);
   expect(scenarioProblems(code, system!.scenarios[0]!)).toEqual([]);
+});
+
+test('the runs that judge a goal include the attack on the mesh, although the file never names it', async () => {
+  const { errors, requests } = await judge(`import GossipSub from "dsys/broadcast/gossipsub"
+system S {
+  node peer[60]
+  link random(peer, degree: 30) with (latency: 10ms)
+  faults Hostile { byzantine 15 of peer[1..59] }
+  run GossipSub on peer
+  workload news on peer[0] { call Publish(payload(1KB)) to peer[0] with (rate: 0.2/s, start: 3s) }
+  requires max(time_to_reach(Heard, 95%)) <= 100ms
+}`);
+  const { code, scenarios } = requests.at(-1)!;
+  expect(errors.map((error) => error.code)).toEqual(['DS5040']);
+  expect(JSON.stringify(code.scenarios.find(({ name }) => scenarios.includes(name)))).toContain('MeshSquatter');
 });

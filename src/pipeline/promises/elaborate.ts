@@ -24,10 +24,14 @@ export function elaborateRuns(source: SystemSource, system: System, runs: readon
   const own = new Set(original.scenarios.map(({ name }) => name));
   const isSound = ({ name, span }: ScenarioCode): boolean =>
     !own.has(name) && !errors.some((error) => span.start <= error.span.start && error.span.start < span.end);
-  const written = file.systems.find(({ name }) => name === original.name)?.scenarios.filter(isSound) ?? [];
+  const extended = file.systems.find(({ name }) => name === original.name);
+  const written = extended?.scenarios.filter(isSound) ?? [];
+  // A run can name an adversary of the library that the file doesn't import.
+  const added = extended?.adversaries.filter(({ name }) => !original.adversaries.some((each) => each.name === name)) ?? [];
+  const adversaries = [...original.adversaries, ...added];
   const measuredGoals = original.measuredGoals?.filter((goal) => findGoalObstacle(system, goal) === null) ?? [];
   const { shapes: _, ...unvaried } = original;
-  const code: SystemCode = { ...unvaried, scenarios: written, explorations: [], measuredGoals };
+  const code: SystemCode = { ...unvaried, adversaries, scenarios: written, explorations: [], measuredGoals };
   const expanded = expand(code, { constants, isForRuns: true }).system;
   const isAllowed = ({ faults, actions }: Scenario): boolean =>
     faults === null || excessOf(system, system.faultModels[faults]!, actions).length === 0;

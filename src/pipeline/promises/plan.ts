@@ -6,6 +6,7 @@ import { findDemand } from '../../analysis/goals/staying-up/cases.ts';
 import { worstCasesOf } from '../../analysis/goals/worst-cases.ts';
 import { listOwners } from '../../analysis/needs/goal-owners.ts';
 import { FaultChoices } from '../../analysis/replay/fault-choices.ts';
+import { listLibraryAttacks } from '../../analysis/replay/library-attacks.ts';
 import { listOwnProperties } from '../../analysis/rules/gaps/own-properties.ts';
 import type { ReplayFault } from '../../base/replay.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
@@ -111,7 +112,11 @@ class RunPlanner {
     const worst = (ifDecided(() => worstCasesOf(Engine.of(system, { effort: thorough }), model)) ?? []).filter(
       ({ faults, faultModel, leader, trial }) => faults.length > 0 && faultModel === model.name && !leader && !trial,
     );
-    const all = [...worst.map(({ faults }) => faults), ...chosen];
+    const all = [
+      ...worst.map(({ faults }) => faults),
+      ...chosen,
+      ...chosen.flatMap((faults) => listLibraryAttacks(system, faults, this.start)),
+    ];
     return [...all.flatMap((faults) => this.withFaults(faults)), ...(this.hasOwnProperties ? this.forProperties(chosen) : [])];
   }
 

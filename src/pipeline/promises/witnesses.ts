@@ -134,9 +134,10 @@ export function reportWitness(judged: Case, witness: Witness, described: Scenari
   const subject = about.deployment ?? about.service ?? about.caller;
   const remedy = given ?? (failsWithoutRetries(judged, witness) ? 'Give the calls `retries`' : 'Find the cause in that run');
   const faults = run.faults.map((fault) => `\`${faultText(fault)}\``);
+  const firstFault = run.start + Math.min(0, ...run.faults.map(({ at }) => at));
   const notes = [
     ...(described?.summary && verdict.kind === 'expectation' ? [`${verdict.detail}.`] : []),
-    ...(faults.length > 0 ? [`At ${formatDuration(run.start)}, the run injects ${faults.join(', ')}.`] : []),
+    ...(faults.length > 0 ? [`At ${formatDuration(firstFault)}, the run injects ${faults.join(', ')}.`] : []),
     `To see the run, give \`dsys run\` this file and \`${run.scenario.name} --seed ${seed} --runs 1\`.`,
     ...(contradicts ? ['The calculation has overlooked this. Please report it, with this file.'] : []),
   ];

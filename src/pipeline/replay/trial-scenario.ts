@@ -5,7 +5,7 @@ import { probePlan } from '../../execution/simulator/services/probes.ts';
 import type { OperationCode } from '../../language/model/code.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
-import type { Type } from '../../language/model/types.ts';
+import type { FieldType, Type } from '../../language/model/types.ts';
 import type { Draft } from './scenario-text.ts';
 import { findAffordableTime } from './workloads.ts';
 
@@ -63,8 +63,10 @@ function chooseOperation(system: System, deployment: Deployment): OperationCode 
   const plan = probePlan(system, deployment);
   const probed = typeof plan === 'string' ? undefined : plan.keys[0]?.call.operation;
   const { operations = [] } = system.protocols[deployment.protocol] ?? {};
-  const plain = operations.filter(({ fields }) => fields.every(({ type }) => ['Int', 'String', 'Data', 'Bool'].includes(type.kind)));
-  return plain.find(({ name }) => name === probed) ?? plain.find(({ fields }) => fields.length > 0);
+  const isPlain = ({ type }: FieldType): boolean => ['Int', 'String', 'Data', 'Bool'].includes(type.kind);
+  const isWritable = (field: FieldType): boolean => isPlain(field) || field.type.kind === 'Optional';
+  const asProbed = operations.find(({ name, fields }) => name === probed && fields.every(isWritable));
+  return asProbed ?? operations.find(({ fields }) => fields.length > 0 && fields.every(isPlain));
 }
 
 /** A faulty server and a healthy one from each half call themselves, with one key and different values. */
@@ -81,7 +83,10 @@ function writeCalls(system: System, deployment: Deployment, { name, role, fields
   const around = begins.flatMap((time) => [time - pace / 4, time + 10e6, time + pace]);
   const times = [...new Set([...around, ...steady, calm + pace])].filter((time) => time > 0).sort((a, b) => a - b);
   const write = (time: number, { from, to }: Proposal, turn: number, key = 0): string => {
-    const values = fields.map((field, at) => `${field.name}: ${writeValue(field.type, at === fields.length - 1, turn, key)}`);
+    const last = fields.findLast(({ type }) => type.kind !== 'Optional');
+    const textOf = (field: FieldType): string =>
+      field.type.kind === 'Optional' ? 'none' : writeValue(field.type, field === last, turn, key);
+    const values = fields.map((field) => `${field.name}: ${textOf(field)}`);
     return `at ${durationLiteral(time)} call ${deployment.called}.${name}(${values.join(', ')}) from ${from} to ${to}`;
   };
   // Only some keys may belong to the faulty server, and only its last writes may be lost.
