@@ -191,6 +191,12 @@ export const differences: readonly Difference[] = [
     added: ['Preserving: breaks', 'error DS3014 under Some'],
     reason: tooLong,
   },
+  {
+    path: 'test/library-tests/broadcast/gossipsub.dsys',
+    gone: ['OneByzantine: holds', 'information DS3001 under Byzantine'],
+    added: ['OneByzantine.Slander fails', 'OneByzantine: breaks', 'OneByzantine: risk', 'error DS2090'],
+    reason: 'GossipSub signs its messages, so the forgery that the file expects fails.',
+  },
   { path: 'examples/load-balancer.dsys', added: ['Turns: open'], reason: undecided },
   { path: 'examples/patroni-etcd.dsys', added: ['Asynchronous: open'], reason: undecided },
   { path: 'examples/site-availability.dsys', added: ['Site: open'], reason: undecided },

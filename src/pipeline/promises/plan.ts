@@ -7,6 +7,7 @@ import { worstCasesOf } from '../../analysis/goals/worst-cases.ts';
 import { listOwners } from '../../analysis/needs/goal-owners.ts';
 import { FaultChoices } from '../../analysis/replay/fault-choices.ts';
 import { listBootFaults, listEclipses } from '../../analysis/replay/layer-faults.ts';
+import { listLibraryAttacks } from '../../analysis/replay/library-attacks.ts';
 import { listOwnProperties } from '../../analysis/rules/gaps/own-properties.ts';
 import type { ReplayFault } from '../../base/replay.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
@@ -119,7 +120,8 @@ class RunPlanner {
     const worst = (ifDecided(() => worstCasesOf(Engine.of(system, { effort: thorough }), model)) ?? []).filter(
       ({ faults, faultModel, leader, trial }) => faults.length > 0 && faultModel === model.name && !leader && !trial,
     );
-    const all = [...worst.map(({ faults }) => faults), ...chosen].flatMap((faults) =>
+    const attacks = chosen.flatMap((faults) => listLibraryAttacks(system, faults, this.start));
+    const all = [...worst.map(({ faults }) => faults), ...chosen, ...attacks].flatMap((faults) =>
       this.turnGoals.length > 0 ? varyForTurns(faults) : [faults],
     );
     const ofLayers = hasLayers(system) ? this.forLayers(model) : [];

@@ -143,11 +143,12 @@ export function reportWitness(judged: Case, witness: Witness, described: Scenari
   const ofRun = failsWithoutRetries(judged, witness) ? 'Give the calls `retries`' : 'Find the cause in that run';
   const remedy = split ? adviseOnSplit(split) : (given ?? ofRun);
   const faults = run.faults.map((fault) => `\`${faultText(fault)}\``);
+  const firstFault = run.start + Math.min(0, ...run.faults.map(({ at }) => at));
   const notes = [
     ...(described?.summary && verdict.kind === 'expectation' ? [`${verdict.detail}.`] : []),
     ...listSplitFacts(explanation).map(describeFact),
     ...listTurnFacts(explanation).map(describeFact),
-    ...(faults.length > 0 ? [`At ${formatDuration(run.start)}, the run injects ${faults.join(', ')}.`] : []),
+    ...(faults.length > 0 ? [`At ${formatDuration(firstFault)}, the run injects ${faults.join(', ')}.`] : []),
     `To see the run, give \`dsys run\` this file and \`${run.scenario.name} --seed ${seed} --runs 1\`.`,
     ...(contradicts ? ['The calculation has overlooked this. Please report it, with this file.'] : []),
   ];

@@ -10,7 +10,7 @@ const selfExplaining = `proofs skipped-runs programs dead-links unsynced-writes 
   omitting-relays`;
 
 /** Generated runs decide these, and their obstacle has the advice. */
-const leftToRuns = 'measured-goal uncovered-attribute uncovered-fault unread-path';
+const leftToRuns = 'measured-goal uncovered-attribute uncovered-fault unread-path connections';
 
 /** Limits of the analysis, and gaps with several causes, which no single line closes. */
 const withoutLine = `errors blocked-runs work-limit change moving-attacker undecided-promise
@@ -18,7 +18,8 @@ const withoutLine = `errors blocked-runs work-limit change moving-attacker undec
   temporary-stops chosen-nodes shard-compromise product-limit quorum-survival unknown-load
   unread-data silenced-clients service-stop service-restart service-sequence service-fault service-partition service-load
   load-goal downtime-goal recovery-goal external-partition passive-capacity downtime-risks availability-goal
-  availability-inputs availability-risks spread-estimate flow-control partial-reach exceeded-budget other-draws unused-value`;
+  availability-inputs availability-risks spread-estimate flow-control partial-reach exceeded-budget other-draws unused-value
+  relay-costs`;
 
 test('every gap names the line that would check it, if there is one', () => {
   const silent = checkGapNames.filter((name) => adviseOnGap(gapId(name, ['a'])) === null);
