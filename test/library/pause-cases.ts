@@ -68,6 +68,22 @@ export const pauseCases: readonly PauseCase[] = [
     ],
   ),
   ...variants(
+    'ErasureStore',
+    'storage/erasure_coding',
+    {
+      system: flat,
+      call: 'Put(random(0..1000000000), 1) to r[5]',
+      victims: ['r[0]'],
+      pauses: ['wait for silent holders'],
+      timing: [1, 0.2],
+    },
+    [
+      { size: 6, with: 'upgrade: true' },
+      { size: 6, with: 'upgrade: true', victims: ['r[0..1]'], pauses: [['wait for silent holders', 2]] },
+      { size: 6, with: 'upgrade: true, repair_every: 1s', latency: wan, timing: [3, 1] },
+    ],
+  ),
+  ...variants(
     'MultiPaxos',
     'consensus/multi_paxos',
     { system: flat, call: submit, victims: [where('m.leading')], pauses: [election], timing: [1, 0.05] },

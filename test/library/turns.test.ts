@@ -100,6 +100,14 @@ describe('the clocks of Qbft', () => {
   ])('are judged under `%s`', async (budget, mark) => {
     expect((await judge(chain('Qbft', `faults Clocks { ${budget} }`, 4))).mark).toBe(mark);
   });
+
+  test.each([
+    ['5s', 'breaks'],
+    ['200ms', 'holds'],
+  ])('are no excuse for missed turns if they stay off by %s', async (offset, mark) => {
+    const lines = `faults Clocks { skew 1 of v[3] with (offset: ${offset}) }\nrequires success(Led) >= 90% on v[3]`;
+    expect((await judge(chain('Qbft', lines, 4))).mark).toBe(mark);
+  });
 });
 
 describe.each(['Tendermint', 'Qbft'])('the `replay` of %s', (name) => {

@@ -48,6 +48,7 @@ test.each([
   ['DS1210', file(`run ${Array.from({ length: 13 }, (_, k) => `Some(k: ${k})`).join(' or ')} on v`)],
   ['DS1245', file('run Some or Most on v  scenario X for Few (duration: 1s) { }')],
   ['DS1250', file('run Some or Most on v  scenario X under G (duration: 1s) { }')],
+  ['DS1253', `adversary Mute for Most { }\n${file('run Some or Most on v  scenario X (duration: 1s) { at 0s byzantine(v[0], Mute) }')}`],
   ['DS1245', twoServers.replace('call Put', 'call Ship.Put')],
   ['DS1240', twoServers.replace('or Check', 'or Idle or Check').replace('system', 'protocol Idle { }\nsystem')],
   ['DS2002', twoServers.replace('100/s..4000/s', '100/s..100/s')],

@@ -127,7 +127,8 @@ test('`over` removes no ✗, and only runs give its ✓', async () => {
     fc.pre(beside.errors.every(({ code }) => code >= 'DS2100'));
     const over = await judge(addLayers(text, 'over'));
     marks.add(over.mark);
-    const listCalculated = ({ errors }: typeof over) => errors.filter(({ code }) => code !== 'DS5040').map(({ message }) => message);
+    const listCalculated = ({ errors }: typeof over) =>
+      errors.filter(({ code }) => code !== 'DS5040').map(({ code, faultModel, numbers }) => ({ code, faultModel, numbers }));
     expect(listCalculated(over)).toEqual(listCalculated(beside));
     if (beside.mark === 'breaks') expect(over.mark).not.toBe('holds');
     if (over.mark === 'holds') expect(over.requests.length).toBeGreaterThan(0);

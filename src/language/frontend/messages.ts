@@ -321,7 +321,8 @@ function fixFor(
   const closer = expected.find((name) => CLOSING.has(name));
   const end = tokens.end[token - 1] ?? 0;
   if (kind === 'left-out' && closer) return { fixes: [change({ uri: span.uri, start: end, end }, closer, `Add \`${closer}\``)] };
-  const [word, another] = expected.filter((name) => !NOISE.has(name));
+  // Few `run` lines have a layer, but all of them need `on`.
+  const [word, another] = expected.filter((name) => !NOISE.has(name) && name !== 'over');
   if (word === undefined || another !== undefined || atEnd || lineEnds || CLOSING.has(found)) return {};
   if (/^([A-Z]|[{}()[\]])/.test(word)) return {};
   const replaces = /^([=:]|->|in|of|to|on|at|is|from|with)$/.test(found);

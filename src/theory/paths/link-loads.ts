@@ -6,6 +6,7 @@ import { type Arcs, arcsOf } from './arcs.ts';
 import { NodeQueue } from './node-queue.ts';
 import { buildRoutingState, type PathFaults } from './paths.ts';
 import { listCheapest, RouteTree } from './route-tree.ts';
+import { markSpareRelays } from './spare-relays.ts';
 
 export type Rates = Pick<Demands, 'from' | 'to' | 'rate'>;
 
@@ -30,7 +31,7 @@ export interface Loads {
 /** The loads while some faults last. Traffic from or to a node that is down disappears. The links must be listed. */
 export function measureLoads(network: Network, nodeCount: number, demands: Rates, faults: PathFaults = {}, work?: Work): Loads {
   const down = new Set(faults.down);
-  const tree = new RouteTree(buildRoutingState(network, nodeCount, { ...faults, down }), work);
+  const tree = new RouteTree(markSpareRelays(buildRoutingState(network, nodeCount, { ...faults, down })), work);
   const spreader = new Spreader(tree.state.arcs, work);
   const load = new Float64Array(tree.state.cost.length);
   let unrouted: Unrouted = { rate: 0, largest: null };

@@ -1,8 +1,10 @@
+import { once } from '../../base/once.ts';
 import type { Work } from '../../base/work.ts';
 import type { LinkId } from '../../language/model/network/link-id.ts';
 import type { Network } from '../../language/model/system.ts';
 import { type Arcs, arcsOf, listMeanLatencies } from './arcs.ts';
 import { listCheapest, RouteTree, type RoutingState } from './route-tree.ts';
+import { markSpareRelays } from './spare-relays.ts';
 
 /** What routes avoid. */
 export interface PathFaults {
@@ -37,6 +39,7 @@ export class Paths {
   readonly arcs: Arcs;
   private readonly state: RoutingState;
   private readonly trees: (RouteTree | undefined)[] = [];
+  private readonly prepareSearches = once(() => markSpareRelays(this.state));
 
   /** @param work pays for the searches, which then throw OutOfWork. */
   constructor(
@@ -51,7 +54,7 @@ export class Paths {
 
   /** The links must be listed, as for the next two methods. */
   treeTo(target: number): RouteTree {
-    this.trees[target] ??= new RouteTree(this.state, this.work).growTo(target);
+    this.trees[target] ??= new RouteTree(this.prepareSearches(), this.work).growTo(target);
     return this.trees[target];
   }
 

@@ -13,6 +13,8 @@ export interface RoutingState {
   readonly isMultipath: boolean;
   /** Set if every arc costs 1, and it doesn't matter which of the cheapest paths is taken. */
   readonly countsHops?: boolean;
+  /** Not 0 for the relays that searches pass by. Only for a state that never changes. */
+  readonly spare?: Uint8Array;
 }
 
 /** The cheapest of the working arcs between two nodes. */
@@ -184,6 +186,7 @@ export class RouteTree {
     while (waiting.size > 0) {
       const node = waiting.pop();
       if (waiting.key > Math.min(radius, distance[node]!) || !this.accepts(node)) continue;
+      if (this.state.spare?.[node] && node !== this.target) continue;
       this.work?.spend(8 + enteringStarts[node + 1]! - enteringStarts[node]!);
       for (let at = enteringStarts[node]!; at < enteringStarts[node + 1]!; at++) {
         const arc = entering[at]!;

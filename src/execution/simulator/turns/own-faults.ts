@@ -27,7 +27,7 @@ export function listOwnFaults(system: System, applied: readonly FaultAction[]): 
 
 type NodePeriod = Period & { readonly node: number };
 
-/** A clock is wrong until its jumps add up to nothing. */
+/** A clock is wrong until its jumps add up to nothing. One that is never set right is no excuse, as its member never catches up. */
 function listClockFaults(applied: readonly FaultAction[]): NodePeriod[] {
   const drifts = applied.flatMap(({ at, action }) =>
     action.kind === 'drift' ? action.nodes.map((node) => ({ node, from: at, to: at + (action.for ?? Infinity) })) : [],
@@ -42,7 +42,7 @@ function listClockFaults(applied: readonly FaultAction[]): NodePeriod[] {
       return error === 0 ? [] : { node, from: at, to: own[position + 1]?.at ?? Infinity };
     });
   });
-  return [...drifts, ...skews];
+  return [...drifts, ...skews].filter(({ to }) => to !== Infinity);
 }
 
 /** A partition into several sides is a fault of all nodes outside the largest one. */
