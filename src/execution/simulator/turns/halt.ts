@@ -1,4 +1,4 @@
-/* A chain that stands still asks nothing of anybody, which must not count as a full share. */
+/* A halted chain asks nothing of anybody, which must not count as a full share. */
 
 import { declaredScaling } from '../../../language/model/declared-scaling.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
