@@ -5,7 +5,8 @@ import { agree, type FactTable, joined, listNames, type OutcomeTable, quote } fr
 const maxNamed = 3;
 
 export const turnOutcomes: OutcomeTable<TurnOutcome> = {
-  'turns-done'(subject, { name, due, done }) {
+  'turns-done'(subject, { name, due, done, excused }) {
+    if (done === due && excused > 0) return `only excused ${subject} turns are missed`;
     if (done === due) return `no ${subject} turn is missed`;
     return `${quote(name)} misses ${formatCount(due - done)} of ${counted(due, `${subject} turn`)}`;
   },

@@ -166,8 +166,9 @@ export function runOutcomeSamples(count: number = 2): RunOutcome[] {
     reaches: [{ count, total: 200, by: 2.9e9 }],
     spreads: [measured.time, Infinity].map((time) => ({ time, limit: null, share: '95%', statistic: 'max' })),
     'turns-done': [
-      { name: 'validator[7]', due: 98, done: 3 },
-      { name: 'validator[0]', due: 98, done: 98 },
+      { name: 'validator[7]', due: 98, done: 3, excused: 0 },
+      { name: 'validator[0]', due: 98, done: 98, excused: 0 },
+      { name: 'validator[0]', due: 98, done: 98, excused: 25 },
     ],
     'turns-halt': [{ last: 21e9 }, { last: null }],
     repeats: [{ share: 0.125 }],

@@ -10,8 +10,8 @@ export interface MemberTurns {
 
 /** The subject is the event that reports the turns. */
 export type TurnOutcome =
-  /** `name` has the lowest share. */
-  | { readonly kind: 'turns-done'; readonly name: string; readonly due: number; readonly done: number }
+  /** `name` has the lowest share. `excused` counts the turns that chosen members miss because of their own faults. */
+  | { readonly kind: 'turns-done'; readonly name: string; readonly due: number; readonly done: number; readonly excused: number }
   /** `last` is null if no turn was ever done. */
   | { readonly kind: 'turns-halt'; readonly last: number | null };
 

@@ -39,7 +39,8 @@ const obstacles: Readonly<Record<RunObstacle, string>> = {
   unplayable: "dsys can't write a scenario for these faults.",
 };
 
-const unobservedLayer = 'Nothing in a run shows it. Add a `workload`, and for a broadcast a goal for `max(time_to_reach(EVENT, 90%))`.';
+const unobservedLayer =
+  'Nothing in a run shows it. It takes a `workload`, and a broadcast needs `requires max(time_to_reach(EVENT, 90%)) <= …`.';
 
 export function adviseOnGap({ name, subjects, obstacle }: GapId): string | null {
   if (name === 'connections' && obstacle === 'unobserved') return unobservedLayer;

@@ -57,8 +57,13 @@ describe('in a scenario', () => {
     const { shares, marks, outcome, find } = restarted('30s', 101.5);
     expect(shares).toEqual([0.5, 1]);
     expect(marks).toEqual(['breaks', 'holds']);
-    expect(outcome).toEqual({ kind: 'turns-done', name: 'v[2]', due: 100, done: 50 });
+    expect(outcome).toEqual({ kind: 'turns-done', name: 'v[2]', due: 100, done: 50, excused: 0 });
     expect(find('missed-turns')).toMatchObject({ members: [{ name: 'v[2]', missed: [{ from: 12e9, to: 61e9, count: 50 }] }], others: 5 });
+  });
+
+  test('a goal that is met counts the turns that it has excused', () => {
+    const lines = `${restarts}\n${goal}\nscenario X under Restart (duration: 101.5s, seeds: 1) { at 10.5s crash(v[2], for: 20s) }`;
+    expect(playTurns(roll(lines, '30s')).outcome).toMatchObject({ kind: 'turns-done', excused: 50 });
   });
 
   test('a member that is still behind leaves the goal open, and misses it once it has had its time', () => {

@@ -1,7 +1,7 @@
 /* `success(Event)`: the lowest share of its turns that any chosen member does. */
 
 import type { Fact } from '../../../base/explanation/explanation.ts';
-import { formatTime } from '../../../base/units.ts';
+import { counted, formatTime } from '../../../base/units.ts';
 import { isTurnMetric, type TurnMetric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
@@ -11,7 +11,7 @@ import { listAskedMetrics } from '../verdicts/asked-metrics.ts';
 import { type Estimate, turnKey } from '../verdicts/metrics.ts';
 import { judgeProgress } from './halt.ts';
 import { type Excuse, excuseMember, listOwnFaults } from './own-faults.ts';
-import { describeTallies, tallyTurns } from './tallies.ts';
+import { describeTallies, type Tally, tallyTurns } from './tallies.ts';
 import { TurnLog } from './turn-log.ts';
 
 /** Starts to log the turns that the scenario measures, or with `observes` all of them. */
@@ -51,18 +51,24 @@ function estimate(host: DeploymentHost, metric: TurnMetric, applied: readonly Fa
     return doubt === null ? [] : `${kernel.system.nodes[node]!.name} ${doubt}`;
   });
   const doubt = progress.kind === 'unknown' ? progress.reason : (doubts[0] ?? null);
+  const excused = countMissed(tallyTurns(host, log).filter(({ node }) => excuses.has(node))) - countMissed(tallies);
+  const leftOut = excused > 0 && { cause: `(without ${counted(excused, 'turn')} that a member misses after its own fault)` };
   const [worst] = tallies;
-  if (!worst) return { value: doubt === null ? 1 : null, doubt };
+  if (!worst) return { value: doubt === null ? 1 : null, doubt, ...leftOut };
   const { name, due, done } = worst;
   const behind = excuses.get(worst.node)?.behind;
   const facts: Fact[] = behind?.isOverdue ? [{ kind: 'stays-behind', name, since: behind.since, nodes: [name] }] : [];
   return {
     value: done / due,
     doubt,
-    ...(done < due && { cause: `(${name} does ${done} of ${due})` }),
+    ...(done < due ? { cause: `(${name} does ${done} of ${due})` } : leftOut),
     explain: () => (behind?.isOverdue || done === due ? facts : describeClocks(host)),
-    turns: { kind: 'turns-done', name, due, done },
+    turns: { kind: 'turns-done', name, due, done, excused },
   };
+}
+
+function countMissed(tallies: readonly Tally[]): number {
+  return tallies.reduce((sum, { due, done }) => sum + due - done, 0);
 }
 
 /** Only members that read `now` can mind a jump. */
