@@ -48,6 +48,7 @@ describe('every risk of the library names its faults', () => {
     },
     'a healthy server can answer late': { duplicates: ['MeshProxy', 'Retry'] },
     'healthy clocks drift': { lost_writes: ['LeaderlessStore'], stops: ['Qbft'] },
+    'a message takes longer to validate than to forget': { lost_writes: ['GossipSub'] },
     'the settings are invalid': { stops: ['Pulsar'] },
   };
 

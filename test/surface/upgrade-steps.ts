@@ -26,12 +26,13 @@ export const upgradeSteps: readonly UpgradeStep[] = [
     fact: 'type',
     phrase: 'whose facts can give a key another type',
   },
-  {
-    items: ['gossip > protocol Gossip', 'push_pull_gossip > protocol PushPullGossip'].flatMap((owner) =>
-      ['number', 'data'].map((field) => `library broadcast/${owner} > operation Publish > field ${field}`),
+  ...Object.entries({ position: 'number', type: 'number', required: 'data' }).map(([fact, field]) => ({
+    items: ['gossip > protocol Gossip', 'push_pull_gossip > protocol PushPullGossip'].map(
+      (owner) => `library broadcast/${owner} > operation Publish > field ${field}`,
     ),
+    fact,
     phrase: 'takes `data` first',
-  },
+  })),
   { items: ['finding DS2125'], phrase: 'DS2125 is gone' },
   { items: ['command dsys fmt > alias format'], phrase: 'write `dsys fmt`' },
   {

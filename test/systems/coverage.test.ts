@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { constructsOfBuiltIns, constructsOfGrammar, constructsOfText, unlistedTables } from './constructs.ts';
 import { lateStandbys } from './draw-catch-up.ts';
-import { addLayers } from './draw-layers.ts';
+import { addLayerParts, addLayers } from './draw-layers.ts';
 import { networks } from './networks.ts';
 import { packedTextOf } from './print-parts.ts';
 import { comparisons, drafts } from './systems.ts';
@@ -39,6 +39,7 @@ const texts = [
   ...(await fc.sample(comparisons, { numRuns: 1, seed: 1 })).map(({ text }) => text),
   ...(await fc.sample(lateStandbys, { numRuns: 1, seed: 1 })).map(({ text }) => text),
   ...(await fc.sample(drafts, { numRuns: 100, seed: 1 })).map((design) => addLayers(packedTextOf(design), 'over')),
+  ...(await fc.sample(drafts, { numRuns: 10, seed: 1 })).map((design) => addLayerParts(packedTextOf(design))),
 ];
 const generated = new Set(texts.flatMap(constructsOfText));
 

@@ -11,3 +11,10 @@ export function addLayers(text: string, place: 'over' | 'beside') {
     `${indent}run AllPeers as ${name}_peers on ${nodes}\n${indent}${head}${place === 'over' ? ` over ${name}_peers` : ''} on ${nodes}`;
   return `${text.replace(runLine, write)}\n${layer}`;
 }
+
+/** The same as `over`, with each layer in a copy of a part. */
+export function addLayerParts(text: string) {
+  const write = (_: string, indent: string, head: string, name: string, nodes: string) =>
+    `${indent}part ${name}_layer = Layer(hosts: ${nodes})\n${indent}${head} over ${name}_layer.kept on ${nodes}`;
+  return `${text.replace(runLine, write)}\n${layer}\npart Layer(hosts: Set<Node>) { run AllPeers as kept on hosts }`;
+}

@@ -8,7 +8,7 @@ import { check } from '../analysis/engine/commands.ts';
 import { judge } from '../support/promises.ts';
 import { fileWith, resultsOf } from '../support/replays.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
-import { addLayers, hasPlainRun } from './draw-layers.ts';
+import { addLayerParts, addLayers, hasPlainRun } from './draw-layers.ts';
 import { textOf } from './print.ts';
 import { runnableTextOf } from './runnable.ts';
 import { systems } from './systems.ts';
@@ -135,6 +135,17 @@ test('`over` removes no ✗, and only runs give its ✓', async () => {
   });
   await fc.assert(law, casesOf(scaleToSample(400), 12));
   expect(marks).toContain('breaks');
+});
+
+test('a layer in a part gives the same verdict as one in the system', async () => {
+  const law = fc.property(layered, async (design) => {
+    const text = runnableTextOf(design);
+    const [plain, inPart] = [await judge(addLayers(text, 'over')), await judge(addLayerParts(text))];
+    fc.pre(plain.errors.every(({ code }) => code >= 'DS2100'));
+    expect(inPart.errors.map(({ code }) => code)).toEqual(plain.errors.map(({ code }) => code));
+    expect(inPart.mark).toBe(plain.mark);
+  });
+  await fc.assert(law, casesOf(scaleToSample(100), 6));
 });
 
 test('the runs for layers are valid, and stay within their fault model', async () => {
