@@ -121,7 +121,7 @@ describe('disaster recovery', () => {
   test.each([
     ['standby |', stores],
     ['standby web of |', stores],
-    ['standby web of kv (|)', ['lag', 'failover']],
+    ['standby web of kv (|)', ['lag', 'failover', 'catch_up']],
     ['backup nightly of |', stores],
     ['backup nightly of kv in |', ['a', 'b', 'Pay']],
     ['backup nightly of kv in b (every: 1d, |)', ['restore', 'source']],
