@@ -61,7 +61,7 @@ function helpWith(fact: Fact): string | null {
     case 'stays-behind':
       return `Let ${quote(fact.name)} catch up faster than the others go on.`;
     case 'last-reached':
-      return fact.distance !== null && 2 * fact.distance < fact.last.time ? wayHelp.handlers : wayHelp.flight;
+      return fact.distance !== null && 2 * fact.distance < (fact.last?.time ?? 0) ? wayHelp.handlers : wayHelp.flight;
     case 'way-time':
       return wayHelp[fact.part];
     case 'full-uplink':
