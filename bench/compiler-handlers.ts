@@ -92,7 +92,7 @@ class Quiet implements Host {
   byzantineNodes(): readonly number[] {
     return [];
   }
-  byzantineInstance(): undefined {
+  instanceOf(): undefined {
     return undefined;
   }
   canSync(): boolean {

@@ -168,6 +168,14 @@ async function buildLand() {
   writeOptionalScript('land.js', result.outputFiles[0].text, bundledPackages(result));
 }
 
+/** Observable Plot, for pages and for `--plot`. The standalone build has no command line. */
+async function buildPlot() {
+  const small = { minifyIdentifiers: isMinified };
+  const result = await bundle('src/apps/panel/charts/plot-main.ts', 'report/plot.js', { ...forBrowser, ...small, write: false });
+  writeOptionalScript('plot.js', result.outputFiles[0].text, bundledPackages(result));
+  if (!isStandalone) await bundle('src/apps/panel/charts/plot-file.ts', 'shared/plot.cjs', { ...forNode, ...small, external: ['canvas'] });
+}
+
 /** The copy for reports ends with its notices. */
 function writeOptionalScript(name, script, folders) {
   write(`panel/${name}`, script);
@@ -215,6 +223,7 @@ await Promise.all([
   bundle('src/apps/panel/main.ts', 'panel/panel.js', forBrowser),
   buildReport(),
   buildLand(),
+  buildPlot(),
   ...tools.map((buildTool) => buildTool()),
   isStandalone ? buildWebExtension(shared) : buildForLangium(shared),
 ]);

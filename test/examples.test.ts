@@ -20,7 +20,7 @@ test.each(allOf(examples))('%s has no errors that it does not expect, and passes
     for (const scenario of system?.scenarios ?? []) {
       const title = `${code.name}.${scenario.name}`;
       // The digest of a scenario with `vary` is that of the file's own constants, which the test of determinism runs.
-      const digest = scenario.vary ? undefined : (golden[`examples/${name}`]?.[title]?.[0] ?? 'the one in digests.json');
+      const digest = scenario.vary.length > 0 ? undefined : (golden[`examples/${name}`]?.[title]?.[0] ?? 'the one in digests.json');
       expect(scenarioProblems(code, scenario, digest), title).toEqual([]);
     }
   }

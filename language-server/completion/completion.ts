@@ -154,7 +154,8 @@ function listItems(session: Session, file: CheckedFile, context: CompletionConte
   const takes = argument?.takes ?? declared?.kind ?? findPartType(next.parts, context);
   // A scenario can compare the state of a node with the enums of its protocol.
   const isCompared = context.block === 'scenario' && /[=!]=\s*$/.test(line);
-  const enums = isCompared && context.statement !== 'expect' ? at.ofProtocols('enum').map(({ type }) => type) : [declared];
+  const enums =
+    isCompared && !['expect', 'measure'].includes(context.statement) ? at.ofProtocols('enum').map(({ type }) => type) : [declared];
   items.push(...enums.flatMap((type) => enumItems(type, at)), ...names(takes));
   if (takes?.includes('Duration') && !argument?.items.length) items.push(exampleItem(takes === 'Duration' ? '5s' : '10ms'));
   if (next.parts.has('Budget.count') && context.previousWord === context.statement)

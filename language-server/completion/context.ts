@@ -73,7 +73,7 @@ const headBlocks: Record<string, BlockKind> = {
 const bodyHeads = new Set(['on', 'fun', 'if', 'else', 'for', 'match', 'operation']);
 /** A member or statement continues after these tokens, even across a line break. */
 const joiners =
-  /^(?:[=+\-*/|&\\^<>.,:([]|==|!=|<=|>=|\+=|-=|=>|--|->|\.\.|and|or|not|implies|leads_to|in|mod|then|else|if|to|from|with|after|of|under|within|at|when|vary|expect|accept|needs|prefers|starts_after|verifies|survives|across|requires|solves|safety|liveness|because|let|return|send|broadcast|reply|set|cancel|emit|match|for|assert|on|run|runs|call|import|as|is|forall|exists|var|durable|fun)$/;
+  /^(?:[=+\-*/|&\\^<>.,:([]|==|!=|<=|>=|\+=|-=|=>|--|->|\.\.|and|or|not|implies|leads_to|in|mod|then|else|if|to|from|with|after|of|under|within|at|when|vary|measure|expect|accept|needs|prefers|starts_after|verifies|survives|across|requires|solves|safety|liveness|because|let|return|send|broadcast|reply|set|cancel|emit|match|for|assert|on|run|runs|call|import|as|is|forall|exists|var|durable|fun)$/;
 
 /** Braces, brackets or parentheses that are open. */
 type Frame =

@@ -302,6 +302,7 @@ export const beginnings: Record<BlockKind, readonly KeywordEntry[]> = {
       'call ${1:Operation()} from ${2:client[0]} to ${0:replica[0]}',
     ),
     word('expect', 'A condition that every run must meet. With `violated` or `not`, one matching run is enough.', 'expect ${0}'),
+    word('measure', 'Figures without a verdict: their means over the seeds, a CSV and charts.', 'measure ${0:messages}'),
     word('vary', 'Repeats the scenario with other values of a constant.', 'vary ${1:n} in [${0:3, 5, 7}]'),
     ...faultActions,
   ],

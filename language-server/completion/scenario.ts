@@ -103,13 +103,15 @@ const wordsIn: Partial<Record<CompletionContext['block'], (name: string) => bool
   exploration: (name) => asksForOneRun(name) || isCriterion(name),
 };
 
-/** The completions inside an `expect` line, or a `requires` line of a system or service. Null elsewhere. */
+/** The completions inside an `expect` or `measure` line, or a `requires` line of a system or service. Null elsewhere. */
 export function expectedItems(context: CompletionContext, names: NamesAt): Expected | null {
   const { block, statement, parentheses, previousWord } = context;
   const isGoal = block === 'system' || block === 'service';
-  if (statement !== (isGoal ? 'requires' : 'expect') || !wordsIn[block]) return null;
+  const isMeasure = statement === 'measure' && block === 'scenario';
+  if ((statement !== (isGoal ? 'requires' : 'expect') && !isMeasure) || !wordsIn[block]) return null;
   if (previousWord === 'on' || previousWord === 'serves') return null;
-  const words = expectationWords().filter(({ declaration }) => wordsIn[block]?.(declaration.name));
+  const isOffered = (name: string): boolean => wordsIn[block]!(name) && !(isMeasure && (asksForOneRun(name) || isCriterion(name)));
+  const words = expectationWords().filter(({ declaration }) => isOffered(declaration.name));
   if (isGoal && !parentheses) return previousWord === 'requires' || previousWord === 'and' ? listGoalItems(words, context, names) : null;
   if (parentheses) {
     const word = words.find(({ declaration }) => declaration.name === parentheses.callee);

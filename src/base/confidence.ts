@@ -24,6 +24,17 @@ export function clopperPearson(seen: number, trials: number, confidence: number)
   return { low, high };
 }
 
+/**
+ * Half the width of the confidence interval for the mean of two or more independent values, by Student's t.
+ * @param squares the sum of their squared deviations from that mean.
+ */
+export function studentMargin(count: number, squares: number, confidence: number): number {
+  const freedom = count - 1;
+  // P(|T| < t) = I_x(1/2, ν/2) for x = t² / (ν + t²).
+  const x = quantile(0.5, freedom / 2, confidence);
+  return Math.sqrt((freedom * x) / (1 - x)) * Math.sqrt(squares / freedom / count);
+}
+
 /** The x with I_x(a, b) = share, by bisection. */
 function quantile(a: number, b: number, share: number): number {
   let low = 0;

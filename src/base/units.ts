@@ -213,8 +213,8 @@ function inUnits(amount: number, step: number, units: readonly string[]): string
   return `${formatNumber(value)}${units[unit]}`;
 }
 
-/** What a measured number counts: nanoseconds, per second, bytes, a share from 0 to 1, or anything else. */
-export type Unit = 'duration' | 'rate' | 'size' | 'ratio' | 'number';
+/** What a measured number counts: nanoseconds, per second, bytes, bits per second, a share from 0 to 1, or anything else. */
+export type Unit = 'duration' | 'rate' | 'size' | 'bandwidth' | 'ratio' | 'number';
 
 export function formatQuantity(value: number, unit: Unit): string {
   return formatters[unit](value);
@@ -271,6 +271,7 @@ const formatters: Readonly<Record<Unit, (value: number) => string>> = {
   duration: formatDuration,
   rate: formatRate,
   size: formatSize,
+  bandwidth: formatBandwidth,
   ratio: formatRatio,
   number: formatNumber,
 };

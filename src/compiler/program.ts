@@ -185,8 +185,8 @@ export interface Host {
   canSync(node: number): boolean;
   /** The members that are currently Byzantine, in ascending order. */
   byzantineNodes(): readonly number[];
-  /** The instance that a Byzantine member runs. Undefined if the node is honest or not a member. */
-  byzantineInstance(node: number): Instance | undefined;
+  /** The instance that a member runs, whose state an adversary reads. Undefined for other nodes. */
+  instanceOf(node: number): Instance | undefined;
   /** The node's instance of a used protocol, by its index in `ProtocolCode.uses`. Only needed when protocols are composed. */
   used?(node: number, use: number): Instance;
   /** Calls an operation of a used protocol, on the node itself or, if `target` >= 0, on another node. */

@@ -286,7 +286,7 @@ function stubHost(): Host {
     assertionFailed: () => {},
     canSync: () => false,
     byzantineNodes: () => [],
-    byzantineInstance: () => undefined,
+    instanceOf: () => undefined,
     neighbors: () => [],
     refusing: () => [],
   };

@@ -12,6 +12,7 @@ import { findShape } from '../language/model/parts.ts';
 import { variesWithSeed } from '../language/model/seed-index.ts';
 import type { System } from '../language/model/system.ts';
 import type { ScenarioCode, SystemCode } from '../language/model/system-code.ts';
+import { listCombinations } from '../language/model/varied-values.ts';
 import type { RunRequest } from './api.ts';
 import { listSearchSchedules, searchRunsDefault } from './search.ts';
 
@@ -56,11 +57,11 @@ function isTestedByLibrary({ code, constants }: Subject, scenario: ScenarioCode)
   if (hasOwnCode(code) || variesWithSeed(code)) return false;
   const index = code.scenarios.indexOf(scenario);
   const { system } = expand(code, { constants });
-  const { vary, expectations = [] } = system?.scenarios[index] ?? {};
+  const { vary = [], expectations = [] } = system?.scenarios[index] ?? {};
   if (expectations.some(({ expect }) => expect.kind === 'history')) return false;
-  if (!vary) return isWithinRequirements(system, index);
-  return vary.values.every((value) => {
-    const varied = { ...constants, [vary.name]: value };
+  if (vary.length === 0) return isWithinRequirements(system, index);
+  return listCombinations(vary.map(({ name, values }) => values.map((value) => [name, value] as const))).every((cell) => {
+    const varied = { ...Object.fromEntries(cell), ...constants };
     return isWithinRequirements(expand(findShape(code, varied), { constants: varied }).system, index);
   });
 }

@@ -2,7 +2,7 @@ import { isSpan, type Span } from '../base/source.ts';
 import type { Expression, ScalingDeclaration, ShardingCode } from '../language/model/code.ts';
 import { type Goal, listLoadGoals } from '../language/model/service-goal.ts';
 import { spanKey } from '../language/model/span-key.ts';
-import type { ServiceCode, SystemCode } from '../language/model/system-code.ts';
+import type { ScenarioCode, ServiceCode, SystemCode } from '../language/model/system-code.ts';
 import { withoutUnsetSettings } from './unset-settings.ts';
 
 /** Fields that cannot affect a run: locations, documentation, source text, and declarations that only the static checks read. */
@@ -42,6 +42,7 @@ const ignoredKeys: ReadonlySet<string> = new Set([
   'slot',
   'bases',
   'isImplicit',
+  'sideTexts',
 ]);
 
 /** Whether a `shards` line can make runs differ from those with the constant `spread(role, copies).to_set()`. */
@@ -63,6 +64,11 @@ function toStoredService(service: ServiceCode): object {
   const loadGoals = listLoadGoals(service);
   const stored = { goals: { availability: find('availability'), downtime: find('downtime') }, ...(loadGoals.length > 0 && { loadGoals }) };
   return Object.fromEntries(Object.entries(service).flatMap((field) => (field[0] === 'goals' ? Object.entries(stored) : [field])));
+}
+
+/** Stored hashes predate grids. */
+function toStoredScenario(scenario: ScenarioCode): object {
+  return scenario.vary.length > 1 ? scenario : { ...scenario, vary: scenario.vary[0] ?? null };
 }
 
 /** Lists that stored campaigns may predate. They count only if they aren't empty. */
@@ -103,7 +109,13 @@ export class RunningCode {
     };
     const faultModels = code.storedFaultModels ?? code.faultModels;
     const running = JSON.stringify(
-      { ...withoutUnsetSettings(code), copies: undefined, faultModels, services: code.services.map(toStoredService) },
+      {
+        ...withoutUnsetSettings(code),
+        copies: undefined,
+        faultModels,
+        scenarios: code.scenarios.map(toStoredScenario),
+        services: code.services.map(toStoredService),
+      },
       canonical,
     );
     // Only `lost_writes` and the downtime of a service read the `stores` lines, and only the latter reads requirements.

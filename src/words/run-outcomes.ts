@@ -13,6 +13,7 @@ const sweepResults = {
   breaks: 'the scenario fails with',
   'not-checked': 'there is no result for',
   holds: 'every expectation holds with',
+  ran: 'the scenario ran with',
   'partly-checked': 'nothing that was checked fails with',
 } as const;
 const maxTried = 8;

@@ -93,7 +93,7 @@ const named = (words: object) => Object.keys(words);
 describe('fault actions', () => {
   test('a member of a scenario begins with each of them, or with one of the other words', async () => {
     expect((await labels(scenario('|'))).toSorted()).toEqual(
-      ['at', 'call', 'expect', 'vary', 'when', ...actions.map(([name]) => name), 'corrupt'].toSorted(),
+      ['at', 'call', 'expect', 'measure', 'vary', 'when', ...actions.map(([name]) => name), 'corrupt'].toSorted(),
     );
   });
 

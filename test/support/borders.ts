@@ -176,7 +176,7 @@ export function breaks(
 }
 
 function withFaults(scenario: Scenario, actions: readonly FaultAction[]): Scenario {
-  return { ...safetyScenario(scenario), faults: 0, vary: null, actions, schedule: { kind: 'latency' } };
+  return { ...safetyScenario(scenario), faults: 0, vary: [], actions, schedule: { kind: 'latency' } };
 }
 
 /** Properties, histories and code that break in one run. */

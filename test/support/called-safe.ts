@@ -76,7 +76,7 @@ export function wrongHold({ name, system: written, programs, scenario }: Target,
   const schedule = schedules[random.nextInt(schedules.length)] as Schedule;
   const rate = (10 ** (1 + 2 * random.nextFloat()) * 1e9) / scenario.duration;
   const chaos: FaultAction = { at: 0, span: scenario.span, action: { kind: 'chaos', rate, until: null } };
-  const run = { ...safetyScenario(scenario), faults: 0, vary: null, actions: [chaos], schedule, ...(isLong && { expectations: [] }) };
+  const run = { ...safetyScenario(scenario), faults: 0, vary: [], actions: [chaos], schedule, ...(isLong && { expectations: [] }) };
   const options = { trace: false, limits: { events: mostEvents }, specifications: specificationsFor(system, run) };
   const { result, applied, undecided } = runWithSample(system, programs, run, seed, options);
   const property = result.violations.find(

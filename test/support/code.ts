@@ -97,7 +97,7 @@ export function scenario(name: string, more: Partial<ScenarioCode> = {}): Scenar
     name,
     faults: null,
     attributes: [],
-    vary: null,
+    vary: [],
     actions: [],
     calls: [],
     expectations: [],

@@ -94,7 +94,7 @@ export class RecordingHost implements Host {
   byzantineNodes(): readonly number[] {
     return [];
   }
-  byzantineInstance(): undefined {
+  instanceOf(): undefined {
     return undefined;
   }
   canSync(): boolean {

@@ -18,7 +18,13 @@ afterAll(() => {
 const flaws = ['none', 'lossy', 'mute', 'racy', 'broken'] as const;
 const drafts = fc.record({
   rivals: fc.uniqueArray(fc.constantFrom(...flaws), { minLength: 1, maxLength: 3 }),
-  vary: fc.constantFrom('', 'vary size in [3, 5]', 'vary load in [400/s, 20/s]', 'vary load in 20/s..400/s'),
+  vary: fc.constantFrom(
+    '',
+    'vary size in [3, 5]',
+    'vary load in [400/s, 20/s]',
+    'vary load in 20/s..400/s',
+    'vary size in [3, 5]  vary load in [400/s, 20/s]',
+  ),
   goal: fc.constantFrom('p99(latency(Ask)) <= 100ms', 'p50(latency(Ask)) <= 100ms', 'success(Ask) >= 50%'),
 });
 type Draft = typeof drafts extends fc.Arbitrary<infer Drawn> ? Drawn : never;
@@ -50,8 +56,8 @@ async function run(draft: Draft) {
   writeFileSync(join(folder, 's.dsys'), textOf(draft));
   const { code, stdout } = await dsys.runNext(['test', 's.dsys', '--no-shrink', '--report', 'json=s.json'], folder);
   const { scenarios } = JSON.parse(readFileSync(join(folder, 's.json'), 'utf8')) as Report;
-  const table = stdout.split('\n\n').findLast((block) => /^S\.T( by | {2}|$)/m.test(block))!;
-  const lines = table.slice(table.search(/^S\.T( by | {2}|$)/m)).split('\n');
+  const table = stdout.split('\n\n').findLast((block) => /^S\.T, /m.test(block))!;
+  const lines = table.slice(table.search(/^S\.T, /m)).split('\n');
   return { code, scenarios, stdout, rows: lines.map((line) => line.trim().split(/ {2,}/)) };
 }
 
@@ -59,15 +65,19 @@ test('the results of a table give the exit code, and its failed calls are those 
   const law = fc.property(drafts, async (draft) => {
     fc.pre(draft.rivals.length > 1 || draft.vary !== '');
     const { code, scenarios, stdout, rows } = await run(draft);
-    const isSweep = draft.rivals.length === 1 && draft.vary.includes('[');
-    const cells = isSweep ? rows.flatMap(([, cell]) => cell?.match(/^(pass|FAIL)$/)?.[0] ?? []) : rows[1]!.slice(1);
-    const failing = cells.map((cell) => /✗|FAIL/.test(cell));
-    const groups = new Map<string | null, boolean>();
-    for (const { system, variant, passed } of scenarios) {
-      const key = isSweep ? variant : system;
-      groups.set(key, groups.get(key) === true || !passed);
-    }
-    if (!isSweep) expect(rows[1]![0], stdout).toBe('result');
+    const failing = rows[1]!.slice(-draft.rivals.length).map((cell) => cell.includes('✗'));
+    const groups = new Map<string, boolean>();
+    for (const { system, passed } of scenarios) groups.set(system, groups.get(system) === true || !passed);
+    expect(rows[1]![0], stdout).toBe('result');
+    // Each cell that fails has a mark of its own.
+    const cells = new Set(scenarios.filter(({ passed, variant }) => !passed && variant).map(({ system, variant }) => system + variant));
+    expect(
+      rows
+        .slice(2)
+        .flat()
+        .filter((cell) => cell.startsWith('✗')).length,
+      stdout,
+    ).toBeGreaterThanOrEqual(cells.size);
     expect(failing, stdout).toEqual([...groups.values()]);
     expect(code, stdout).toBe(failing.includes(true) ? 1 : 0);
     const own = scenarios.filter(({ schedule }) => schedule === null);
@@ -89,11 +99,11 @@ test('a list of loads has a limit and a curve, in which failed calls are never',
   });
   expect(rows).toContainEqual(['holds up to', '20/s', '✗ none']);
   expect(rows).toContainEqual(['fails at', '400/s', '20/s']);
-  expect(rows).toContainEqual(['load = 20/s: p99(latency(Ask)) <= 100ms', expect.stringMatching(/^✓ /), '✗ never']);
+  expect(rows).toContainEqual(['20/s', expect.stringMatching(/^✓ /), expect.stringMatching(/^✗ never/)]);
   expect(scenarios.at(-1)).toMatchObject({
     failedCalls: { failed: 3 },
     verdicts: expect.arrayContaining([expect.objectContaining({ measured: [expect.objectContaining({ isNever: true })] })]),
   });
   await dsys.runNext(['run', 's.dsys', '--no-shrink', '--plot', 's.svg'], folder);
-  expect(readFileSync(join(folder, 's.svg'), 'utf8')).toMatch(/r="5".*at 20\/s: never/s);
+  expect(readFileSync(join(folder, 's.svg'), 'utf8')).toMatch(/r="8".*load = 20\/s: never/s);
 });

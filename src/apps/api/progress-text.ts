@@ -1,24 +1,23 @@
-import { formatNumber } from '../../base/units.ts';
+import { counted, formatNumber } from '../../base/units.ts';
 import type { RunMoment } from '../../execution/simulator/run-moment.ts';
 import type { RunProgress } from '../../pipeline/api.ts';
 import { describeBounds } from '../../words/load-search.ts';
 
 /** A line like `Bank.Chaos: 312 of 10000 seeds, 2 failing, 104 runs/s, 1 min 33 s left`. Unknown parts are omitted. */
-export function progressText(
-  title: string,
-  { variant, done, total, failing, shrinking, bounds }: RunProgress,
-  milliseconds: number,
-): string {
+export function progressText(title: string, progress: RunProgress, milliseconds: number, laterAlternatives: number = 0): string {
+  const { variant, shrinking, bounds, grid } = progress;
+  const { done, total, failing } = grid ?? progress;
   const name = `${title}${variant === null ? '' : ` [${variant}]`}`;
   if (shrinking !== undefined) return `${name}: shrinking: ${shrinking}`;
   if (bounds) return `${name}: ${describeBounds(bounds)}`;
-  const parts = [`${name}: ${done} of ${total} seeds`];
+  const parts = [`${name}: ${done} of ${total} ${grid ? 'runs' : 'seeds'}`];
   if (failing > 0) parts.push(`${failing} failing`);
   const perSecond = (done / milliseconds) * 1e3;
   if (done > 0 && perSecond > 0 && Number.isFinite(perSecond)) {
     parts.push(`${formatNumber(perSecond)} runs/s`);
     if (done < total) parts.push(`${timeLeft((total - done) / perSecond)} left`);
   }
+  if (grid && laterAlternatives > 0) parts.push(`then ${counted(laterAlternatives, 'more alternative')}`);
   return parts.join(', ');
 }
 

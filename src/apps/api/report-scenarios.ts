@@ -20,12 +20,14 @@ export function reportScenarios(
   { schedule, copy, ...flags }: Settings,
 ): void {
   const shrunkIn = copy ?? file;
+  const isInGrid = report.results.length > 1;
   const searched = runs > 0 && !found ? runs : undefined;
   for (const result of report.results) {
     const repeat = repeatCommand(file, result, flags, schedule);
     output.scenario({
       result,
       alternative,
+      isInGrid,
       missing: judgeMissing(report.findings, report.stopped),
       repeat,
       acceptedGaps,
@@ -41,6 +43,7 @@ export function reportScenarios(
     output.scenario({
       result,
       alternative,
+      isInGrid,
       repeat,
       acceptedGaps,
       shrunk: shrunkCommands(shrunkIn, result, flags),

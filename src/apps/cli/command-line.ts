@@ -42,6 +42,7 @@ const exportChoice = formatAndFile(exportFormats, 'chrome=run.json');
 
 const inputs = 'files, folders, patterns, or - for standard input';
 const specifications = `${inputs} (default: \`paths\` in dsys.json)`;
+const plotHelp: string = 'plot the figures of scenarios with `vary` or `measure`, as SVG';
 const projectFiles = `${inputs} (default: \`paths\` in dsys.json, or else .)`;
 
 /** Builds the argument parser. If `named` is a known command, only that command is registered. */
@@ -109,9 +110,9 @@ const ownCommands: Commands = {
     seeded(command)
       .option('--campaign <file>', 'save results to a file, and resume from it')
       .option('--shard <i/n>', 'run every n-th seed, starting with the i-th; `dsys merge` combines the shards', shard);
-    reported(shrinking(command).optionsGroup('Report:'))
+    reported(shrinking(command).optionsGroup('Report:'), [...documentFormats, 'csv'])
       .option('--coverage', 'show what the runs covered and what they missed', false)
-      .option('--plot <file>', 'plot what scenarios with `vary` measured, as SVG')
+      .option('--plot <file>', plotHelp)
       .optionsGroup('Traces:')
       .option('--trace <file>', 'save the events of one run for `dsys export`; in a folder, those of each failing seed')
       .addOption(
@@ -145,7 +146,7 @@ const ownCommands: Commands = {
 
   test(command, terminal) {
     command.description('check files, run all their scenarios, and report what fails').argument('[path...]', projectFiles);
-    reported(shrinking(seeded(watched(command))).optionsGroup('Report:'), [...documentFormats, 'html']).action(
+    reported(shrinking(seeded(watched(command))).optionsGroup('Report:'), [...documentFormats, 'html', 'csv']).action(
       async (paths: string[], options: TestOptions & Watched) => {
         if (options.watch) await (await import('./watch.ts')).watch(terminal, paths);
         else await (await import('./commands/test.ts')).test(terminal, paths, options);
@@ -281,11 +282,12 @@ const ownCommands: Commands = {
   },
 
   merge(command, terminal) {
-    reported(command)
+    reported(command, [...documentFormats, 'csv'])
       .description('combine campaign shards into the report that one run of all seeds would give')
       .argument('<campaign...>', 'files written by `dsys run --campaign`')
       .option('--spec <file>', 'the .dsys file (default: the one named in the first campaign file)')
       .option('--out <file>', 'also save the combined campaign')
+      .option('--plot <file>', plotHelp)
       .action(async (paths: string[], options: MergeOptions) => (await import('./commands/merge.ts')).merge(terminal, paths, options));
   },
 

@@ -17,7 +17,7 @@ import {
 import { topologyView } from '../../output/editor-api/topology-view.ts';
 import type { PlayedRun } from '../../output/editor-api/view-model.ts';
 import { listComparisons } from '../../output/report/compared-runs.ts';
-import { drawsServices, renderHtml } from '../../output/report/html.ts';
+import { drawsCharts, drawsServices, renderHtml } from '../../output/report/html.ts';
 import { withFailure, withPromises } from '../../output/report/overview-parts.ts';
 import { listShownScreens, type Report, type ScenarioReport, scenarioName } from '../../output/report/report.ts';
 import { markOfScenario } from '../../output/report/scenario-mark.ts';
@@ -62,7 +62,8 @@ export function pageOf(view: SystemsView, command: string): string {
   const read = (name: string): string => readFileSync(installed(`dist/report/${name}`), 'utf8');
   const elk = view.systems.some(drawsServices) ? read('elk.js') : '';
   const land = view.systems.some(({ topology }) => topology?.nodes.some(({ place }) => place)) ? read('land.js') : '';
-  const script = `${elk}${land}${read('report.js')}\n${read('THIRD-PARTY-NOTICES.txt').replace(/^/gm, '// ')}\n`;
+  const plot = drawsCharts(view) ? read('plot.js') : '';
+  const script = `${elk}${land}${plot}${read('report.js')}\n${read('THIRD-PARTY-NOTICES.txt').replace(/^/gm, '// ')}\n`;
   const style = read('report.css');
   return renderHtml({ ...view, footer: `Written by dsys ${command}, version ${toolVersion()}.` }, { script, style });
 }

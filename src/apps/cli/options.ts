@@ -12,7 +12,7 @@ import type { ColorChoice } from './terminal.ts';
 /** The formats that are written as one document at the end, unlike text, which is streamed. */
 export const documentFormats = ['json', 'sarif', 'junit', 'github', 'markdown'] as const;
 /** Only commands that describe whole systems offer HTML. */
-export type DocumentFormat = (typeof documentFormats)[number] | 'html';
+export type DocumentFormat = (typeof documentFormats)[number] | 'html' | 'csv';
 export type Format = 'text' | DocumentFormat;
 
 /** Options of `check`, `run` and `test`. */
@@ -181,6 +181,7 @@ export interface TraceOptions {
 export interface MergeOptions extends Omit<CommonOptions, 'set'> {
   readonly out?: string;
   readonly spec?: string;
+  readonly plot?: string;
 }
 
 export interface TestOptions extends CommonOptions {

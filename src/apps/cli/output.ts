@@ -8,6 +8,7 @@ import { renderJson } from '../../output/report/json.ts';
 import { renderJunit } from '../../output/report/junit.ts';
 import { type FileReport, isTabled, type Report, type ScenarioReport } from '../../output/report/report.ts';
 import { renderMarkdown } from '../../output/report/report-markdown.ts';
+import { renderRunsCsv } from '../../output/report/run-rows.ts';
 import { listRunTables, renderRunTable } from '../../output/report/run-table.ts';
 import { markOfScenario } from '../../output/report/scenario-mark.ts';
 import { renderScenario, renderScenarioBriefly } from '../../output/report/scenario-text.ts';
@@ -15,7 +16,6 @@ import { SourceLocator, type Sources } from '../../output/report/sources.ts';
 import { renderStatements } from '../../output/report/statement-text.ts';
 import { failureOf } from '../../output/report/statements.ts';
 import { isShown, renderCards, renderSummary, type TextOptions } from '../../output/report/text.ts';
-import { renderVary, type VarySeries } from '../../output/report/vary.ts';
 import { pages } from '../api/installation.ts';
 import { Results } from '../api/results.ts';
 import { exitCodeOf } from './exit-code-of.ts';
@@ -35,6 +35,7 @@ export class Output extends Results {
   private readonly places: SourceLocator;
   /** The results whose table hasn't been printed yet. */
   private readonly tabled: ScenarioReport[] = [];
+  private readonly explained: Set<string> = new Set();
   private readonly text: TextOptions | null;
 
   constructor(
@@ -58,9 +59,9 @@ export class Output extends Results {
         : null;
   }
 
-  /** The maximum number of runs that a result lists. JSON lists all of them. */
+  /** The maximum number of runs that a result lists. JSON and CSV list all of them. */
   get runsListed(): number | undefined {
-    return this.has('json') ? undefined : runsToLookAt;
+    return this.has('json') || this.has('csv') ? undefined : runsToLookAt;
   }
 
   override get showsCards(): boolean {
@@ -94,8 +95,7 @@ export class Output extends Results {
     const { result } = scenario;
     if (isTabled(scenario)) {
       this.tabled.push(scenario);
-      const mark = markOfScenario(scenario) ?? 'holds';
-      if (mark === 'holds' && result.findings.length === 0 && !text.verbose) return;
+      if (!text.verbose && !this.isNews(scenario)) return;
     }
     const findings = this.renderFindings(text.verbose ? result.findings : briefRunFindings(result));
     if (!text.verbose && !result.passed && isToldByFinding(result)) {
@@ -110,9 +110,15 @@ export class Output extends Results {
     if (findings) this.terminal.print(findings);
   }
 
-  /** Prints the table for a scenario with `vary`. Only text needs it, because the other formats list each variant's result. */
-  vary(series: VarySeries): void {
-    if (this.text && !this.text.quiet) this.terminal.print(`${renderVary(series, this.text.style)}\n`);
+  /** A table has all the rest. Of the cells of a grid that fail in the same way, only the first is explained. */
+  private isNews(scenario: ScenarioReport): boolean {
+    const { result, isInGrid } = scenario;
+    const mark = markOfScenario(scenario) ?? 'holds';
+    if (mark === 'holds' && result.findings.length === 0) return false;
+    const key = JSON.stringify([result.uri, result.system, result.scenario, mark, result.findings.map(({ code, span }) => [code, span])]);
+    const isExplained = isInGrid && this.explained.has(key);
+    this.explained.add(key);
+    return !isExplained;
   }
 
   printTables(): void {
@@ -148,6 +154,8 @@ export class Output extends Results {
         return renderGithub(report, this.places);
       case 'html':
         return this.html?.(report, this.places) ?? '';
+      case 'csv':
+        return renderRunsCsv(report);
       case 'markdown':
         return renderMarkdown(report, this.places);
     }

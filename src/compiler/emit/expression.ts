@@ -39,7 +39,7 @@ export function emit(e: Expression, c: Context, type: Type = e.type): string {
     case 'remote-state':
       if (e.name.includes('.')) return emitUsedState(emitInstance(e.node, c), e.name, c);
       return c.mode === 'node'
-        ? emitAccomplice(e, c)
+        ? emitObserved(e, c)
         : `${emitInstance(e.node, c)}.s${module.declarations.stateVariable(e.name, c.scope).index}`;
     case 'parameter':
       return emitParameter(e.name, e.type, c);
@@ -126,11 +126,11 @@ export function emitOperand(e: Expression, later: readonly Expression[], c: Cont
   return state.size > 0 && overlaps(rootsOf(e, c), { state, locals: new Set() }) ? store(e, c, type) : emit(e, c, type);
 }
 
-/** An adversary's read of another Byzantine node's state. To read an adversary variable, both must run the same adversary. */
-function emitAccomplice({ node, name, span }: Extract<Expression, { kind: 'remote-state' }>, c: Context): string {
+/** An adversary's read of another member's state. To read an adversary variable, both must run the same adversary. */
+function emitObserved({ node, name, span }: Extract<Expression, { kind: 'remote-state' }>, c: Context): string {
   const { index, adversary } = c.module.declarations.stateVariable(name, c.scope);
   const same = adversary >= 0 ? 'this.constructor' : 'null';
-  return `accomplice(this.h,${emit(node, c)},${same},${c.module.derived(nodeNames)},${c.module.constant(name)},${c.module.span(span)}).s${index}`;
+  return `observedMember(this.h,${emit(node, c)},${same},${c.module.derived(nodeNames)},${c.module.constant(name)},${c.module.span(span)}).s${index}`;
 }
 
 /** The instance whose state a property reads. */

@@ -3,7 +3,6 @@
 import { realPower, wholePower } from '../../language/model/arithmetic.ts';
 import { computeNumber, makeDistribution, makeEmpirical, makeScheme } from '../../language/model/evaluate/numbers.ts';
 import { textBytes } from '../../language/model/network/message-size.ts';
-import * as accomplices from './accomplices.ts';
 import * as arithmetic from './arithmetic.ts';
 import * as chance from './chance.ts';
 import * as data from './data.ts';
@@ -13,6 +12,7 @@ import * as intMap from './int-map.ts';
 import * as list from './list.ts';
 import * as maps from './maps.ts';
 import * as nodes from './node-set.ts';
+import * as observedMembers from './observed-members.ts';
 import * as placement from './placement.ts';
 import * as quorums from './quorums.ts';
 import * as sequences from './sequences.ts';
@@ -25,7 +25,7 @@ const prefixed = (prefix: string, functions: Readonly<Record<string, unknown>>):
   Object.fromEntries(Object.entries(functions).map(([name, value]) => [`${prefix}_${name}`, value]));
 
 export const library: Readonly<Record<string, unknown>> = {
-  ...accomplices,
+  ...observedMembers,
   ...arithmetic,
   ...chance,
   ...data,

@@ -49,7 +49,7 @@ const RULE_NAMES: Readonly<Record<string, string>> = {
   ServiceLine: 'a line such as `needs` or `survives`',
   FaultModelUse: 'a fault model',
   WorkloadCall: '`call`',
-  ScenarioMember: '`expect`, `vary`, `call` or a fault action',
+  ScenarioMember: '`expect`, `measure`, `vary`, `call` or a fault action',
   ScenarioCall: '`call`',
   SystemMember: 'a part of a system such as `node` or `run`',
   ProtocolMember: 'a part of a protocol such as `var` or `on`',

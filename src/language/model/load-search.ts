@@ -1,4 +1,4 @@
-import type { ScenarioCode } from './system-code.ts';
+import type { ScenarioCode, VaryCode } from './system-code.ts';
 
 /** The bounds of `vary load in 500/s..9000/s`, per second. */
 export interface RateRange {
@@ -14,5 +14,9 @@ export type Resource = (typeof resources)[number];
 export const doubledKey: string = 'doubled resource';
 
 export function searchesLoad({ vary }: Pick<ScenarioCode, 'vary'>): boolean {
-  return vary?.values.type.kind === 'Range' && vary.values.type.of.kind === 'Rate';
+  return vary.some(isLoadSearch);
+}
+
+export function isLoadSearch({ values: { type } }: VaryCode): boolean {
+  return type.kind === 'Range' && type.of.kind === 'Rate';
 }

@@ -41,6 +41,7 @@ export function isNetworkMetric(metric: Metric): metric is NetworkMetric {
 /** `share` and `on` are source text. Their code is the `share` and the `nodes` of the metric's expression. */
 export type SpreadMetric =
   | (MeasuredRun & { readonly kind: 'time_to_reach'; readonly event: string; readonly share: string; readonly statistic: Statistic })
+  | (MeasuredRun & { readonly kind: 'time_to_each'; readonly event: string; readonly statistic: Statistic })
   | (MeasuredRun & { readonly kind: 'repeats' | 'time_to_all'; readonly event: string })
   | (MeasuredRun & { readonly kind: 'duplicates' | 'hops' | RunMetric; readonly message: string })
   | (MeasuredRun & { readonly kind: 'time_between'; readonly event: string; readonly second: string; readonly statistic: Statistic })

@@ -53,7 +53,7 @@ function collectDefinitions(unit: Unit): Definitions {
   walkUnit(unit, note);
   for (const { name, value } of unit.constants ?? []) values.set(`constant ${name}`, [value]);
   for (const { name, initial } of unit.state ?? []) define(`state ${name}`, initial);
-  for (const { vary } of unit.scenarios ?? []) if (vary) define(`constant ${vary.name}`, vary.values);
+  for (const line of unit.scenarios?.flatMap(({ vary }) => vary) ?? []) define(`constant ${line.name}`, line.values);
   const keyOf = (use: Expression): string | undefined => {
     if (use.kind === 'local') return `${owners.get(use)} ${use.name}`;
     if (use.kind === 'constant') return `constant ${use.name}`;

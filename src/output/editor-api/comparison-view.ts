@@ -1,8 +1,8 @@
 // One scenario with every protocol of `run A or B`. It survives JSON.
 
 import type { OverviewCell } from '../../analysis/views/overview/system-overview.ts';
+import type { ChartSheet, RunChoice } from '../../base/chart.ts';
 import type { Served } from '../../base/served-rows.ts';
-import type { Unit } from '../../base/units.ts';
 import type { FaultPeriod } from '../../execution/simulator/summary/summary.ts';
 
 export interface ComparisonView {
@@ -13,10 +13,10 @@ export interface ComparisonView {
   readonly failures: readonly ComparedFailure[];
   /** What ranks the protocols: the largest load that holds, or else the first expectation with a bound. */
   readonly measure: 'load' | { readonly metric: string; readonly best: 'lowest' | 'highest' } | null;
-  readonly chart: LoadChart | null;
+  readonly chart: ChartSheet | null;
   /** Those that the runs behind `served` have in common. */
   readonly faults?: readonly FaultPeriod[];
-  /** The table of `dsys run`, whose head comes first. */
+  /** The table of `dsys run`, whose head comes first. Its last columns are the protocols. */
   readonly table: readonly (readonly string[])[];
   readonly assumed: readonly string[];
   readonly notChecked: readonly string[];
@@ -46,40 +46,4 @@ export interface ComparedFailure {
   readonly alike: readonly string[];
   /** One for each protocol. */
   readonly cells: readonly Pick<OverviewCell, 'status' | 'text'>[];
-}
-
-/** The first measured expectation of some searches, by load. */
-export interface LoadChart {
-  readonly title: string;
-  readonly constant: string;
-  readonly metric: string;
-  readonly unit: Unit;
-  /** Null if the bound depends on the load. */
-  readonly goal: number | null;
-  readonly curves: readonly LoadCurve[];
-}
-
-export interface LoadCurve {
-  readonly title: string;
-  /** These three are those of its `LoadSearchReport`. */
-  readonly holdsUpTo: number | null;
-  readonly isOpen: boolean;
-  readonly limitedBy: readonly string[] | null;
-  /** By ascending rate, without the runs that measured nothing. */
-  readonly points: readonly LoadPoint[];
-}
-
-export interface LoadPoint {
-  readonly rate: number;
-  /** Null for never. */
-  readonly value: number | null;
-  readonly run: RunChoice;
-  /** Whether the search ended the run early. */
-  readonly isPartial?: boolean;
-}
-
-/** What it takes to repeat one run of a scenario. */
-export interface RunChoice {
-  readonly seed: number;
-  readonly variant: string | undefined;
 }

@@ -8,9 +8,8 @@ import { shareOfFailed } from '../../execution/simulator/summary/failed-calls.ts
 import type { FaultPeriod } from '../../execution/simulator/summary/summary.ts';
 import { notCheckedIn, resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { ComparedFailure, ComparedProtocol, ComparisonView } from '../editor-api/comparison-view.ts';
-import { chooseRun } from './load-chart.ts';
 import type { ScenarioReport } from './report.ts';
-import { chartLoads, describeLoad, formatFigure, isLeastLoad, listRunTables, listTableRows, type RunColumn } from './run-table.ts';
+import { chartTable, describeLoad, formatFigure, isLeastLoad, listRunTables, listTableRows, type RunColumn } from './run-table.ts';
 import { describeLeftOut, listCaveats } from './statements.ts';
 
 /** One for each scenario that ran with several alternatives. */
@@ -27,7 +26,7 @@ export function listComparisons(reports: readonly ScenarioReport[], overviews: r
       protocols: table.columns.map((column) => describeProtocol(column, bounded)),
       failures: listFailures(checked),
       measure: table.columns.some(({ search }) => search) ? 'load' : describeMeasure(bounded),
-      chart: chartLoads(table),
+      chart: firsts.some(({ cell, figures }) => cell || figures?.some(({ isMeasure }) => isMeasure)) ? chartTable(table) : null,
       faults: listSharedFaults(firsts),
       table: listTableRows(table),
       assumed: joinNotes(own, (report) => [
@@ -63,7 +62,7 @@ function describeProtocol(column: RunColumn, bounded: Verdict | undefined): Comp
     result,
     failedShare,
     figure: findFigure(column, bounded),
-    run: chooseRun(worst),
+    run: { seed: worst.shown?.seed ?? worst.seeds.first, variant: worst.variant ?? undefined },
     ...(served && { served }),
   };
 }

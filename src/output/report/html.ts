@@ -55,6 +55,11 @@ export function drawsServices({ map, runs = [] }: SystemsView['systems'][number]
   return diagrams.some((diagram) => diagram?.arrows.length);
 }
 
+export function drawsCharts({ systems, comparisons = [] }: SystemsView): boolean {
+  const pictures = systems.flatMap(({ runs = [] }) => runs.map(({ summary }) => summary.picture));
+  return comparisons.some(({ chart }) => chart) || pictures.some((picture) => picture?.kind === 'sweep' && picture.charts);
+}
+
 /** Everything but printable ASCII is written as a number, so that the report is safe to print in a terminal as well. */
 function escaped(text: string): string {
   return text.replace(/[&<>"']|[^ -~]/gu, (each) => `&#${each.codePointAt(0)};`);

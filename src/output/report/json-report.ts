@@ -193,6 +193,8 @@ export interface LoadSearch {
     readonly failedCalls?: Scenario['failedCalls'];
     /** Whether the figures cover only the time until an expectation could no longer hold. */
     readonly isPartial: boolean;
+    readonly runs: Scenario['runs'];
+    readonly figures?: Scenario['figures'];
   }[];
 }
 
@@ -201,6 +203,8 @@ export interface Scenario extends Location {
   readonly system: string;
   readonly scenario: string;
   readonly variant: string | null;
+  /** The value of each varied constant: a number, or else its text. Missing without `vary`. */
+  readonly cell?: Readonly<Record<string, number | string>> | undefined;
   readonly faultModel: string | null;
   readonly schedule: string | null;
   readonly searched: number;
@@ -210,7 +214,9 @@ export interface Scenario extends Location {
   readonly passed: boolean;
   readonly stopped: Stopped;
   readonly verdicts: readonly Verdict[];
-  readonly runs: readonly (Run & { readonly fails: boolean })[];
+  readonly runs: readonly ListedRun[];
+  /** Missing if the scenario measures nothing. */
+  readonly figures?: readonly Figure[] | undefined;
   /** The calls to all operations and services in the run in which the largest share fails. Missing without calls. */
   readonly failedCalls?: Numbers<'seed' | 'calls' | 'failed'> | undefined;
   readonly search?: LoadSearch;
@@ -249,7 +255,7 @@ export interface Verdict extends Location {
   readonly measured: readonly {
     readonly text: string;
     readonly value: number | null;
-    readonly unit: 'duration' | 'rate' | 'size' | 'ratio' | 'number';
+    readonly unit: Figure['unit'];
     /** Set if the value is null because the answer or event never came. */
     readonly isNever?: true;
   }[];
@@ -262,6 +268,28 @@ export interface Run {
   readonly digest: string;
   readonly delivered: number;
   readonly end: number;
+}
+
+export interface ListedRun extends Run {
+  readonly fails: boolean;
+  /** `ran`: the scenario promises nothing. `partial`: a load search ended the runs of this rate early. */
+  readonly result: Result | 'ran' | 'partial';
+  /** By their text. Null where the run has no value. */
+  readonly figures?: Readonly<Record<string, number | 'Inf' | '-Inf' | null>>;
+}
+
+/** An item of a `measure` line, or a side of an expectation, over all runs. */
+export interface Figure extends Numbers<'runs' | 'missing' | 'infinite' | 'worstSeed'> {
+  readonly text: string;
+  readonly unit: 'duration' | 'rate' | 'size' | 'bandwidth' | 'ratio' | 'number';
+  readonly isMeasure: boolean;
+  /** The mean, or for a percentile of `time_to` that percentile. Null if a run lacks a finite value. */
+  readonly value: number | null;
+  /** Half the width of the mean's 95% interval. */
+  readonly margin: number | null;
+  readonly goal: number | null;
+  /** Why the first of the `missing` runs has no value. */
+  readonly doubt?: string;
 }
 
 export interface ShownRun extends Run {

@@ -13,6 +13,7 @@ import { headlineOf, listNotes, writeWhy } from '../../words/findings.ts';
 import { writeGist } from '../../words/run-summary.ts';
 import type * as json from './json-report.ts';
 import { allFindings, countFindings, type Report } from './report.ts';
+import { listRunRows } from './run-rows.ts';
 import { markOfScenario } from './scenario-mark.ts';
 import type { SourceLocator } from './sources.ts';
 import { countNotChecked, markOfReport, statementsOf } from './statements.ts';
@@ -142,6 +143,7 @@ function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scen
     system: result.system,
     scenario: result.scenario,
     variant: result.variant,
+    cell: result.cell && Object.fromEntries(result.cell.map(({ constant, value, text }) => [constant, value ?? text])),
     schedule: result.schedule ?? null,
     faultModel: result.faultModel,
     ...locationOf(result.span, places),
@@ -161,7 +163,8 @@ function resultOf(result: ScenarioResult, places: SourceLocator): Omit<json.Scen
       ...locationOf(verdict.span, places),
     })),
     ...(result.search && { search: searchOf(result.search, result) }),
-    runs: result.runs,
+    runs: listRunRows(result),
+    figures: result.figures,
     failedCalls: result.failedCalls,
     explored: result.explored ? { ...result.explored, notChecked: result.explored.notChecked.map(({ text }) => text) } : null,
     coverage: result.coverage
@@ -204,6 +207,8 @@ function searchOf({ trials, ...found }: LoadSearchReport, { utilization }: Scena
       measured: result.verdicts.flatMap(({ measured = [] }) => measured),
       failedCalls: result.failedCalls,
       isPartial: result.isPartial === true,
+      runs: listRunRows(result),
+      figures: result.figures,
     })),
   };
 }

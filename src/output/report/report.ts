@@ -45,6 +45,8 @@ export interface FileReport {
 export interface ScenarioReport {
   readonly result: ScenarioResult;
   readonly alternative?: Alternative | undefined;
+  /** Set if its scenario has results for several cells. */
+  readonly isInGrid?: boolean | undefined;
   /** Set if other values of its `vary` may have no result, because of an error or a stop. */
   readonly missing?: Exclude<Result['kind'], 'holds'> | undefined;
   /** The command that repeats the shown run. */
@@ -125,6 +127,6 @@ export function judgeMissing(findings: readonly Finding[], stopped: Report['stop
 }
 
 /** Whether it is a column of a `RunTable`. */
-export function isTabled({ result, alternative }: ScenarioReport): boolean {
-  return !result.explored && (alternative !== undefined || result.search !== undefined);
+export function isTabled({ result, alternative, isInGrid = false }: ScenarioReport): boolean {
+  return !result.explored && (isInGrid || alternative !== undefined || result.search !== undefined);
 }

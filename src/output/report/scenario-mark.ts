@@ -1,11 +1,10 @@
 import { withAcceptedGaps } from '../../analysis/views/summary/accepted-gaps.ts';
 import type { GapId } from '../../base/gap-names.ts';
 import { isOpenPromise, type Mark, markOf } from '../../base/mark.ts';
-import { isLibraryUri } from '../../base/source.ts';
 import type { Statement } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
 import { isOpen, type ScenarioResult, type Verdict } from '../../execution/simulator/result.ts';
-import { describeOpen, listOpenItems, resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
+import { describeOpen, hasPromise, listOpenItems, resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import { type Report, type ScenarioReport, scenarioName } from './report.ts';
 
 type Played = Pick<ScenarioReport, 'result' | 'acceptedGaps'>;
@@ -17,14 +16,7 @@ export function markOfScenario(played: Played): Mark | null {
   if (kind === 'breaks') return kind;
   if (result.stopped !== 'no' || result.isStale) return 'not-checked';
   if (markOf({ statements: listUnchecked(played) }) === 'not-checked') return 'not-checked';
-  const hasPromise = Boolean(result.explored ?? result.search) || result.verdicts.some(isKeptPromise);
-  return hasPromise && kind === 'holds' ? kind : null;
-}
-
-/** The properties of the library can fail a scenario, but say nothing about what its author wants. */
-function isKeptPromise({ kind, span, notChecked, isNote }: Verdict): boolean {
-  if (notChecked !== undefined || isNote) return false;
-  return kind === 'expectation' || (kind !== 'run' && kind !== 'when' && !isLibraryUri(span.uri));
+  return hasPromise(result) && kind === 'holds' ? kind : null;
 }
 
 /** The mark of one line of a scenario. One that was not checked has none if the file accepts that (`skip`), or doesn't promise it. */

@@ -10,13 +10,15 @@ import { frequencyText } from '../../execution/simulator/verdicts/frequency.ts';
 import { resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import { scheduleText } from '../../language/model/text/schedule-text.ts';
 import { writeCause } from '../../words/cause.ts';
+import { describeEstimate } from '../../words/estimates.ts';
 import { writeGist } from '../../words/run-summary.ts';
 import { isOfLibraryAlone, isToldByFinding } from './brief-run.ts';
 import { coverageLines } from './coverage-text.ts';
 import { explorationLines, searchText } from './exploration-text.ts';
-import { type ScenarioReport, scenarioName } from './report.ts';
+import { isTabled, type ScenarioReport, scenarioName } from './report.ts';
 import { resultMark } from './result-mark.ts';
 import { markOfScenario, nameVerdict } from './scenario-mark.ts';
+import { tableLines } from './service-overview-text.ts';
 import type { SourceLocator } from './sources.ts';
 import type { Style } from './style.ts';
 import { historyLines, summaryLines, zoneLines } from './summary-text.ts';
@@ -59,7 +61,7 @@ export function renderScenario(report: ScenarioReport, places: SourceLocator, st
   const steps = result.shown && !verbose ? lastSteps(result.shown, result, style) : [];
   if (!isRepeated) lines.push(...steps);
   if (result.seeds.count > 0 || kind === 'breaks') lines.push(...verdictLines(report, style, verbose));
-  lines.push(...zoneLines(result, style));
+  lines.push(...measureLines(report), ...zoneLines(result, style));
   if (searched && verbose) lines.push(style.dim(`  ${searchedText(searched, report)}`));
   if (result.coverage) lines.push(...coverageLines(result.coverage, places, style));
   lines.push(...stopLines(result, style));
@@ -69,6 +71,13 @@ export function renderScenario(report: ScenarioReport, places: SourceLocator, st
   if (kind === 'breaks') lines.push(`  repeat with ${style.bold(printable(repeat))}`);
   lines.push(...shrunkRuns(report, style, verbose));
   return `${lines.join('\n')}\n`;
+}
+
+function measureLines(report: ScenarioReport): string[] {
+  if (isTabled(report)) return [];
+  const measures = (report.result.figures ?? []).filter(({ isMeasure }) => isMeasure);
+  const rows = measures.map((figure) => [figure.text, `${describeEstimate(figure)}${figure.doubt ? `: ${figure.doubt}` : ''}`]);
+  return tableLines(rows, 8, Infinity);
 }
 
 function stopLines({ stopped, isStale }: ScenarioResult, style: Style): string[] {
@@ -187,7 +196,7 @@ export function renderScenarioBriefly(report: ScenarioReport, style: Style): str
     const sign = verdictMark(verdict, report, style);
     lines.push(`  ${sign}  ${printable(oneLine(verdict.text))}  ${style.dim(printable(briefDetail(verdict, count)))}`.trimEnd());
   }
-  return `${lines.join('\n')}\n`;
+  return `${[...lines, ...measureLines(report)].join('\n')}\n`;
 }
 
 function briefDetail(verdict: Verdict, seeds: number): string {

@@ -102,8 +102,8 @@ function joinDeadlines(statements: readonly Statement[], { verdicts }: ScenarioR
 
 export function listCaveats(report: ScenarioReport): Statement[] {
   const { result, caveats = [] } = report;
-  const hasFigures = result.verdicts.some(({ measured }) => measured !== undefined);
-  const isMeasured = hasFigures && (isTabled(report) || report.modelsPerformance === true);
+  const hasFigures = result.figures !== undefined || result.verdicts.some(({ measured }) => measured !== undefined);
+  const isMeasured = hasFigures && (isTabled({ ...report, isInGrid: false }) || report.modelsPerformance === true);
   const load = result.search ?? result.listedLoad;
   // A search reports the run just below the load that fails.
   const strain = result.strain === 'calm' && result.search?.failsAt ? 'saturated' : result.strain;

@@ -21,7 +21,7 @@ import type { Side, SystemMatch } from './system-match.ts';
 const limits: readonly string[] = ['duration', 'seeds', 'timeouts', 'crashes', 'partitions', 'pauses', 'duplicates', 'states'];
 
 /** The parts that are compared one by one, or not at all. */
-const separate: readonly string[] = ['name', 'span', 'nameSpan', 'faults', 'actions', 'calls', 'expectations', 'vary'];
+const separate: readonly string[] = ['name', 'span', 'nameSpan', 'faults', 'actions', 'calls', 'expectations', 'measures', 'vary'];
 
 /** These say how an expression is written, not what it means. */
 const spellings: readonly string[] = ['inlines', 'hasPercentSign'];
@@ -136,14 +136,19 @@ class TestComparison {
       if (!limits.includes(name) || typeof before !== 'number' || typeof value !== 'number') return [`its \`${name}\` has changed`];
       return value < before ? [`its \`${name}\` is lower`] : name === 'duration' && counts ? ['it has more time to reach its counts'] : [];
     });
-    const valuesOf = (each: Scenario | Exploration): string[] => ('vary' in each ? (each.vary?.values ?? []).map(fingerprintOf) : []);
+    const [lines = [], linesNow = []] = [old, now].map((each) => ('vary' in each ? each.vary : []));
+    const keepsValues = lines.every(({ name, values }, at) => {
+      const kept = new Set((linesNow.find((line) => line.name === name) ?? linesNow[at])?.values.map(fingerprintOf));
+      return values.every((value) => kept.has(fingerprintOf(value)));
+    });
+    const ranges = [lines, linesNow].map((each) => each.find(({ range }) => range)?.range);
     // A search passes if its lowest rate holds.
-    const [least = 0, leastNow = least] = [old, now].map((each) => ('vary' in each ? each.vary?.range?.min : undefined));
-    const isSameKind = [old, now].filter((each) => 'vary' in each && each.vary?.range).length !== 1;
+    const [least = 0, leastNow = least] = ranges.map((range) => range?.min);
+    const isSameKind = ranges.filter(Boolean).length !== 1;
     const isSameModel = old.faults === null || this.match.id('old', 'faultModels', old.faults) === now.faults;
     return [
       ...changed,
-      ...(valuesOf(old).every((value) => valuesOf(now).includes(value)) ? [] : ['its `vary` has lost values']),
+      ...(keepsValues ? [] : ['its `vary` has lost values']),
       ...(isSameKind ? [] : ['only one version searches for the largest rate']),
       ...(leastNow < least ? ['its search starts at a lower rate'] : []),
       ...(isSameModel ? [] : ['it has a different fault model']),

@@ -11,7 +11,7 @@ import type { SystemCode } from '../../language/model/system-code.ts';
 const localRounds = 2;
 const boundSteps = 1e6;
 
-const ofReach: readonly Metric['kind'][] = ['time_to_reach', 'time_to_all', 'reach'];
+const ofReach: readonly Metric['kind'][] = ['time_to_reach', 'time_to_each', 'time_to_all', 'reach'];
 
 export function answersAlone(system: System, deployment: Deployment): boolean {
   const { operations, shows = [] } = system.protocols[deployment.protocol]!;

@@ -107,7 +107,7 @@ function keepUnsimulated(
 function convertToScenario(exploration: ExplorationCode): ScenarioCode {
   const { span } = exploration;
   const duration: AttributeCode = { name: 'duration', span, value: { kind: 'literal', value: 10e9, type: { kind: 'Duration' }, span } };
-  return { ...exploration, attributes: [duration], vary: null, actions: [], expectations: [] };
+  return { ...exploration, attributes: [duration], vary: [], actions: [], expectations: [] };
 }
 
 /** The doubtful values that open no gap of their own. Others are left out meanwhile, because two values can open the same one. */

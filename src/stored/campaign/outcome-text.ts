@@ -1,6 +1,7 @@
 import type { MeasuredOutage } from '../../base/explanation/measured-outage.ts';
 import type { ExpectationGap, RunError, RunMetrics, RunResult, Violation } from '../../execution/simulator/result.ts';
 import type { SeedOutcome } from '../../execution/simulator/scenario-setup.ts';
+import type { RunFigures } from '../../execution/simulator/verdicts/figures.ts';
 import { kindText, numbersOf } from '../../execution/simulator/verdicts/judged-seed.ts';
 import type { Scenario } from '../../language/model/scenario.ts';
 import { spanKey } from '../../language/model/span-key.ts';
@@ -52,6 +53,8 @@ interface Rest {
   readonly busiest?: SeedOutcome['busiest'];
   readonly strain?: SeedOutcome['strain'];
   readonly due?: SeedOutcome['due'];
+  /** One for each figure, whose values are the last numbers. Missing up to 0.8. */
+  readonly doubts?: RunFigures['doubts'] | undefined;
 }
 
 export function encodeOutcome(scenario: Scenario, outcome: SeedOutcome, code: RunningCode): EncodedOutcome {
@@ -69,6 +72,7 @@ export function encodeOutcome(scenario: Scenario, outcome: SeedOutcome, code: Ru
     busiest: outcome.busiest,
     strain: outcome.strain,
     due: outcome.due,
+    doubts: outcome.figures?.doubts,
   };
   const kind = kindText(scenario, outcome, (span) => code.numberOf(span));
   return { seed, digest, kind, numbers: numbersOf(outcome), rest: JSON.stringify(rest) };
@@ -104,11 +108,14 @@ export function decodeOutcome({ seed, digest, kind, numbers, rest }: EncodedOutc
     trace: null,
     ...(isPartial && { isPartial }),
   };
-  const spread = others.slice(held.length);
+  const { doubts } = details;
+  const figuresFrom = others.length - (doubts?.length ?? 0);
+  const spread = others.slice(held.length, figuresFrom);
+  const figures = doubts && { values: others.slice(figuresFrom), doubts };
   const keyOf = (place: number): string => spanKey(code.placeOf(place));
   const { early, stuck, busiest, strain, due } = details;
   const places = { unmet: unmet.map(keyOf), idle: idle?.map(keyOf) };
-  return { result, open, stuck, unexercised, early, ...places, relays, undecided, spread, busiest, strain, due };
+  return { result, open, stuck, unexercised, early, ...places, relays, undecided, spread, figures, busiest, strain, due };
 }
 
 /** Campaigns of 0.3 stored a gap only in these words. They belong to that format, and don't follow today's wording. */

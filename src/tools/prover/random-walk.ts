@@ -154,7 +154,7 @@ export class RandomWalk {
       assertionFailed: ignore,
       canSync: () => true,
       byzantineNodes: () => [],
-      byzantineInstance: () => undefined,
+      instanceOf: () => undefined,
       neighbors: others,
       refusing: () => [],
     };

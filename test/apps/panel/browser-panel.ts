@@ -75,7 +75,7 @@ export async function openPanel(screen: { width: number; height: number }) {
   await page.evaluate('window.acquireVsCodeApi = () => ({ postMessage: (sent) => posted.push(sent), getState() {}, setState() {} })');
   await page.evaluate('posted = []');
   await page.addStyleTag({ path: join(bundles, 'panel.css') });
-  for (const name of ['elk.js', 'land.js', 'panel.js']) await page.addScriptTag({ path: join(bundles, name) });
+  for (const name of ['elk.js', 'land.js', 'plot.js', 'panel.js']) await page.addScriptTag({ path: join(bundles, name) });
 
   /** Waits until the picture has its layout, and is drawn. */
   async function settle() {

@@ -88,7 +88,7 @@ describe.skipIf(!hasBrowser)('in the panel', () => {
     await panel.settle();
     await panel.page.locator('[data-point]').last().press('Enter');
     const run = await panel.client.request<RunResult>(requests.run, await lastOrigin());
-    const { rate } = view.chart!.curves[1]!.points.at(-1)!;
+    const { x: rate } = view.chart!.charts[0]!.points.at(-1)!;
     expect(run).toMatchObject({ topology: { system: 'Pair/Check' }, variant: `load = ${rate}/s`, passed: false });
   });
 
@@ -96,7 +96,8 @@ describe.skipIf(!hasBrowser)('in the panel', () => {
     const view = await compare('Limit');
     const repeat = <Item>(items: readonly Item[]) =>
       Array.from({ length: 12 }, (_, at) => ({ ...items[at % 2]!, title: `<i>${at}${'Long'.repeat(at)}` }));
-    await show({ ...view, failures: [], protocols: repeat(view.protocols), chart: { ...view.chart!, curves: repeat(view.chart!.curves) } });
+    const series = repeat(view.chart!.series).map(({ title }, color) => ({ name: title, color, style: 0 }));
+    await show({ ...view, failures: [], protocols: repeat(view.protocols), chart: { ...view.chart!, series } });
     await panel.expectTidyAtBothWidths();
     expect(await read('i')).toEqual([]);
   });

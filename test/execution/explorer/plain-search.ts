@@ -91,7 +91,7 @@ export class PlainHost implements Host {
   byzantineNodes(): readonly number[] {
     return [];
   }
-  byzantineInstance(): undefined {
+  instanceOf(): undefined {
     return undefined;
   }
   neighbors(node: number): readonly number[] {

@@ -109,12 +109,13 @@ describe('what an adversary may not read', () => {
     return error && `${error.node}: ${error.message}`;
   };
 
-  it('is the state of a correct node', () => {
-    expect(errorOf('members.last.heard')).toBe('r[0]: r[5] does not lie here and now, so an adversary cannot read its heard');
+  it('is a variable of its own on a correct node, whose other state it may read', () => {
+    expect(errorOf('members.last.heard')).toBeNull();
+    expect(errorOf('members.last.mine')).toContain('r[5]');
   });
 
   it('is a variable of its own where a node lies in another way', () => {
-    expect(errorOf('members.to_list()[1].mine')).toBe('r[0]: r[1] lies in another way than this adversary, so it has no mine');
+    expect(errorOf('members.to_list()[1].mine')).toContain('r[1]');
     expect(errorOf('members.to_list()[1].heard', 'byzantine([r[0], r[1]], Nosy)')).toBeNull();
     expect(errorOf('members.to_list()[1].mine', 'byzantine([r[0], r[1]], Nosy)')).toBeNull();
   });

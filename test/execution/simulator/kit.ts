@@ -160,7 +160,7 @@ export function makeScenario(parts: Partial<Scenario> & { readonly duration: num
     nameSpan: span,
     faults: null,
     seeds: 1,
-    vary: null,
+    vary: [],
     actions: [],
     calls: [],
     workloads: 'all',

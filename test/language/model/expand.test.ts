@@ -300,7 +300,7 @@ describe('scenarios', () => {
       scenarios: [
         scenario('S', {
           attributes: attributes({ duration: 100, seeds: 5 }),
-          vary: { name: 'n', values: literal({ kind: 'list', items: [1, 2] }), span: span() },
+          vary: [{ name: 'n', values: literal({ kind: 'list', items: [1, 2] }), span: span() }],
           actions: [crash(50, 1), crash(10, 0)],
         }),
         scenario('Late', { attributes: attributes({ duration: 100 }), actions: [crash(100, 0)] }),

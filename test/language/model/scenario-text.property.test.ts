@@ -205,7 +205,7 @@ const scenario: fc.Arbitrary<Scenario> = fc.record({
   duration: fc.integer({ min: 1, max: 86_400e9 }),
   seeds: fc.integer({ min: 1, max: 1000 }),
   seed: fc.option(fc.nat(1e9)),
-  vary: fc.constant(null),
+  vary: fc.constant([]),
   workloads: fc.constantFrom('all', 'none'),
   delays: fc.constantFrom('drawn', 'mean'),
   schedule: fc.oneof(
@@ -268,7 +268,7 @@ describe('a printed scenario', () => {
       retries: 1,
     };
     const printed = {
-      vary: null,
+      vary: [],
       name: 'Crash_Seed17',
       span,
       nameSpan: span,

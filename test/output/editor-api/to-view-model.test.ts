@@ -139,7 +139,7 @@ describe('verdicts', () => {
           faults: null,
           duration: 1,
           seeds: 1,
-          vary: null,
+          vary: [],
           calls: [],
           workloads: 'all' as const,
           delays: 'drawn' as const,

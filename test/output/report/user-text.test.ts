@@ -1,3 +1,4 @@
+import { createRequire } from 'node:module';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hoverHarms } from '../../../language-server/features/harm-hover.ts';
@@ -17,7 +18,6 @@ import {
 } from '../../../src/output/report/markdown.ts';
 import { renderMarkdown } from '../../../src/output/report/report-markdown.ts';
 import { SourceLocator } from '../../../src/output/report/sources.ts';
-import { varySvg } from '../../../src/output/report/vary-svg.ts';
 import { TraceBuilder } from '../../apps/panel/made-up-run.ts';
 import { readJunit, readMarkdown, readMermaid } from '../../support/readers.ts';
 import { tries } from '../../support/tries.ts';
@@ -138,10 +138,12 @@ describe.each(samples)('%j', (sample) => {
   });
 
   it('is text in SVG', () => {
-    const svg = (text: string) =>
-      varySvg([
-        { title: text, name: text, metrics: [{ text, unit: 'duration' }], rows: [{ value: text, values: [1], passed: true }] },
-      ] as never);
+    const { writePlotFile } = createRequire(import.meta.url)('../../../dist/shared/plot.cjs');
+    const svg = (text: string): string => {
+      const axis = { label: text, unit: 'number', scale: 'linear' };
+      const chart = { x: { ...axis, scale: 'names' }, y: axis, rules: [], points: [{ series: 0, x: text, y: 1, tip: text }] };
+      return writePlotFile([{ title: text, notes: [text], series: [{ name: text, color: 0, style: 0 }], charts: [chart] }]);
+    };
     expect(structure(svg(sample))).toEqual(structure(svg('text')));
     expect(svg(`${sample}\u001b`)).not.toContain('\u001b');
   });

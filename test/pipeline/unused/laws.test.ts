@@ -41,7 +41,7 @@ function isHarmfulAtBest(code: SystemCode, slot: Slot) {
 function successOf(code: SystemCode, operation?: string) {
   const { span, nameSpan } = code;
   const attributes = withAttribute(code, [], 'duration', 30e9);
-  const scenarios = [{ name: 'Calm', span, nameSpan, faults: null, attributes, vary: null, actions: [], calls: [], expectations: [] }];
+  const scenarios = [{ name: 'Calm', span, nameSpan, faults: null, attributes, vary: [], actions: [], calls: [], expectations: [] }];
   const { system, programs } = new PreparedSystem({ code: { ...code, scenarios } }, {});
   if (!system || 'severity' in programs) return 0;
   if (system.workloads.some(({ calls }) => calls.some(({ rate }) => (rate ?? 0) > 10_000))) return Number.NaN;

@@ -33,7 +33,7 @@ export function splitAvailability({ system }: SystemUnderCheck): Finding[] {
   for (const scenario of system.scenarios) {
     for (const expectation of scenario.expectations) {
       const { expect } = expectation;
-      if (expect.kind !== 'history' || !realTimeCriteria.has(expect.criterion) || expect.negated || scenario.vary !== null) continue;
+      if (expect.kind !== 'history' || !realTimeCriteria.has(expect.criterion) || expect.negated || scenario.vary.length > 0) continue;
       const lost = lostIn(system, scenario, expect.specification);
       if (lost !== null) findings.push(describe(system, scenario, expectation.span, lost));
     }

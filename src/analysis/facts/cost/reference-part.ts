@@ -188,7 +188,7 @@ export class ReferencePart implements Host {
   byzantineNodes(): readonly number[] {
     return [];
   }
-  byzantineInstance(): undefined {
+  instanceOf(): undefined {
     return undefined;
   }
   canSync(): boolean {

@@ -29,10 +29,10 @@ export function keyOf(metric: Metric): string {
 export function constantsOf(scenario: Scenario, system: System): ReadonlyMap<string, readonly Value[]> {
   const values = new Map<string, readonly Value[]>(system.constants.map(({ name, value }) => [name, [value]]));
   const { vary } = scenario;
-  if (vary === null) return values;
+  if (vary.length === 0) return values;
   // Other constants may depend on the varied one, which isn't tracked, so their values are unknown.
   for (const { name } of system.constants) values.set(name, []);
-  values.set(vary.name, vary.values);
+  for (const line of vary) values.set(line.name, line.values);
   return values;
 }
 

@@ -25,7 +25,7 @@ export const spreadGoal: GoalKind<System, SpreadScore> = {
   score({ engine: { options } }, system) {
     const work = new Work(estimateSteps * (options.effort ?? 1), options.shouldStop);
     // With `vary`, each value has a system of its own.
-    const estimates = system.scenarios.flatMap((scenario) => (scenario.vary ? [] : estimateScenario(system, scenario, work)));
+    const estimates = system.scenarios.flatMap((scenario) => (scenario.vary.length > 0 ? [] : estimateScenario(system, scenario, work)));
     return estimates.map((estimate) => ({ faults: null, part: estimate.scenario.name, verdict: judge(estimate), estimate, work }));
   },
 

@@ -13,6 +13,7 @@ import { renderAnalysisMarkdown } from '../../../output/report/analysis-markdown
 import { type AnalysisTextOptions, CardPrinter, renderAnalysisSummary } from '../../../output/report/analysis-text.ts';
 import { addWaysOut } from '../../../output/report/gap-advice.ts';
 import { judgeOverview } from '../../../output/report/judged-overview.ts';
+import { chartLatency } from '../../../output/report/latency-chart.ts';
 import { withFailure, withoutHints } from '../../../output/report/overview-parts.ts';
 import { overviewsText } from '../../../output/report/overview-text.ts';
 import { overviewText } from '../../../output/report/service-overview-text.ts';
@@ -24,6 +25,7 @@ import { type CheckedSystem, type CheckReport, type DeploymentCard, type Growing
 import { type CheckOptions, errorsIn } from '../../../pipeline/check.ts';
 import { isInSystem } from '../../../pipeline/copies/owners.ts';
 import { showFindings } from '../../../pipeline/copies/shown-findings.ts';
+import { latencyChartsOf } from '../../../pipeline/latency-charts.ts';
 import type { MappedOverview } from '../../../pipeline/mapped-overview.ts';
 import { advisedOverview, type SystemOverview, systemOverview } from '../../../pipeline/overview.ts';
 import type { ServiceOverview } from '../../../pipeline/services.ts';
@@ -38,6 +40,7 @@ import { exitCodeOf } from '../exit-code-of.ts';
 import type { ReportedSystem } from '../html-report.ts';
 import { checkerWithMaps } from '../map-input.ts';
 import type { AnalyzeOptions } from '../options.ts';
+import { writePlot } from '../plot.ts';
 import { showErrors } from '../show-errors.ts';
 import type { Terminal } from '../terminal.ts';
 
@@ -62,7 +65,8 @@ export async function analyze(terminal: Terminal, paths: readonly string[], opti
     if (options.plot !== undefined) {
       const sound = checker.uris.flatMap((uri) => checker.soundSystemsOf(uri)).filter((code) => wanted.has(code));
       const systems = sound.flatMap((code) => expand(code, { constants: analysis.constants }).system ?? []);
-      (await import('../latency-plot.ts')).plotLatency(terminal, options.plot, systems, options.effort);
+      const sheets = systems.flatMap((system) => latencyChartsOf(system, options.effort)).map(chartLatency);
+      writePlot(terminal, options.plot, sheets, 'no workload calls a service whose nodes all have a `cpu`');
     }
   } finally {
     analysis.end();

@@ -3,7 +3,7 @@ import { withEdits } from '../../../base/edits.ts';
 import { jsonText } from '../../../base/printable.ts';
 import { counted } from '../../../base/units.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
-import { designSvg } from '../../../output/report/design-svg.ts';
+import { chartDesign } from '../../../output/report/design-chart.ts';
 import { renderDesign } from '../../../output/report/design-text.ts';
 import type { DesignedSystem } from '../../../pipeline/design.ts';
 import { AnalysisClient } from '../../../pipeline/workers/analysis-client.ts';
@@ -12,10 +12,10 @@ import { ExitCode, UsageError } from '../../api/exit-code.ts';
 import { isInput, singleFile } from '../../api/files.ts';
 import { installed, toolVersion } from '../../api/installation.ts';
 import type { DesignOptions } from '../options.ts';
+import { writePlot } from '../plot.ts';
 import { rewrite } from '../rewrite.ts';
 import { listErrors } from '../show-errors.ts';
 import type { Terminal } from '../terminal.ts';
-import { writeWhole } from '../whole-file.ts';
 
 /** The width to use if stdout is not a terminal. */
 const WIDTH = 100;
@@ -44,7 +44,7 @@ export async function design(terminal: Terminal, file: string, options: DesignOp
     if ('refused' in answer.design) throw new UsageError(answer.design.refused);
     const { design: found } = answer.design;
     terminal.print(documentOf(found, path, terminal, options));
-    if (options.plot !== undefined) plot(options.plot, found);
+    if (options.plot !== undefined) plot(terminal, options.plot, found);
     if (options.fix) fix(terminal, uri, path, checker.sources.textOf(uri) ?? '', found);
     if (found.best === null) process.exitCode = found.isProved ? ExitCode.specification : ExitCode.stopped;
   } finally {
@@ -86,8 +86,9 @@ function documentOf(found: DesignedSystem, path: string, terminal: Terminal, opt
   return `${jsonText({ format: 'dsys-design', version: 1, tool: { name: 'dsys', version: toolVersion() }, path, ...design }, 2)}\n`;
 }
 
-function plot(path: string, found: DesignedSystem): void {
-  writeWhole(path, designSvg(found), 'the plot to ');
+function plot(terminal: Terminal, path: string, found: DesignedSystem): void {
+  const sheet = chartDesign(found);
+  writePlot(terminal, path, sheet.series.length > 0 ? [sheet] : [], 'no quorums meet the request');
 }
 
 /** Replaces the file's quorums with the designed ones. */

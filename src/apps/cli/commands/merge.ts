@@ -3,11 +3,10 @@ import type { ScenarioResult } from '../../../execution/simulator/result.ts';
 import { resultOfScenario } from '../../../execution/simulator/verdicts/not-checked.ts';
 import type { Schedule } from '../../../language/model/builtins/schedules.ts';
 import { parseSchedule } from '../../../language/model/text/schedule-text.ts';
-import { varySeries } from '../../../output/report/vary.ts';
 import type { SimulationPool } from '../../../pipeline/workers/pool.ts';
 import { type CampaignContent, type CampaignHeader, difference, shardText } from '../../../stored/campaign/campaign-file.ts';
 import { CampaignRecord, DuplicateSeedError } from '../../../stored/campaign/campaign-record.ts';
-import { isSameRelease, releaseText } from '../../../stored/campaign/releases.ts';
+import { isSameRelease, listAppliedConstants, releaseText } from '../../../stored/campaign/releases.ts';
 import { SeedSet } from '../../../stored/campaign/seed-set.ts';
 import { libraryChange } from '../../../stored/same-code.ts';
 import { UsageError } from '../../api/exit-code.ts';
@@ -23,6 +22,7 @@ import {
 import { readCampaign, writeCampaign } from '../campaign-target.ts';
 import type { MergeOptions } from '../options.ts';
 import { Output } from '../output.ts';
+import { plotStudies } from '../plot.ts';
 import { campaignHeaderOf } from '../protected-files.ts';
 import type { Terminal } from '../terminal.ts';
 
@@ -60,7 +60,7 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
   const request = {
     seed,
     runs,
-    constants,
+    constants: listAppliedConstants(header, code, constants),
     schedule,
     coverage,
     trace: true,
@@ -86,6 +86,7 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
   for (const result of results)
     output.scenario({
       result,
+      isInGrid: results.length > 1,
       acceptedGaps: result.isStale ? [] : code.acceptedGaps,
       repeat: repeatCommand(
         path,
@@ -94,11 +95,10 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
         schedule,
       ),
     });
-  const varied = varySeries(results);
-  if (varied) output.vary(varied);
   output.late(uri, report.findings);
   output.stop(isIncomplete ? 'cancelled' : report.stopped);
   process.exitCode = await output.finish();
+  if (options.plot !== undefined) plotStudies(terminal, options.plot, output.report());
   if (report.stopped === 'cancelled' && !asksAboutToday) {
     const missing = header.shard ? 'run the other shards' : 'resume it with `dsys run --campaign`';
     const rest = otherRelease ? `only dsys ${otherRelease} can add the others` : missing;

@@ -1,6 +1,5 @@
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { failureOf } from '../../../output/report/statements.ts';
-import { varySeries } from '../../../output/report/vary.ts';
 import type { CheckReport } from '../../../pipeline/api.ts';
 import type { SimulationPool } from '../../../pipeline/workers/pool.ts';
 import { playIn } from '../../api/check.ts';
@@ -74,8 +73,6 @@ async function testAll(terminal: Terminal, checker: Checker, options: TestOption
       const { uri, code } = jobs[printed] as Job;
       const { report, searched } = results[printed] as NonNullable<(typeof results)[number]>;
       reportScenarios(output, checker.sources.pathOf(uri), code, report, searched, options);
-      const varied = varySeries([...report.results, ...(searched.found?.report.results ?? [])]);
-      if (varied && !code.alternative) output.vary(varied);
       output.late(uri, report.findings);
       output.stop(report.stopped);
     }

@@ -1,16 +1,17 @@
 // The page that shows the protocols of `run A or B` side by side.
 
+import type { RunChoice } from '../../../base/chart.ts';
 import { counted } from '../../../base/units.ts';
-import type { ComparedFailure, ComparisonView, RunChoice } from '../../../output/editor-api/comparison-view.ts';
+import type { ComparedFailure, ComparisonView } from '../../../output/editor-api/comparison-view.ts';
+import { buildCharts } from '../charts/charts.ts';
 import { buildDrawer, type DrawerPage } from '../frame/drawer.ts';
 import { type Bar, buildButton, buildFrame } from '../frame/frame.ts';
 import { buildHeadline, listFacts } from '../frame/words.ts';
 import { h, rich } from '../shared/dom.ts';
 import { sentence } from '../system/parts.ts';
-import { buildChart, type OpenRun } from './chart.ts';
 import { isDecisive, rank, sortFailures } from './ranking.ts';
 import { buildServed, hasServed } from './served.ts';
-import { buildResults, buildSurvivals } from './tables.ts';
+import { buildResults, buildSurvivals, type OpenRun } from './tables.ts';
 import { chooseTold, writeHeadline, writeStanding } from './words.ts';
 
 export interface ComparisonHost {
@@ -22,9 +23,9 @@ export interface ComparisonHost {
 export function buildComparison(view: ComparisonView, host: ComparisonHost): HTMLElement {
   const words = h('div', { class: 'compare-words', 'aria-live': 'polite' });
   const picture = h('div', { class: 'compare-picture' });
-  const open: OpenRun = (title, run) => {
+  const open: OpenRun = (title) => {
     const protocol = view.protocols.find((each) => each.title === title)!;
-    host.open(protocol.system, run ?? protocol.run);
+    host.open(protocol.system, protocol.run);
   };
   const choose = (failure: ComparedFailure | undefined): void => {
     draw(failure);
@@ -36,7 +37,7 @@ export function buildComparison(view: ComparisonView, host: ComparisonHost): HTM
     const titles = told.map(({ title }) => title);
     const facts = told.map((protocol) => ({ content: rich(writeStanding(view, protocol)) }));
     words.replaceChildren(buildHeadline(...writeHeadline(view, ranking, chosen)), ...listFacts(facts));
-    picture.replaceChildren(buildLead(view, titles, open), buildSurvivals(view, ranking.all, { chosen, choose, open }));
+    picture.replaceChildren(buildLead(view, titles, open, host), buildSurvivals(view, ranking.all, { chosen, choose, open }));
   };
   draw(sortFailures(view).find(isDecisive));
   const pages: DrawerPage[] = [
@@ -48,8 +49,8 @@ export function buildComparison(view: ComparisonView, host: ComparisonHost): HTM
   return h('div', { class: 'compare-page' }, frame, buildDrawer(pages, undefined, () => undefined).element);
 }
 
-function buildLead(view: ComparisonView, told: readonly string[], open: OpenRun): HTMLElement {
-  if (view.chart) return buildChart(view.chart, told, open);
+function buildLead(view: ComparisonView, told: readonly string[], open: OpenRun, host: ComparisonHost): HTMLElement {
+  if (view.chart) return buildCharts(view.chart, { facts: told, open: (run) => host.open(run.system, run) });
   return hasServed(view) ? buildServed(view, told, open) : buildResults(view, open);
 }
 

@@ -1,10 +1,11 @@
 // Each caller with a row for each protocol, on one scale.
 
 import type { ComparisonView } from '../../../output/editor-api/comparison-view.ts';
+import { series } from '../charts/charts.ts';
 import { h } from '../shared/dom.ts';
 import { identifyRow, listCallers, type ServedRun, sortByHarm } from '../stage/served/callers.ts';
 import { mountServed } from '../stage/served/mount.tsx';
-import { type OpenRun, series } from './chart.ts';
+import type { OpenRun } from './tables.ts';
 
 export function hasServed({ protocols }: ComparisonView): boolean {
   return protocols.every(({ served }) => served);

@@ -2,10 +2,13 @@ import { toneOfStatus } from '../../../analysis/views/overview/signs.ts';
 import { counted } from '../../../base/units.ts';
 import type { ComparedFailure, ComparedProtocol, ComparisonView } from '../../../output/editor-api/comparison-view.ts';
 import { toPlainText } from '../../../words/grammar.ts';
+import { series } from '../charts/charts.ts';
 import { button, h } from '../shared/dom.ts';
 import { mark, toneOfVerdict } from '../system/parts.ts';
-import { type OpenRun, series } from './chart.ts';
 import { type Ranked, sortFailures, survives } from './ranking.ts';
+
+/** Opens the run that decides for the protocol with this title. */
+export type OpenRun = (title: string) => void;
 
 export interface TableControls {
   readonly chosen: ComparedFailure | undefined;
@@ -41,7 +44,11 @@ export function buildResults({ table, protocols, scenario }: ComparisonView, ope
   const rows = table
     .slice(1)
     .map(([label = '', ...cells]) => [h('th', { scope: 'row' }, label), ...cells.map((text) => h('td', {}, text))]);
-  return buildTable('Results', [scenario, ...protocols.map(({ title }, index) => buildName(title, index, open))], rows);
+  return buildTable(
+    'Results',
+    [scenario, ...table[0]!.slice(1, -protocols.length), ...protocols.map(({ title }, index) => buildName(title, index, open))],
+    rows,
+  );
 }
 
 function buildName(title: string, index: number, open: OpenRun): HTMLElement {

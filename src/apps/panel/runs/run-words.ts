@@ -18,7 +18,7 @@ import { bandsAt } from '../stage/faults.ts';
 import type { Film } from '../stage/film.ts';
 import { historyFigure } from './history-figure.ts';
 import { compareWithPrevious } from './previous-run.ts';
-import { summaryView } from './summary-view.ts';
+import { buildMeasures, summaryView } from './summary-view.ts';
 
 interface Actions {
   readonly reveal: (place: SourcePlace) => void;
@@ -37,7 +37,7 @@ export function tellRun(run: RunView, film: Film | null, actions: Actions): RunW
     const place = summaryPlaces?.[link];
     if (place) actions.reveal(place);
   };
-  const details = summary ? [...summaryView({ ...summary, picture: null }, { reveal }).children].slice(1) : [];
+  const details = summary ? [...summaryView({ ...summary, measures: undefined, picture: null }, { reveal }).children].slice(1) : [];
   const history =
     summary?.picture?.kind === 'history' && !run.cause ? [h('div', { class: 'run-summary' }, historyFigure(summary.picture))] : [];
   return {
@@ -46,6 +46,7 @@ export function tellRun(run: RunView, film: Film | null, actions: Actions): RunW
       ...(sweep
         ? [summaryView(sweep, { heading: 'h2', current: variant, open: (row) => actions.rerun(row.seed ?? seed, row.variant) })]
         : []),
+      ...(summary?.measures && !sweep ? [h('div', { class: 'run-summary' }, buildMeasures(summary.measures))] : []),
       ...history,
     ],
     details: details.length > 0 ? [h('div', { class: 'run-summary' }, ...details)] : [],

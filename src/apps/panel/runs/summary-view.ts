@@ -1,8 +1,11 @@
 // The sentence of a run, and the picture of a history or a sweep. It needs no editor, so reports mount it as well.
 
+import type { FigureSummary } from '../../../base/figure-summary.ts';
 import type { Span } from '../../../base/source.ts';
-import type { RunSummary, SweepRow } from '../../../execution/simulator/summary/summary.ts';
+import type { RunSummary, Sweep, SweepRow } from '../../../execution/simulator/summary/summary.ts';
+import { describeEstimate } from '../../../words/estimates.ts';
 import { listZoneCells } from '../../../words/zone-calls.ts';
+import { buildCharts } from '../charts/charts.ts';
 import { button, h, withCode } from '../shared/dom.ts';
 import { resultMark } from './figure.ts';
 import { historyFigure } from './history-figure.ts';
@@ -14,7 +17,7 @@ export interface SummaryOptions {
   /** Shows the source of the link with this index. Without it, links are plain text. */
   readonly reveal?: (link: number, span: Span) => void;
   /** Opens the run for a value of a sweep. */
-  readonly open?: (row: SweepRow) => void;
+  readonly open?: (row: Pick<SweepRow, 'seed' | 'variant'>) => void;
   /** The variant of a sweep whose run is shown. */
   readonly current?: string | null;
 }
@@ -23,16 +26,30 @@ export interface SummaryOptions {
 export function summaryView(summary: RunSummary, options: SummaryOptions = {}): HTMLElement {
   const { result, sentence, detail, scope, picture } = summary;
   const hint = picture?.kind === 'sweep' && options.open ? `The run with ${options.current} is below. Choose a value to see another.` : '';
+  const isOnlyMeasured = picture?.kind === 'sweep' && picture.rows.every((row) => row.result === null);
   const muted = [scope, hint].filter(Boolean).join(' ');
   return h(
     'div',
     { class: 'run-summary' },
-    h(options.heading ?? 'h1', { class: 'run-sentence' }, resultMark(result), ' ', ...withCode(sentence)),
+    h(options.heading ?? 'h1', { class: 'run-sentence' }, isOnlyMeasured ? '' : resultMark(result), ' ', ...withCode(sentence)),
     ...(detail || muted ? [h('p', {}, ...linked(summary, options), ' ', h('span', { class: 'run-muted' }, ...withCode(muted)))] : []),
+    ...(summary.measures ? [buildMeasures(summary.measures)] : []),
     ...(summary.zones ? [zoneTable(summary.zones)] : []),
     ...(picture?.kind === 'history' ? [historyFigure(picture)] : []),
-    ...(picture?.kind === 'sweep' ? [sweepTable(picture, options.open, options.current)] : []),
+    ...(picture?.kind === 'sweep' ? buildSweep(picture, options) : []),
   );
+}
+
+function buildSweep(sweep: Sweep, { open, current }: SummaryOptions): HTMLElement[] {
+  const charts = sweep.charts && buildCharts(sweep.charts, { open: open && (({ seed, variant = '' }) => open({ seed, variant })) });
+  return [...(charts ? [charts] : []), sweepTable(sweep, open, current)];
+}
+
+export function buildMeasures(measures: readonly FigureSummary[]): HTMLElement {
+  const rows = measures.map((figure) =>
+    h('tr', {}, h('th', { scope: 'row' }, figure.text), h('td', { title: figure.doubt }, describeEstimate(figure))),
+  );
+  return h('table', { class: 'run-zones', 'aria-label': 'Means over the seeds, with 95% intervals' }, h('tbody', {}, ...rows));
 }
 
 function zoneTable(zones: NonNullable<RunSummary['zones']>): HTMLElement {

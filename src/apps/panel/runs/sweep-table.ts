@@ -5,7 +5,11 @@ import { failedCallsLabel } from '../../../words/failed-calls.ts';
 import { button, h, svg } from '../shared/dom.ts';
 import { resultMark } from './figure.ts';
 
-export function sweepTable(sweep: Sweep, open: ((row: SweepRow) => void) | undefined, current: string | null | undefined): HTMLElement {
+export function sweepTable(
+  sweep: Sweep,
+  open: ((row: Pick<SweepRow, 'seed' | 'variant'>) => void) | undefined,
+  current: string | null | undefined,
+): HTMLElement {
   const { name, columns, rows } = sweep;
   const scales = columns.map(({ limit }, at) => Math.max(limit?.value ?? 0, ...rows.map(({ cells }) => cells[at]?.value ?? 0)));
   const percent = (value: number, at: number): string => `${(98 * Math.max(0, value)) / (scales[at] || 1)}%`;
@@ -17,7 +21,7 @@ export function sweepTable(sweep: Sweep, open: ((row: SweepRow) => void) | undef
       svg('rect', { class: result === 'breaks' ? 'run-failed' : 'run-bar', y: 3, height: 10, rx: 2, width: percent(value ?? 0, at) }),
       ...(limit ? [svg('line', { class: 'run-limit', x1: percent(limit.value, at), x2: percent(limit.value, at), y1: 0, y2: 16 })] : []),
     );
-    const measured = h('span', { class: `run-${result}` }, resultMark(result), ` ${text}`);
+    const measured = result ? h('span', { class: `run-${result}` }, resultMark(result), ` ${text}`) : h('span', {}, text);
     return h(
       'td',
       { class: result === 'breaks' && 'run-failing' },
@@ -31,7 +35,7 @@ export function sweepTable(sweep: Sweep, open: ((row: SweepRow) => void) | undef
     return h(
       'tr',
       { class: open && 'run-opens', 'aria-current': isCurrent && 'true', onclick: open && (() => open(row)) },
-      h('th', { scope: 'row' }, resultMark(row.result), ' ', value),
+      h('th', { scope: 'row' }, row.result ? resultMark(row.result) : '', ' ', value),
       ...(row.failedCalls ? [h('td', {}, row.failedCalls)] : []),
       ...row.cells.map(cellOf),
     );

@@ -9,7 +9,7 @@ import { lastWhere } from '../../../base/bisect.ts';
 import { grown } from '../../../base/grown.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { Kernel } from '../kernel.ts';
-import { metricsOf } from '../verdicts/expectations.ts';
+import { listAskedMetrics } from '../verdicts/asked-metrics.ts';
 import type { Call } from './calls.ts';
 
 enum Field {
@@ -34,8 +34,8 @@ interface Course {
   readonly arrivals: number[];
 }
 
-export function measuresRounds({ expectations }: Scenario): boolean {
-  return expectations.some(({ expect }) => expect.kind === 'metric' && metricsOf(expect.condition).some(({ kind }) => kind === 'rounds'));
+export function measuresRounds(scenario: Scenario): boolean {
+  return listAskedMetrics(scenario).some(({ kind }) => kind === 'rounds');
 }
 
 /** The steps of a run since its oldest open call was made. */

@@ -17,13 +17,13 @@ import type { DeploymentHost } from '../deployment-host.ts';
 import type { Kernel } from '../kernel.ts';
 import { Flag } from '../node-status.ts';
 import type { Utilization } from '../result.ts';
-import { listAskedMetrics } from '../verdicts/asked-metrics.ts';
+import { listAskedCode, listAskedMetrics } from '../verdicts/asked-metrics.ts';
 import type { Estimate } from '../verdicts/metrics.ts';
 import { statistic } from '../verdicts/statistic.ts';
 import { HopLog } from './hop-log.ts';
 import { explainSpread, listArrivals } from './spread-facts.ts';
 import { type EventLog, type MessageLog, type Reach, SpreadLog, startReach } from './spread-log.ts';
-import { watchTimeBetween, watchTimeToAll } from './time-between.ts';
+import { watchTimeBetween, watchTimeToEach } from './time-between.ts';
 
 interface Asked {
   readonly metric: SpreadMetric;
@@ -31,15 +31,15 @@ interface Asked {
   readonly argument: Expression | undefined;
 }
 
-const known = new WeakMemo<Scenario['expectations'], readonly Asked[]>();
+const known = new WeakMemo<Scenario, readonly Asked[]>();
 
-export function spreadMetricsOf({ expectations }: Scenario): readonly Asked[] {
-  return known.get(expectations, () => {
+export function spreadMetricsOf(scenario: Scenario): readonly Asked[] {
+  return known.get(scenario, () => {
     const found: Asked[] = [];
     const visit = (part: Expression): void => {
       if (part.kind === 'metric' && isSpreadMetric(part.metric)) found.push({ metric: part.metric, argument: part.share ?? part.nodes });
     };
-    for (const { expect } of expectations) if (expect.kind === 'metric') walkExpression(expect.condition, visit);
+    for (const code of listAskedCode(scenario)) walkExpression(code, visit);
     return found;
   });
 }
@@ -107,7 +107,8 @@ function watch(kernel: Kernel, { metric, argument }: Asked): () => Estimate {
     return () => ratio(copies.duplicates, listHops(copies).length);
   }
   if (metric.kind === 'time_between') return watchTimeBetween(host, host.spreads, metric);
-  if (metric.kind === 'time_to_all') return watchTimeToAll(host, host.spreads, metric.event);
+  if (metric.kind === 'time_to_all') return watchTimeToEach(host, host.spreads, metric.event, 'max');
+  if (metric.kind === 'time_to_each') return watchTimeToEach(host, host.spreads, metric.event, metric.statistic);
   const log = host.spreads.watchEvent(metric.event);
   if (metric.kind !== 'time_to_reach') return () => ratio(log.emissions - log.values.size, log.emissions);
   return () => timeToReach(host, log, value as number, metric.statistic);

@@ -1,4 +1,5 @@
 import { formatDuration } from '../../../base/units.ts';
+import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import { isAmong } from '../../../language/model/callers.ts';
 import type { SpreadMetric } from '../../../language/model/metric.ts';
 import { walkStatements } from '../../../language/model/walk.ts';
@@ -52,14 +53,17 @@ function measure(host: DeploymentHost, starts: EventLog, ends: EventLog, metric:
   return { value, doubt: null, cause };
 }
 
-export function watchTimeToAll(host: DeploymentHost, log: SpreadLog, event: string): () => Estimate {
+/** A statistic of the times at which the correct members first emit an event. */
+export function watchTimeToEach(host: DeploymentHost, log: SpreadLog, event: string, kind: Statistic): () => Estimate {
   const { values } = log.watchEvent(event, 0);
   return () => {
     const [reach] = values.values();
-    const correct = new Set(listCorrectEmitters(host, event));
-    const silent = [...correct].find((node) => !reach?.reached.has(node));
-    if (silent !== undefined) return { value: Infinity, doubt: null, cause: `(${host.kernel.system.nodes[silent]!.name} has no ${event})` };
-    return { value: reach?.times.findLast((_, at) => correct.has(reach.nodes[at]!)) ?? null, doubt: null };
+    const emittedAt = new Map(reach?.nodes.map((node, at) => [node, reach.times[at]!]));
+    const correct = listCorrectEmitters(host, event);
+    const value = statistic(Float64Array.from(correct, (node) => emittedAt.get(node) ?? Infinity).sort(), kind);
+    if (value !== Infinity) return { value, doubt: null };
+    const silent = correct.find((node) => !emittedAt.has(node))!;
+    return { value, doubt: null, cause: `(${host.kernel.system.nodes[silent]!.name} has no ${event})` };
   };
 }
 

@@ -1,5 +1,5 @@
 import { counted } from '../../../base/units.ts';
-import type { Expectation, Scenario } from '../../../language/model/scenario.ts';
+import type { Expectation, Scenario, VariedConstant } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { scenarioText } from '../../../language/model/text/scenario-text.ts';
 import { Cancelled } from '../limits.ts';
@@ -47,7 +47,14 @@ export function shrink(
   if (!isShrinkable(failure, scenario) || failure.seed === null) return null;
   const shouldStop = hooks.shouldStop ?? (() => false);
   const specifications = specificationsFor(system, scenario);
-  const base: Scenario = { ...scenario, vary: null, seeds: 1, seed: failure.seed, expectations: keptExpectations(setup, failure) };
+  const base: Scenario = {
+    ...scenario,
+    vary: [],
+    measures: undefined,
+    seeds: 1,
+    seed: failure.seed,
+    expectations: keptExpectations(setup, failure),
+  };
   const rerun = (of: Scenario): RunOutcome =>
     runWithSample(system, setup.programs, of, failure.seed as number, {
       trace: false,
@@ -74,7 +81,7 @@ export function shrink(
     const shrinker = new Shrinker(system, failure, ways, trial, told, (now) => hooks.onProgress?.(progressOf(before, now)));
     const { scenario: smallest, outcome, isCutShort } = shrinker.shrink();
     const name = nameFor([...taken, ...system.scenarios.map((each) => each.name)], `${scenario.name}_Seed${failure.seed}`);
-    const named: Scenario = { ...smallest, name, vary: scenario.vary && variantOf(setup, scenario.vary) };
+    const named: Scenario = { ...smallest, name, vary: scenario.vary.flatMap((line) => narrowLine(setup, line)) };
     return {
       spent: trial.spent,
       report: {
@@ -133,9 +140,9 @@ function keptExpectations(setup: ScenarioSetup, failure: RunFailure): Expectatio
   );
 }
 
-function variantOf({ system }: ScenarioSetup, vary: NonNullable<Scenario['vary']>): Scenario['vary'] {
+function narrowLine({ system }: ScenarioSetup, vary: VariedConstant): VariedConstant[] {
   const value = system.constants.findLast(({ name }) => name === vary.name)?.value;
-  return value === undefined ? null : { name: vary.name, type: vary.type, span: vary.span, values: [value] };
+  return value === undefined ? [] : [{ name: vary.name, type: vary.type, span: vary.span, values: [value] }];
 }
 
 function titleOf(failure: RunFailure, scenario: Scenario): string {

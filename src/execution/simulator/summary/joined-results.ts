@@ -1,5 +1,6 @@
 // What the results of one scenario say together. Every table reads them through this file.
 
+import { type Coordinate, describeCell } from '../../../base/figure-summary.ts';
 import type { LoadSearchReport, ScenarioResult } from '../result.ts';
 
 /** One result for each variant. A failure under another schedule makes that of the scenario's own runs fail too. */
@@ -17,8 +18,30 @@ function addFailure(result: ScenarioResult, { schedule, verdicts, findings, list
   return { ...result, passed: false, schedule, listedLoad, verdicts: [...kept, ...failed], findings: [...result.findings, ...findings] };
 }
 
+/** The results of every rate that a search has tried. Any other result is its own only trial. */
+export function listTrials(result: ScenarioResult): ScenarioResult[] {
+  return result.search?.trials.map((trial) => trial.result) ?? [result];
+}
+
+export interface CellSearch {
+  /** The values of the other `vary` lines. */
+  readonly cell: readonly Coordinate[];
+  readonly search: LoadSearchReport;
+  readonly results: readonly ScenarioResult[];
+}
+
+/** One for each combination of the other constants. */
+export function listLoadSearches(results: readonly ScenarioResult[]): CellSearch[] {
+  const listOthers = ({ cell = [], search, listedLoad }: ScenarioResult): Coordinate[] =>
+    cell.filter(({ constant }) => constant !== (search ?? listedLoad)?.constant);
+  return [...Map.groupBy(results, (result) => describeCell(listOthers(result))).values()].flatMap((same) => {
+    const search = findLoadSearch(same);
+    return search ? { cell: listOthers(same[0]!), search, results: same } : [];
+  });
+}
+
 /** The search for the largest rate, or what a list of rates says about it. Both assume that more load never helps. */
-export function findLoadSearch(results: readonly ScenarioResult[]): LoadSearchReport | undefined {
+function findLoadSearch(results: readonly ScenarioResult[]): LoadSearchReport | undefined {
   const trials = results.flatMap((result) => (result.listedLoad ? { ...result.listedLoad, result } : [])).sort((a, b) => a.rate - b.rate);
   if (trials.length < 2) return results[0]?.search;
   const unsafe = trials.find(({ outcome }) => outcome === 'unsafe');

@@ -7,9 +7,8 @@ import { isNetworkMetric, type Metric } from '../../../language/model/metric.ts'
 import type { Expectation } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { metricsOf } from '../verdicts/expectations.ts';
+import { mirrored } from '../verdicts/figures.ts';
 import { spreadsOverRuns } from '../verdicts/metrics.ts';
-
-const mirrored = { '<': '>', '<=': '>=', '>': '<', '>=': '<=', '==': '==' } as const;
 
 /** The metric and the bound of an expectation that compares one metric with a constant. Null for any other expectation. */
 export function limitOf(system: System, { expect }: Expectation): { readonly metric: Metric; readonly limit: Limit } | null {

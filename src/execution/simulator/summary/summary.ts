@@ -1,8 +1,10 @@
 // What happened in a run or a sweep, as one sentence and one picture. It is plain data that the terminal, the panel and HTML reports
 // all render. Times are simulated nanoseconds.
 
+import type { ChartSheet } from '../../../base/chart.ts';
 import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
 import type { Limit, ZoneCalls } from '../../../base/explanation/run-facts.ts';
+import type { FigureSummary } from '../../../base/figure-summary.ts';
 import type { Served } from '../../../base/served-rows.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Result } from '../../../base/statement.ts';
@@ -40,6 +42,8 @@ export interface RunSummary {
   readonly zones?: readonly ZoneCalls[];
   /** Each zone with enough calls to compare, whether or not they differ. Absent if there are none. */
   readonly allZones?: readonly ZoneCalls[];
+  /** What the `measure` lines have found over all seeds. Absent without any. */
+  readonly measures?: readonly FigureSummary[] | undefined;
   /** The calls over time, by their callers. Absent without calls. */
   readonly served?: Served;
   readonly picture: Timeline | HistoryPicture | Sweep | null;
@@ -128,11 +132,12 @@ export interface HistoryBar extends CallTexts {
   readonly when: string;
 }
 
-/** The results of a scenario for each value of its `vary` constant. */
+/** The results of a scenario for each cell of its grid. */
 export interface Sweep {
   readonly kind: 'sweep';
   readonly name: string;
-  /** The expectations, and the properties that don't hold for some value. */
+  readonly charts?: ChartSheet | undefined;
+  /** The measures, the expectations, and the properties that don't hold for some value. */
   readonly columns: readonly { readonly text: string; readonly limit: Limit | null }[];
   readonly rows: readonly SweepRow[];
 }
@@ -141,10 +146,11 @@ export interface SweepRow {
   readonly value: string;
   /** `size = 7` */
   readonly variant: string;
-  readonly result: Result['kind'];
+  /** Null if it promises nothing. */
+  readonly result: Result['kind'] | null;
   /** Set in every row if a call fails in any. */
   readonly failedCalls?: string;
   /** The seed to show for this value. */
   readonly seed: number | null;
-  readonly cells: readonly { readonly result: Result['kind']; readonly text: string; readonly value: number | null }[];
+  readonly cells: readonly { readonly result: SweepRow['result']; readonly text: string; readonly value: number | null }[];
 }

@@ -1,22 +1,30 @@
 import type { Explanation, Outcome, Subject } from '../../../base/explanation/explanation.ts';
 import { noTrigger } from '../../../base/explanation/trigger.ts';
-import { counted } from '../../../base/units.ts';
+import { describeEstimate } from '../../../words/estimates.ts';
 import { describeFailedCalls } from '../../../words/failed-calls.ts';
 import { toSentence } from '../../../words/grammar.ts';
 import { writeHeadline } from '../../../words/headline.ts';
 import type { LoadSearchReport, ScenarioResult, Verdict } from '../result.ts';
-import { resultOfScenario, resultOfVerdict } from '../verdicts/not-checked.ts';
+import { hasPromise, resultOfScenario, resultOfVerdict } from '../verdicts/not-checked.ts';
 import { joinSchedules } from './joined-results.ts';
 import { roundedText } from './limit.ts';
+import { chartStudy } from './study-charts.ts';
 import type { RunSummary, Sweep, SweepRow } from './summary.ts';
 
-/** The summary of the results of one scenario for several values of its `vary` constant. Null for any other results. */
+/** The summary of the results of one scenario for several cells of its grid. Null for any other results. */
 export function sweepSummary(all: readonly ScenarioResult[]): RunSummary | null {
   const results = joinSchedules(all);
+  const [first, second] = results;
+  const summary = first?.search && !second ? summarizeSearch(first, first.search) : summarizeCells(results);
+  if (summary?.picture?.kind !== 'sweep') return null;
+  const charts = chartStudy(`${first!.system}.${first!.scenario}`, [{ title: '', results }]) ?? undefined;
+  return { ...summary, picture: { ...summary.picture, charts } };
+}
+
+function summarizeCells(results: readonly ScenarioResult[]): RunSummary | null {
   const [first] = results;
-  if (first?.search) return summarizeSearch(first, first.search);
   if (!first || results.length < 2 || results.some(({ variant, scenario }) => variant === null || scenario !== first.scenario)) return null;
-  const [name = ''] = (first.variant ?? '').split(' = ');
+  const name = joinTuple(first.cell!.map(({ constant }) => constant));
   const shown = results.flatMap((result) =>
     result.verdicts.filter((verdict) => verdict.kind === 'expectation' || resultOfVerdict(verdict, result) !== 'holds'),
   );
@@ -24,7 +32,7 @@ export function sweepSummary(all: readonly ScenarioResult[]): RunSummary | null 
   const hasFailedCalls = results.some(({ failedCalls }) => failedCalls?.failed);
   const rows = results.map(
     (result): SweepRow => ({
-      value: (result.variant ?? '').slice(`${name} = `.length),
+      value: joinTuple(result.cell!.map(({ text }) => text)),
       variant: result.variant ?? '',
       result: resultOfScenario(result),
       ...(hasFailedCalls && { failedCalls: describeFailedCalls(result.failedCalls) }),
@@ -49,10 +57,11 @@ export function sweepSummary(all: readonly ScenarioResult[]): RunSummary | null 
   const valuesWith = (kind: SweepRow['result']): string[] => rows.filter(({ result }) => result === kind).map(({ value }) => value);
   const [broken, open] = [valuesWith('breaks'), valuesWith('not-checked')];
   const isPartial = rows.some(({ cells }) => cells.some(({ result }) => result === 'not-checked'));
-  const explainAll = (result: 'partly-checked' | SweepRow['result'], values: readonly string[]): Explanation =>
+  const explainAll = (result: 'partly-checked' | 'ran' | RunSummary['result'], values: readonly string[]): Explanation =>
     explainSweep({ kind: 'scenario', name: first.scenario }, { kind: 'swept', constant: name, values, result });
   const failed = crossings.length === 0 && broken.length > 0 ? [explainAll('breaks', broken)] : crossings.slice(0, 3);
-  const passed = explainAll(isPartial ? 'partly-checked' : 'holds', valuesWith('holds'));
+  const best = isPartial || !results.some(hasExpectation) ? 'partly-checked' : 'holds';
+  const passed = explainAll(results.some(hasPromise) || results.some(hasExpectation) ? best : 'ran', valuesWith('holds'));
   const [explanation = passed, ...others] = open.length > 0 ? [...failed, explainAll('not-checked', open)] : failed;
   const besides = others.map(writeHeadline).map(toSentence).join(' ');
   return {
@@ -63,8 +72,28 @@ export function sweepSummary(all: readonly ScenarioResult[]): RunSummary | null 
     besides,
     scope: describeScope(results),
     links: [],
-    picture: sweep,
+    picture: addMeasures(sweep, results),
   };
+}
+
+function hasExpectation({ verdicts }: ScenarioResult): boolean {
+  return verdicts.some(({ kind }) => kind === 'expectation');
+}
+
+function joinTuple(items: readonly string[]): string {
+  return items.length === 1 ? items[0]! : `(${items.join(', ')})`;
+}
+
+function addMeasures(sweep: Sweep, results: readonly ScenarioResult[]): Sweep {
+  const texts = [...new Set(results.flatMap(({ figures = [] }) => figures.flatMap(({ text, isMeasure }) => (isMeasure ? text : []))))];
+  const rows = sweep.rows.map((row, at): SweepRow => {
+    const cells = texts.map((text) => {
+      const figure = results[at]!.figures?.find((each) => each.text === text);
+      return { result: null, text: figure ? describeEstimate(figure) : '–', value: figure?.value ?? null };
+    });
+    return { ...row, result: row.result === 'holds' && !hasPromise(results[at]!) ? null : row.result, cells: [...cells, ...row.cells] };
+  });
+  return { ...sweep, columns: [...texts.map((text) => ({ text, limit: null })), ...sweep.columns], rows };
 }
 
 function describeScope(results: readonly ScenarioResult[]): string {
@@ -72,7 +101,9 @@ function describeScope(results: readonly ScenarioResult[]): string {
   if (schedule) return `The failures are from runs with schedule ${schedule}.`;
   const [seeds = 0, other] = new Set(results.map((result) => result.seeds.count));
   if (other !== undefined) return '';
-  return seeds === 1 ? 'One seed for each value.' : `The worst of ${counted(seeds, 'seed')} for each value.`;
+  if (seeds === 1) return 'One seed for each value.';
+  if (!results.some(({ figures }) => figures?.some(({ isMeasure }) => isMeasure))) return `The worst of ${seeds} seeds for each value.`;
+  return `Means of ${seeds} seeds, with 95% intervals.${results.some(hasExpectation) ? ' An expectation shows its worst run.' : ''}`;
 }
 
 /** Rates that are too high are no failure of a search. */
@@ -80,7 +111,7 @@ function summarizeSearch(
   result: ScenarioResult,
   { trials, constant, holdsUpTo: rate, isOpen, limitedBy }: LoadSearchReport,
 ): RunSummary | null {
-  const summary = sweepSummary(trials.map((trial) => trial.result));
+  const summary = summarizeCells(trials.map((trial) => trial.result));
   if (!summary || rate === null || isOpen) return summary;
   const explanation = explainSweep({ kind: 'scenario', name: result.scenario }, { kind: 'carries', constant, rate, limitedBy });
   const sentence = toSentence(writeHeadline(explanation));

@@ -1,13 +1,15 @@
-import { formatQuantity } from '../../../base/units.ts';
+import { formatQuantity, type Unit } from '../../../base/units.ts';
 import { metrics, operationMetrics } from '../../../language/model/builtins/metrics.ts';
 import { callersOf } from '../../../language/model/callers.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import { systemEnvironment } from '../../../language/model/environment.ts';
-import { type Environment, EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';
+import { EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';
+import { findUnit, listSides } from '../../../language/model/figure.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import { isNetworkMetric, isSpreadMetric, isTurnMetric } from '../../../language/model/metric.ts';
 import type { System } from '../../../language/model/system.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';
+import type { Value } from '../../../language/model/values.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
 import { phraseOutage } from '../../../words/run-outage.ts';
 import { doubtBundles } from './bundles.ts';
@@ -33,8 +35,8 @@ export interface Judgement {
   readonly isMissing: boolean;
   /** Set if the condition holds only because calls are missing from its metrics. It says why they are missing, or how bundles distort them. */
   readonly gap?: string;
-  /** The share that a failed comparison has computed from several metrics. */
-  readonly share?: number;
+  /** The first side of its comparison, unless that is a single metric. */
+  readonly side?: { readonly value: number | null; readonly unit: Unit };
 }
 
 /**
@@ -120,25 +122,45 @@ function worstOf(metric: Metric): number {
 /** Like `judge`, given each metric's values in all runs, in the order in which the condition names the metrics. */
 export function judgeValues(condition: Expression, valuesOf: readonly Float64Array[], system: System): Judgement {
   const measured = metricsOf(condition).map((metric, at) => ({ metric, value: overRuns(metric, valuesOf[at] as Float64Array) }));
-  const values = new Map(
-    measured.map(({ metric, value }) => [metric, metric.kind === 'stays_connected' && value !== null ? value === 1 : (value ?? undefined)]),
-  );
-  const environment: Environment = { ...systemEnvironment(system), metric: (metric) => values.get(metric), toleratesGaps: true };
+  const values = new Map(measured.map(({ metric, value }) => [metric, value]));
+  const readMetric = (metric: Metric): number | null => values.get(metric) ?? null;
+  const { value, problem, isMissing } = evaluateOver(condition, readMetric, system);
+  const [side] = listSides(condition);
+  if (!side || side.kind === 'metric') return { held: value === true, measured, problem, isMissing };
+  const computed = evaluateOver(side, readMetric, system).value;
+  const unit = isShareOfMetrics(condition) ? 'ratio' : findUnit(side);
+  return { held: value === true, measured, problem, isMissing, side: { value: typeof computed === 'number' ? computed : null, unit } };
+}
+
+/** The value of code with metrics. It is undefined if one that it needs has none, or after a problem. */
+export function evaluateOver(
+  code: Expression,
+  readMetric: (metric: Metric) => number | null,
+  system: System,
+): Pick<Judgement, 'problem' | 'isMissing'> & { readonly value: Value | undefined } {
+  const metric = (asked: Metric): Value | undefined => {
+    const value = readMetric(asked);
+    return asked.kind === 'stays_connected' && value !== null ? value === 1 : (value ?? undefined);
+  };
   try {
-    const held = evaluate(condition, environment) === true;
-    return { held, measured, problem: null, isMissing: false, ...(!held && shareIn(condition, environment)) };
+    return { value: evaluate(code, { ...systemEnvironment(system), metric, toleratesGaps: true }), problem: null, isMissing: false };
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
     const isMissing = error.kind === 'missing';
-    return { held: false, measured, problem: isMissing ? null : error.message, isMissing };
+    return { value: undefined, problem: isMissing ? null : error.message, isMissing };
   }
 }
 
 /** A real number that is compared with a literal between 0 and 1 is taken to be a share. */
-function shareIn(condition: Expression, environment: Environment): Pick<Judgement, 'share'> {
-  if (condition.kind !== 'binary' || condition.left.type.kind !== 'Real' || metricsOf(condition.left).length < 2) return {};
+function isShareOfMetrics(condition: Expression): boolean {
+  if (condition.kind !== 'binary' || condition.left.type.kind !== 'Real' || metricsOf(condition.left).length < 2) return false;
   const limit = condition.right.kind === 'literal' ? Number(condition.right.value) : 0;
-  return limit > 0 && limit < 1 ? { share: Number(evaluate(condition.left, environment)) } : {};
+  return limit > 0 && limit < 1;
+}
+
+/** Why a run's value of a metric is unknown, or only a bound. */
+export function findDoubt(metric: Metric, run: RunSample): string | undefined {
+  return estimateIn(metric, run)?.doubt ?? (doubtBundles(metric, run) || gapIn(metric, run)?.text);
 }
 
 /** The metrics of a condition, in the order of its text. */
@@ -175,10 +197,10 @@ export function isAboutAllCalls(condition: Expression): boolean {
 }
 
 /** The measured values as text: `p99(latency(Submit)) = 312ms, messages = 40`. */
-export function describe({ measured, problem, gap, share }: Judgement): string {
+export function describe({ measured, problem, gap, side }: Judgement): string {
   if (gap) return gap;
   const values = [...new Set(measured.map((each) => describeMetric(each) + declaredText(each)))].join(', ');
-  if (share !== undefined) return `${values}, which gives ${formatQuantity(share, 'ratio')}`;
+  if (side && Number.isFinite(side.value) && problem === null) return `${values}, which gives ${formatQuantity(side.value!, side.unit)}`;
   if (problem === null) return values || 'it measures nothing of a run';
   return `it can't be computed: ${problem}${values && `, with ${values}`}`;
 }

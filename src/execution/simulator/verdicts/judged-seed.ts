@@ -16,6 +16,8 @@ export interface SeedKind {
   /** Whether the run reached a limit, in which case later seeds are ignored. */
   readonly limit: boolean;
   readonly isError: boolean;
+  /** Whether the run leaves an expectation undecided. */
+  readonly isOpen: boolean;
   /** Whether stuck requests leave a `leads_to` open. */
   readonly isStuck: boolean;
 }
@@ -25,7 +27,7 @@ export interface JudgedSeed {
   readonly seed: number;
   readonly digest: string;
   readonly kind: SeedKind;
-  /** The end, steps and deliveries, then each expectation's value, then each metric over runs. NaN means that nothing was measured. */
+  /** The end, steps and deliveries, then each expectation's value, then each metric over runs, then each figure. NaN means that nothing was measured. */
   readonly numbers: ArrayLike<number>;
   outcome(): SeedOutcome;
 }
@@ -68,17 +70,30 @@ export function kindText(scenario: Scenario, outcome: SeedOutcome, placeOf: (spa
 }
 
 export function seedKind(text: string): SeedKind {
-  const { fails, error, stuck } = JSON.parse(text) as {
+  const {
+    fails,
+    error,
+    stuck,
+    undecided = [],
+  } = JSON.parse(text) as {
     readonly fails: boolean;
     readonly stuck?: unknown;
+    readonly undecided?: readonly boolean[];
     readonly error: { readonly kind: string } | null;
   };
-  return { text, fails, limit: error?.kind === 'limit', isError: error !== null, isStuck: stuck !== undefined };
+  return {
+    text,
+    fails,
+    limit: error?.kind === 'limit',
+    isError: error !== null,
+    isOpen: undecided.includes(true),
+    isStuck: stuck !== undefined,
+  };
 }
 
-export function numbersOf({ result, spread }: SeedOutcome): number[] {
+export function numbersOf({ result, spread, figures }: SeedOutcome): number[] {
   const { end, steps, delivered, expectations } = result;
-  return [end, steps, delivered, ...expectations.map(({ measured }) => measured ?? Number.NaN), ...spread];
+  return [end, steps, delivered, ...expectations.map(({ measured }) => measured ?? Number.NaN), ...spread, ...(figures?.values ?? [])];
 }
 
 /** Whether this seed alone makes the scenario fail. */

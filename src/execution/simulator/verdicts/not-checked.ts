@@ -31,6 +31,17 @@ export function resultOfScenario(result: ScenarioResult): Result['kind'] {
   return stopped !== 'no' || isUnchecked ? 'not-checked' : 'holds';
 }
 
+/** Whether a scenario has promised something that its runs have judged, rather than only run or measured. */
+export function hasPromise({ explored, search, verdicts }: ScenarioResult): boolean {
+  return Boolean(explored ?? search) || verdicts.some(isJudgedPromise);
+}
+
+/** The properties of the library can fail a scenario, but say nothing about what its author wants. */
+function isJudgedPromise({ kind, span, notChecked, isNote }: Verdict): boolean {
+  if (notChecked !== undefined || isNote) return false;
+  return kind === 'expectation' || (kind !== 'run' && kind !== 'when' && !isLibraryUri(span.uri));
+}
+
 /** What a scenario or an exploration left out, as sentences for "not checked:". */
 export function notCheckedIn(result: ScenarioResult): string[] {
   return listOpenItems(result).map(({ text }) => text);
@@ -69,7 +80,7 @@ export function listOpenItems(result: ScenarioResult, isJudgedElsewhere: (verdic
   // An undecided history counts as a limit too, and has its own sentence.
   const isUndecided = stopped === 'limit' && verdicts.some(({ passed, notChecked, seed }) => !passed && notChecked && seed !== null);
   if (stopped !== 'no' && !isUndecided) items.push(openItem('unfinished-runs', [], `the rest of the scenario, because ${cause}`));
-  else if (verdicts.length === 0 && result.passed)
+  else if (verdicts.length === 0 && result.passed && !result.figures)
     items.push(openItem('no-property', [], 'what the runs did, because there is no `expect` line and no property'));
   return items;
 }

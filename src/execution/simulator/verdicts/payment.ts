@@ -39,7 +39,10 @@ export function judgesSingleCallers(setting: Setting, metric: Metric): boolean {
  */
 export function listPayingMetrics(setting: Setting, metric: Metric): Metric[] {
   const lines = listLines(setting).filter(({ isCalculated }) => !isCalculated || metric.kind !== 'downtime');
-  return lines.flatMap(listMetrics).filter((other) => payingKinds.includes(other.kind) && isOfSameCalls(setting.system, metric, other));
+  const measured = setting.scenario.measures?.flatMap(({ value }) => metricsOf(value)) ?? [];
+  // A `measure` promises nothing, so it pays only for another one.
+  const others = [...lines.flatMap(listMetrics), ...(measured.includes(metric) ? measured : [])];
+  return others.filter((other) => payingKinds.includes(other.kind) && isOfSameCalls(setting.system, metric, other));
 }
 
 function listLines({ scenario }: Setting): Expectation[] {

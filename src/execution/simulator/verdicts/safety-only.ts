@@ -13,7 +13,7 @@ export function safetyScenario(scenario: Scenario): Scenario {
   const expectations = scenario.expectations.filter(
     ({ expect }) => expect.kind === 'history' && !expect.negated && expect.criterion !== 'convergent',
   );
-  return { ...scenario, expectations, ignoresTime: true };
+  return { ...scenario, expectations, measures: undefined, ignoresTime: true };
 }
 
 export function safetyOutcome<Outcome extends Pick<SeedOutcome, 'result' | 'open' | 'unexercised' | 'unmet'>>(outcome: Outcome): Outcome {

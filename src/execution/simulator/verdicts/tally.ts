@@ -1,9 +1,11 @@
 import { NumberList } from '../../../base/number-list.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
-import type { ScenarioResult } from '../result.ts';
+import type { ListedRun, ScenarioResult } from '../result.ts';
 import type { SeedOutcome } from '../scenario-setup.ts';
 import { chooseWorse, countFailedCalls } from '../summary/failed-calls.ts';
 import { growsWorse } from './expectations.ts';
+import { FigureTally } from './figure-tally.ts';
+import { listFigures } from './figures.ts';
 import { type JudgedSeed, metricsOverRuns, numbersBefore } from './judged-seed.ts';
 import { chooseHigherStrain } from './strain.ts';
 
@@ -18,6 +20,7 @@ export interface Tallied {
   readonly outcomes: readonly TalliedOutcome[];
   /** For each expectation, the values of each of its metrics over runs; empty where it has none. */
   readonly spreads: readonly (readonly Float64Array[])[];
+  readonly figures: readonly FigureTally[];
   readonly seeds: ScenarioResult['seeds'];
   readonly runs: ScenarioResult['runs'];
   readonly failedCalls: ScenarioResult['failedCalls'];
@@ -45,8 +48,10 @@ export function tally(scenario: Scenario, judged: Iterable<JudgedSeed>, last: nu
   const signs = scenario.expectations.map(({ expect }) => (expect.kind === 'metric' && growsWorse(expect.condition) ? 1 : -1));
   const spreadsFrom = numbersBefore + signs.length;
   const spreads = overRuns.map(() => new NumberList());
+  const figuresFrom = spreadsFrom + spreads.length;
+  const figures = listFigures(scenario).map((figure, at) => new FigureTally(figure, at));
   const kinds = new Map<string, SeedClass>();
-  const runs: ScenarioResult['runs'][number][] = [];
+  const runs: ListedRun[] = [];
   const seeds = { count: 0, first: 0, last: 0, failing: 0 };
   let failedCalls: Tallied['failedCalls'];
   let strain: Tallied['strain'];
@@ -62,9 +67,8 @@ export function tally(scenario: Scenario, judged: Iterable<JudgedSeed>, last: nu
       failedCalls = chooseWorse(failedCalls, countFailedCalls(outcome.result));
       strain = chooseHigherStrain(strain, outcome.strain);
     }
-    if (runs.length < runsListed || (kind.fails && seeds.failing <= failingListed)) {
-      runs.push({ seed, digest: each.digest, delivered: numbers[2] as number, end: numbers[0] as number, fails: kind.fails });
-    }
+    if (runs.length < runsListed || (kind.fails && seeds.failing <= failingListed)) runs.push(listRun(each, figuresFrom));
+    for (let at = figuresFrom; at < numbers.length; at += 1) figures[at - figuresFrom]?.add(numbers[at] as number, each);
     let seedClass = kinds.get(kind.text);
     if (!seedClass) {
       const outcome = each.outcome();
@@ -94,9 +98,16 @@ export function tally(scenario: Scenario, judged: Iterable<JudgedSeed>, last: nu
     failedCalls: outcomes.map(({ result }) => countFailedCalls(result)).reduce(chooseWorse, failedCalls),
     strain: outcomes.map((each) => each.strain).reduce(chooseHigherStrain, strain),
     spreads: scenario.expectations.map((_, at) => spreads.flatMap(({ values }, of) => (overRuns[of]?.expectation === at ? [values] : []))),
+    figures,
     seeds,
     runs,
   };
+}
+
+function listRun({ seed, digest, kind, numbers }: JudgedSeed, figuresFrom: number): ListedRun {
+  const figures = Array.from(numbers).slice(figuresFrom);
+  const [end, delivered] = [numbers[0] as number, numbers[2] as number];
+  return { seed, digest, delivered, end, fails: kind.fails, ...(kind.isOpen && { isOpen: true }), ...(figures.length > 0 && { figures }) };
 }
 
 function representativesOf({ first, seeds, worst }: SeedClass): TalliedOutcome[] {

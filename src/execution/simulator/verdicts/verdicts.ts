@@ -1,23 +1,21 @@
 import { gapId } from '../../../base/gap-names.ts';
 import { isLibraryUri } from '../../../base/source.ts';
 import { counted, formatDuration, listed } from '../../../base/units.ts';
-import { metrics } from '../../../language/model/builtins/metrics.ts';
 import type { Property, SpecificationCode } from '../../../language/model/code.ts';
 import { mayTearWrites } from '../../../language/model/disk-writes.ts';
 import { asksForOneRun, type Expectation, type Scenario } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { actionText, callText } from '../../../language/model/text/action-text.ts';
-import { metricText } from '../../../language/model/text/metric-text.ts';
 import type { EarlyViolation } from '../monitors/property-monitor.ts';
 import { isOpenEnded } from '../network/scripted-order.ts';
-import type { Quantity, Verdict, Violation } from '../result.ts';
+import type { Verdict, Violation } from '../result.ts';
 import type { SeedOutcome } from '../scenario-setup.ts';
 import { serviceVerdicts } from '../services/service-verdicts.ts';
 import { leftOutDeployments } from '../services/simulated-deployments.ts';
 import { waivesLiveness } from '../services/waived-liveness.ts';
-import { isNever, limitOf } from '../summary/limit.ts';
-import { describe, growsWorse, judgeValues, type Measured, metricsOf, spansRuns } from './expectations.ts';
+import { limitOf } from '../summary/limit.ts';
+import { describe, growsWorse, judgeValues, metricsOf, spansRuns } from './expectations.ts';
 import { isExpected } from './expected-violations.ts';
 import { frequency } from './frequency.ts';
 import { noUpdate } from './histories.ts';
@@ -25,6 +23,7 @@ import { idleFaultVerdicts } from './idle-fault-verdicts.ts';
 import { neverTriggered } from './not-checked.ts';
 import { explainOpen, whyOpen } from './open-deadlines.ts';
 import { withProductLimits } from './product-limits.ts';
+import { listQuantities, listWorstQuantities } from './quantities.ts';
 import { stuckRequestsText } from './stuck-requests.ts';
 import { seedsOf, type Tallied, type TalliedOutcome } from './tally.ts';
 
@@ -128,7 +127,8 @@ function expectationVerdict(
   all: readonly TalliedOutcome[],
   spreads: readonly Float64Array[],
 ): ExpectationVerdict {
-  const { expect, text, span } = scenario.expectations[index] as Scenario['expectations'][number];
+  const expectation = scenario.expectations[index] as Expectation;
+  const { expect, text, span } = expectation;
   const base = { text, span, kind: 'expectation' as const };
   const of = (outcome: SeedOutcome): SeedOutcome['result']['expectations'][number] => outcome.result.expectations[index] as never;
   // A run that ended in an error has no meaningful metrics, but the violations before the error still count.
@@ -192,13 +192,23 @@ function expectationVerdict(
   const doubt = open[0] && `${of(open[0]).detail} (in ${seedsOf(open)} of ${counted(seeds, 'seed')}, first in seed ${open[0].result.seed})`;
   if (spansRuns(expect.condition)) {
     const judgement = judgeValues(expect.condition, spreads, system);
-    const { held, measured } = judgement;
+    const { held } = judgement;
     const worst = worstSeed(outcomes, index);
     const over = `over ${counted(seeds, 'run')}`;
     const detail = `${describe(judgement)} (${over}, longest in seed ${worst.result.seed})`;
     const notChecked = held || judgement.isMissing ? doubt : undefined;
     const passed = held || notChecked !== undefined;
-    return { verdict: { ...base, passed, notChecked, detail, seed: worst.result.seed, measured: quantities(measured) }, undecided: false };
+    return {
+      verdict: {
+        ...base,
+        passed,
+        notChecked,
+        detail,
+        seed: worst.result.seed,
+        measured: listQuantities(expectation, expect.condition, judgement),
+      },
+      undecided: false,
+    };
   }
   const failing = outcomes.filter((outcome) => !of(outcome).held && !outcome.undecided[index]);
   const worst = worstSeed(failing.length > 0 ? failing : open.length > 0 ? open : outcomes, index);
@@ -211,7 +221,7 @@ function expectationVerdict(
     detail: `${of(worst).detail} (${place})`,
     seed: worst.result.seed,
     rate: frequency('failures', seedsOf(failing), seeds - seedsOf(open)),
-    measured: quantities(measuredAs(expect.condition, of(worst).measured)),
+    measured: listWorstQuantities(expectation, expect.condition, worst, index),
     outage: of(worst).outage,
     ...(open.some((outcome) => of(outcome).gap === 'unfinished-outage') && { endsInOutage: true as const }),
   };
@@ -247,21 +257,6 @@ function unmeasured(condition: MetricCondition, outcomes: readonly TalliedOutcom
   // The unanswered writes of a client that has crashed aren't among the calls.
   const verb = metricsOf(condition).every(({ kind }) => kind === 'lost_writes') ? 'acknowledged' : 'called';
   return idle === undefined ? undefined : `\`${idle}\` was never ${verb} in seed ${outcomes[0]?.result.seed}`;
-}
-
-/** The first metric of a condition with its value in one run. */
-function measuredAs(condition: MetricCondition, value: number | null): Measured[] {
-  const [metric] = metricsOf(condition);
-  return metric ? [{ metric, value }] : [];
-}
-
-function quantities(measured: readonly Measured[]): Quantity[] {
-  return measured.map(({ metric, value }) => ({
-    text: metricText(metric),
-    value: value !== null && Number.isFinite(value) ? value : null,
-    unit: metrics[metric.kind].unit,
-    ...(isNever(metric, value) && { isNever: true }),
-  }));
 }
 
 function brokenProperties(scenario: Scenario, outcomes: readonly TalliedOutcome[]): BrokenProperty[] {

@@ -3,6 +3,7 @@ import { listed } from '../../../base/units.ts';
 import { isCriterion } from '../../model/builtins/criteria.ts';
 import { metricTable } from '../../model/builtins/metrics.ts';
 import type { Expression } from '../../model/code.ts';
+import { listSides } from '../../model/figure.ts';
 import type { ExpectationCode } from '../../model/system-code.ts';
 import { walkExpression } from '../../model/walk.ts';
 import type { Expect, Expression as ExpressionNode, NameUse } from '../generated/ast.ts';
@@ -37,11 +38,14 @@ export function elaborateExpected(line: ExpectedLine, system: SystemContext, ext
   if (expect) return { ...more, expect };
   const value = elaborateExpression(condition, BOOL, expectationScope(system, line), system.context);
   if (value.type.kind === 'Error' || callsNodes(value, system)) return null;
-  return { ...more, expect: { kind: 'metric', condition: value } };
+  const sides = listSides(value);
+  const on = nodes ? ` on ${textOf(nodes)}` : '';
+  const sideTexts = sides.map((side) => `${system.context.textOf(side.span)}${on}`.replace(/\s+/g, ' '));
+  return { ...more, ...(sides.some(({ kind }) => kind !== 'metric') && { sideTexts }), expect: { kind: 'metric', condition: value } };
 }
 
 /** Reports an `on` that some metric of the condition would ignore. */
-function canCountOnly(nodes: ExpressionNode, condition: ExpressionNode, { context }: SystemContext): boolean {
+export function canCountOnly(nodes: ExpressionNode, condition: ExpressionNode, { context }: SystemContext): boolean {
   const named = namesIn(condition).filter((name) => metricTable.has(name));
   const takesNodes = (name: string): boolean => isOfNodes(name) || metricTable.get(name)?.on !== undefined;
   const other = named.find((name) => !takesNodes(name));
@@ -53,7 +57,7 @@ function canCountOnly(nodes: ExpressionNode, condition: ExpressionNode, { contex
 }
 
 /** Reports calls of `hash` and `text`, which only node code can evaluate. Returns whether there were any. */
-function callsNodes(condition: Expression, system: SystemContext): boolean {
+export function callsNodes(condition: Expression, system: SystemContext): boolean {
   let found = false;
   walkExpression(condition, (expression) => {
     if (expression.kind !== 'intrinsic' || (expression.name !== 'hash' && expression.name !== 'text')) return;

@@ -27,16 +27,12 @@ export function elaborateExploration(node: Exploration, system: SystemContext): 
     const usesRules = node.members.some(isRule) || (member.condition && namesIn(member.condition).includes('in_flight'));
     const expectation = rules.violation(member) ?? elaborateExpectation(member, system, usesRules ? rules.inFlight : undefined);
     if (expectation?.expect.kind !== 'metric') return expectation ? [expectation] : [];
-    refuse(
-      member,
-      "an exploration can't measure anything",
-      'It tries every order of messages, however unlikely. Measure in a `scenario`.',
-      system,
-    );
+    refuseMeasuring(member, system);
     return [];
   });
   for (const member of node.members) {
     if (member.$type === 'Vary') refuse(member, "an exploration can't have a `vary`", 'Write one exploration for each value.', system);
+    else if (member.$type === 'Measure') refuseMeasuring(member, system);
     else if (member.$type !== 'Expect' && !isRule(member) && !isCall(member)) {
       const help = 'Declare the faults in a `faults` model and explore `under` it. Each of them is then injected at every possible moment.';
       refuse(member, 'an exploration chooses its faults itself', help, system);
@@ -55,6 +51,11 @@ export function elaborateExploration(node: Exploration, system: SystemContext): 
     nameSpan: nameSpanOf(node),
   };
   return rules.code ? { ...code, rules: rules.code } : code;
+}
+
+function refuseMeasuring(line: ScenarioMember, system: SystemContext): void {
+  const help = 'It tries every order of messages, however unlikely. Measure in a `scenario`.';
+  refuse(line, "an exploration can't measure anything", help, system);
 }
 
 /** The scenario after `from`. */

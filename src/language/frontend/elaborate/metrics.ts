@@ -43,12 +43,14 @@ const durations = {
   ...runDurations,
   time_to_reach: spreadMetrics.time_to_reach,
   time_between: spreadMetrics.time_between,
+  time_to_each: spreadMetrics.time_to_each,
 };
 const durationPer: Readonly<Record<keyof typeof durations, string>> = {
   latency: 'call',
   time_to: 'run',
   time_to_reach: 'value',
   time_between: 'value and member',
+  time_to_each: 'member',
 };
 
 const has = <Table extends object>(table: Table, name: PropertyKey): name is keyof Table => Object.hasOwn(table, name);
@@ -233,7 +235,11 @@ function statisticOf(name: Statistic, { node, context }: UseSite, defaults: Metr
   context.use(nameSpanOf(inner), expectationWord(inner.name).declaration);
   if (inner.name === 'time_between') return timeBetweenOf(name, inner, spanOf(node), system);
   if (inner.name === 'time_to_reach') return timeToReachOf(name, inner, spanOf(node), system);
-  return metricExpression(durationOf(inner.name as CallDuration | RunDuration, name, inner, defaults, system), name, spanOf(node));
+  return metricExpression(
+    durationOf(inner.name as CallDuration | RunDuration | 'time_to_each', name, inner, defaults, system),
+    name,
+    spanOf(node),
+  );
 }
 
 /** Reports a sample of durations that is used without a statistic. */
@@ -268,7 +274,7 @@ function metricOf(
 }
 
 function durationOf(
-  name: CallDuration | RunDuration,
+  name: CallDuration | RunDuration | 'time_to_each',
   statistic: Statistic,
   node: NameUse,
   defaults: MetricDefaults,

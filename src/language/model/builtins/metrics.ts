@@ -253,6 +253,12 @@ export const spreadMetrics = {
     unit: 'duration',
     on: 'emitters',
   },
+  time_to_each: {
+    signature: 'time_to_each(event: Event): Durations',
+    summary: 'When each correct member first emits it, or infinite.',
+    example: 'expect p90(time_to_each(Committed)) <= 5s',
+    unit: 'duration',
+  },
   time_to_all: {
     signature: 'time_to_all(event: Event): Duration',
     summary: 'The time until every correct member whose role emits the event has done so, or infinite.',

@@ -8,14 +8,15 @@ import { bounds } from '../bounds.ts';
 import { explorationAttributes, scenarioAttributes } from '../builtins/attributes.ts';
 import type { Expression } from '../code.ts';
 import type { Exploration } from '../exploration.ts';
+import type { Figure } from '../figure.ts';
 import type { RateRange } from '../load-search.ts';
-import { searchesLoad } from '../load-search.ts';
+import { isLoadSearch } from '../load-search.ts';
 import { listGoalsOf } from '../measured-goal.ts';
 import { LinkFinder } from '../network/link-finder.ts';
-import { type Expectation, type FaultAction, measuresService, type Scenario, type ScenarioCall } from '../scenario.ts';
+import { type Expectation, type FaultAction, measuresService, type Scenario, type ScenarioCall, type VariedConstant } from '../scenario.ts';
 import { spanKey } from '../span-key.ts';
 import type { Deployment, FaultModel, Network } from '../system.ts';
-import type { ExpectationCode, ScenarioCode } from '../system-code.ts';
+import type { ExpectationCode, ScenarioCode, VaryCode } from '../system-code.ts';
 import { nodesOf } from '../value-operations.ts';
 import { countVariedValues, listVariedValues, maxVariedValues } from '../varied-values.ts';
 import { someExpression } from '../walk.ts';
@@ -104,7 +105,7 @@ function expandScenario(
     duration,
     seeds,
     ...(replicas ? { replicas } : {}),
-    vary: expandVary(context, code),
+    vary: expandGrid(context, code),
     // A stable sort: actions at the same time stay in the order written.
     actions: [...actions].sort((a, b) => a.at - b.at),
     calls: [...calls].sort((a, b) => a.at - b.at),
@@ -118,6 +119,7 @@ function expandScenario(
     schedule,
     seed,
     expectations,
+    ...(code.measures && { measures: code.measures.flatMap((figure) => expandFigure(context, figure, deployments) ?? []) }),
   };
 }
 
@@ -229,17 +231,30 @@ function lengthen(attributes: Attributes<typeof scenarioAttributes>, timed: Faul
   return [{ title: `Set the duration to ${text}`, edits: [{ span, text }] }];
 }
 
-function expandVary(context: ExpandContext, code: ScenarioCode): Scenario['vary'] {
-  if (!code.vary) return null;
-  const { name, span } = code.vary;
-  const value = context.evaluate(code.vary.values);
-  if (typeof value === 'object' && value?.kind === 'range' && searchesLoad(code)) {
+/** Reports DS2002 if the grid has too many cells. A search counts as one value. */
+function expandGrid(context: ExpandContext, { vary }: ScenarioCode): VariedConstant[] {
+  const lines = vary.flatMap((line) => expandVary(context, line) ?? []);
+  const counts = lines.filter(({ range }) => !range).map(({ values }) => values.length);
+  const cells = counts.reduce((product, count) => product * count, 1);
+  if (cells <= maxVariedValues) return lines;
+  const size = `${counts.map(formatCount).join(' × ')} = ${formatCount(cells)}`;
+  const message = `These \`vary\` lines make ${size} cells, but at most ${formatCount(maxVariedValues)} can run.`;
+  context.report('DS2002', 'error', lines.at(-1)!.span, message, { help: fewerValues, numbers: { vary: cells } });
+  return [];
+}
+
+const fewerValues: string = 'Use fewer values, or split them over several scenarios.';
+
+function expandVary(context: ExpandContext, code: VaryCode): VariedConstant | null {
+  const { name, span } = code;
+  const value = context.evaluate(code.values);
+  if (typeof value === 'object' && value?.kind === 'range' && isLoadSearch(code)) {
     const { min, max } = value;
     return canSearch(context, value, span) ? { name, values: [], type: { kind: 'Rate' }, range: { min, max }, span } : null;
   }
   if (value === undefined || !canVary(context, countVariedValues(value), span)) return null;
   const values = listVariedValues(value) ?? [];
-  const { type } = code.vary.values;
+  const { type } = code.values;
   return { name, values, type: 'of' in type ? type.of : type, span };
 }
 
@@ -260,14 +275,14 @@ function canVary(context: ExpandContext, count: number, span: Span): boolean {
   const message =
     count === 0 ? '`vary` has no values, so nothing runs.' : `\`vary\` has ${formatCount(count)} values, but at most ${most} can run.`;
   context.report('DS2002', 'error', span, message, {
-    help: count === 0 ? 'Give it at least one value.' : 'Use fewer values, or split them over several scenarios.',
+    help: count === 0 ? 'Give it at least one value.' : fewerValues,
     numbers: { vary: count },
   });
   return false;
 }
 
 function expandExpectation(context: ExpandContext, code: ExpectationCode, deployments: readonly Deployment[]): Expectation | null {
-  const { text, span } = code;
+  const { text, span, sideTexts } = code;
   switch (code.expect.kind) {
     case 'violated':
       return { text, span, expect: { kind: 'violated', property: code.expect.property, deployment: code.expect.run } };
@@ -276,9 +291,8 @@ function expandExpectation(context: ExpandContext, code: ExpectationCode, deploy
       return when && { text, span, expect: { kind: 'reachable', deployment: when.deployment, condition: when.condition, text: when.text } };
     }
     case 'metric': {
-      if (someExpression(code.expect.condition, (part) => hasWrongShare(context, part))) return null;
-      const condition = chooseCallers(context, code.expect.condition, deployments);
-      return condition && { text, span, expect: { kind: 'metric', condition } };
+      const condition = expandMetrics(context, code.expect.condition, deployments);
+      return condition && { text, span, ...(sideTexts && { sideTexts }), expect: { kind: 'metric', condition } };
     }
     case 'history': {
       const { criterion, specification: name, negated } = code.expect;
@@ -286,6 +300,15 @@ function expandExpectation(context: ExpandContext, code: ExpectationCode, deploy
       return specification < 0 ? null : { text, span, expect: { kind: 'history', criterion, specification, negated } };
     }
   }
+}
+
+function expandFigure(context: ExpandContext, figure: Figure, deployments: readonly Deployment[]): Figure | null {
+  const value = expandMetrics(context, figure.value, deployments);
+  return value && { ...figure, value };
+}
+
+function expandMetrics(context: ExpandContext, code: Expression, deployments: readonly Deployment[]): Expression | null {
+  return someExpression(code, (part) => hasWrongShare(context, part)) ? null : chooseCallers(context, code, deployments);
 }
 
 /** Reports an impossible share in `time_to_reach`. */

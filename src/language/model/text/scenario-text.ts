@@ -13,7 +13,7 @@ const known = new WeakMemo<System, WeakMemo<FaultAction | ScenarioCall, string>>
 
 /** Prints a scenario as source text that can be pasted into its system. Each line is prefixed with `indent`. */
 export function scenarioText(scenario: Scenario, system: System, indent = '  '): string {
-  const { name, faults, vary, actions, calls, expectations } = scenario;
+  const { name, faults, vary, actions, calls, measures = [], expectations } = scenario;
   const model = faults === null ? undefined : system.faultModels[faults];
   // At any instant, faults are injected before calls are made, so they are printed first.
   const timed = [...actions, ...calls].sort((a, b) => a.at - b.at);
@@ -21,8 +21,9 @@ export function scenarioText(scenario: Scenario, system: System, indent = '  '):
   const lineOf = (item: FaultAction | ScenarioCall): string =>
     lines.get(item, () => `at ${exactDuration(item.at)} ${'action' in item ? actionText(item, system) : callText(item, system)}`);
   const members = [
-    ...(vary ? [`vary ${vary.name} in [${vary.values.map((value) => valueText(value, vary.type, system)).join(', ')}]`] : []),
+    ...vary.map((line) => `vary ${line.name} in [${line.values.map((value) => valueText(value, line.type, system)).join(', ')}]`),
     ...timed.map(lineOf),
+    ...measures.map(({ text }) => `measure ${text}`),
     ...expectations.flatMap(({ text, isGoal }) => (isGoal ? [] : `expect ${text}`)),
   ];
   const replicas = scenario.replicas && `{${nodeNames(system, scenario.replicas).join(', ')}}`;

@@ -15,15 +15,15 @@ export function misreadConstants(whole: SystemCode, overrides: Readonly<Record<s
   const code = { ...whole, scenarios, explorations };
   const hidden = /"hides":"([^"]+)"/.exec(JSON.stringify([scenarios, explorations]))?.[1];
   if (hidden) return `its conditions read another constant \`${hidden}\` than the system's`;
-  const read = [...new Set([...Object.keys(overrides), ...scenarios.flatMap(({ vary }) => vary?.name ?? [])])].filter((name) => {
+  const varied = scenarios.flatMap(({ vary }) => vary.map(({ name }) => name));
+  const read = [...new Set([...Object.keys(overrides), ...varied])].filter((name) => {
     const changed = withInlinedValues(code, { [name]: '' });
     return changed !== code && new RunningCode(changed).meaning !== new RunningCode(code).meaning;
   });
   const declared = read.length > 0 ? expand(code).system?.constants : [];
   const ignored = read.filter(
     (name) =>
-      scenarios.some(({ vary }) => vary?.name === name) ||
-      JSON.stringify(declared?.find((each) => each.name === name)?.value) !== JSON.stringify(overrides[name]),
+      varied.includes(name) || JSON.stringify(declared?.find((each) => each.name === name)?.value) !== JSON.stringify(overrides[name]),
   );
   if (ignored.length === 0) return null;
   return `it did not apply --set or \`vary\` to ${listed(ignored)} in protocols and conditions`;

@@ -24,7 +24,7 @@ export function refusedStart({ workloads }: System, { from, duration, waypoints,
     );
   }
   if (duration !== null) return refusal('a scripted run ignores when timers are due', `Remove the \`duration\`, or ${useWaypoints}.`);
-  if (from.vary) return refusal('it has a `vary`', 'Remove the `vary`.');
+  if (from.vary.length > 0) return refusal('it has a `vary`', 'Remove the `vary`.');
   if (workloads.length > 0 && from.workloads !== 'none') return refusal('it runs workloads', 'Give it `workloads: none`.');
   return [
     ...from.actions.flatMap((timed) => {

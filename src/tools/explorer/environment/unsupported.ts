@@ -20,6 +20,7 @@ import {
   statementsOf,
   tracksLosses,
 } from './explored-code.ts';
+import { findHonestRead } from './honest-reads.ts';
 import { drawsThatMatter, drawsThatMatterInTime } from './random-draws.ts';
 import { refusedStart } from './refused-start.ts';
 import { refusedRules } from './unsupported-rules.ts';
@@ -132,6 +133,19 @@ function refusedByzantine(system: System, exploration: Exploration, budgets: rea
   if (written.length === 0) {
     const help = 'Write one (`adversary Name for Protocol { … }`), or explore with `adversary: any`.';
     return [{ span: exploration.nameSpan, message: 'no protocol of this system has an `adversary`', help }];
+  }
+  const spying = written.flatMap((each) => findHonestRead(each) ?? []);
+  if (spying[0]) {
+    const why = "The explorer takes each step from the state of one node alone, so it can't show an adversary that of the others.";
+    const help = 'Run this adversary in a `scenario`, or explore with `adversary: any`, which tries every message that it could send.';
+    return [
+      {
+        ...locatorFor(system, exploration.nameSpan)(spying[0]),
+        message: "an adversary that reads the state of honest members can't be explored",
+        why,
+        help,
+      },
+    ];
   }
   const colluding = byzantineCount > 1 && written.find((each) => builtinsReadBy(each).has('byzantine'));
   if (!colluding) return [];

@@ -16,7 +16,7 @@ export abstract class HonestHost {
   byzantineNodes(): readonly number[] {
     return [];
   }
-  byzantineInstance(_node: number): Instance | undefined {
+  instanceOf(_node: number): Instance | undefined {
     return undefined;
   }
 }

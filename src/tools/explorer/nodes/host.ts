@@ -222,7 +222,7 @@ export class StepHost extends HonestHost implements Host {
   override byzantineNodes(): readonly number[] {
     return this.members.filter((node) => node === this.effects.byzantineNode);
   }
-  override byzantineInstance(node: number): Instance | undefined {
+  override instanceOf(node: number): Instance | undefined {
     return node === this.effects.byzantineNode ? this.running(node)[this.program.deployment] : undefined;
   }
   neighbors(node: number): readonly number[] {

@@ -250,7 +250,7 @@ export function scenarioOf(
     duration: Math.max(at, found.time) + deadlineOf(explored, found) + pace,
     seeds: 1,
     seed: null,
-    vary: null,
+    vary: [],
     workloads: 'none',
     delays: 'drawn',
     // A liveness violation repeats only if no other message can arrive.

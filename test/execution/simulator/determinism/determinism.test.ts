@@ -107,7 +107,7 @@ describe.skipIf(process.env.UPDATE)('the same digests come', () => {
     );
     const prepared = prepare(file);
     // examples.test.ts compares the other runs without a trace.
-    const left = prepared.filter(({ scenario }) => isSoak || scenario.vary || !file.startsWith('examples/'));
+    const left = prepared.filter(({ scenario }) => isSoak || scenario.vary.length > 0 || !file.startsWith('examples/'));
     expect(expected).toMatchObject(digestsOf(left, false, first));
     expect(digestsOf(prepared, true, first)).toEqual(expected);
   });
