@@ -154,7 +154,7 @@ class SimulationWorker {
     const concluded = withContradictedSpreads(runner, concludeScenario(runner, { ...runs, seeds, onShrink }));
     const result = request.safetyOnly ? concluded : addUnmeasured(concluded, request.code);
     const choice = { code: request.code, constants: part.constants, shouldStop: runner.shouldStop };
-    const sent = toSend(request.listsLeftOut && !isTrial ? addLeftOutValues(result, runner.setup.system, choice) : result);
+    const sent = toSend(request.listsLeftOut && !isTrial && !part.isBrief ? addLeftOutValues(result, runner.setup.system, choice) : result);
     this.port.post({ kind: 'concluded', sent }, sent.packed ? buffersOf(sent.packed) : []);
   }
 
