@@ -1,7 +1,6 @@
 /* The manual stays short. A word is whatever `wc -w` counts. The pages of single findings and protocols aren't part of it. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { isForwarding } from './support/manual.ts';
 
 const docs = new URL('../docs/', import.meta.url);
 const read = (page: string) => readFileSync(new URL(page, docs), 'utf8');
@@ -11,7 +10,7 @@ const references = (...names: string[]) => names.map((name) => `reference/${name
 const manual = ['', 'guides/', 'reference/', 'background/'].flatMap((folder) =>
   readdirSync(new URL(folder, docs)).flatMap((name) => (name.endsWith('.md') ? folder + name : [])),
 );
-const guides = manual.filter((page) => page.startsWith('guides/') && !isForwarding(read(page)));
+const guides = manual.filter((page) => page.startsWith('guides/'));
 
 interface Part {
   readonly name: string;

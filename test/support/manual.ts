@@ -7,6 +7,3 @@ export function guideAround(page: string, heading: string): { readonly before: s
   if (at < 0) throw new Error(`docs/guides/${page}.md has no section "${heading}".`);
   return { before: text.slice(0, at), after: text.slice(at) };
 }
-
-/** Whether a page only forwards the links of earlier releases. */
-export const isForwarding = (text: string): boolean => text.startsWith('# Moved\n');
