@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { nodeLibrary } from '../src/language/frontend/node-library.ts';
@@ -11,7 +11,7 @@ import { headlineOf, listReasons } from '../src/words/findings.ts';
 import { checked } from './analysis/checks/changes/support.ts';
 import { folderWith, Package } from './apps/cli/dsys.ts';
 import { findingsIndex } from './support/findings-index.ts';
-import { findDeadLinks, headingsOf, leadsSomewhere, linksOf } from './support/links.ts';
+import { findDeadLinks } from './support/links.ts';
 import { guideAround } from './support/manual.ts';
 import { backbone, chain, readme, readmeBlocks, shop } from './support/readme.ts';
 import { replayTutorial } from './support/tutorial.ts';

@@ -1,7 +1,9 @@
 import { createRequire } from 'node:module';
 import type { ChartSheet } from '../../base/chart.ts';
+import type { Shape } from '../../output/diagram/shapes.ts';
 import type { Report } from '../../output/report/report.ts';
 import { chartScenarios } from '../../output/report/run-table.ts';
+import { writeShape } from '../../output/report/xml.ts';
 import type { Terminal } from './terminal.ts';
 import { writeWhole } from './whole-file.ts';
 
@@ -15,6 +17,6 @@ export function writePlot(terminal: Terminal, path: string, sheets: readonly Cha
     terminal.complain(`dsys: nothing to plot: ${whyEmpty}\n`);
     return;
   }
-  const { writePlotFile } = createRequire(import.meta.url)('./plot.cjs') as { writePlotFile(all: typeof sheets): string };
-  writeWhole(path, writePlotFile(sheets), 'the plot to ');
+  const { drawPlotFile } = createRequire(import.meta.url)('./plot.cjs') as { drawPlotFile(all: typeof sheets): Shape };
+  writeWhole(path, `${writeShape(drawPlotFile(sheets))}\n`, 'the plot to ');
 }

@@ -272,8 +272,8 @@ export interface Run {
 
 export interface ListedRun extends Run {
   readonly fails: boolean;
-  /** `ran`: the scenario promises nothing. `partial`: a load search ended the runs of this rate early. */
-  readonly result: Result | 'ran' | 'partial';
+  /** Only beside `figures`. `ran`: the scenario promises nothing. `partial`: a load search ended the runs of this rate early. */
+  readonly result?: Result | 'ran' | 'partial';
   /** By their text. Null where the run has no value. */
   readonly figures?: Readonly<Record<string, number | 'Inf' | '-Inf' | null>>;
 }

@@ -23,17 +23,17 @@ const firstColumns: readonly string[] = ['system', 'alternative', 'scenario'];
 const runColumns: readonly string[] = ['seed', 'result'];
 
 export function listRunRows(result: ScenarioResult): json.ListedRun[] {
-  const promises = hasPromise(result);
-  const judge = ({ fails, isOpen }: ListedRun): json.ListedRun['result'] => {
-    if (fails) return result.isPartial ? 'partial' : 'breaks';
-    if (isOpen || result.isStale) return 'not-checked';
-    return promises ? 'holds' : 'ran';
-  };
   return result.runs.map((run) => {
     const { figures: values = [], isOpen: _, ...rest } = run;
     const figures = result.figures?.map(({ text }, at) => [text, toJsonNumber(values[at])]);
-    return { ...rest, result: judge(run), ...(figures && { figures: Object.fromEntries(figures) }) };
+    return figures ? { ...rest, result: judgeRun(run, result), figures: Object.fromEntries(figures) } : rest;
   });
+}
+
+function judgeRun({ fails, isOpen }: ListedRun, result: ScenarioResult): NonNullable<json.ListedRun['result']> {
+  if (fails) return result.isPartial ? 'partial' : 'breaks';
+  if (isOpen || result.isStale) return 'not-checked';
+  return hasPromise(result) ? 'holds' : 'ran';
 }
 
 function toJsonNumber(value: number = Number.NaN): number | 'Inf' | '-Inf' | null {
@@ -76,8 +76,8 @@ function listRecords(
   }
   const columns = (result.figures ?? []).map(({ text, unit }) => ({ text, heading: text + baseUnits[unit][0], size: baseUnits[unit][1] }));
   for (const { heading } of columns) figures.add(heading);
-  return listRunRows(result).map((run) => {
-    const record = new Map(place).set('seed', run.seed).set('result', run.result);
+  return listRunRows(result).map((run, at) => {
+    const record = new Map(place).set('seed', run.seed).set('result', judgeRun(result.runs[at]!, result));
     for (const { text, heading, size } of columns) {
       const value = run.figures?.[text] ?? '';
       record.set(heading, typeof value === 'number' ? value / size : value);

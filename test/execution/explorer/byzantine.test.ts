@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { compileDeployment } from '../../../src/compiler/compile.ts';
 import { runOnce } from '../../../src/execution/simulator/run-once.ts';
+import { checkedFile } from '../../support/library.ts';
 import { plantedText } from '../../support/planted.ts';
 import { checked, reportOf } from './kit.ts';
 
@@ -100,6 +101,17 @@ system S {
     const programs = system.deployments.map(({ index }) => compileDeployment(system, index));
     const { violations } = runOnce(system, programs, scenario, 1);
     expect(violations.map(({ property: broken }) => broken)).toEqual([property]);
+  });
+
+  test.each([
+    ['members.count(x => x.seen) > 0', ['DS1090']],
+    ['p.seen', ['DS1090']],
+    ['byzantine.any(x => x.seen) or byzantine.first.seen', []],
+  ])('are explored only if they read no honest state: %s', (read, codes) => {
+    const text = `protocol P { var seen = false  message M  on start { broadcast M }  on m: M { seen = true } }
+      adversary Spy for P { on m: M from p { if ${read} { send M to p } } }
+      system S { node a[3]  faults F { byzantine 1 of a }  run P on a  explore Q under F (adversary: written) { } }`;
+    expect(checkedFile('spy.dsys', text).findings.flatMap(({ code }) => (code.startsWith('DS1') ? code : []))).toEqual(codes);
   });
 
   test('may follow a written adversary; the simulator repeats that run', () => {

@@ -170,7 +170,7 @@ describe('a condition behind `expect`', () => {
   it.each([
     ['messages in 0..100', true, 'messages = 6'],
     ['messages >= 5 and messages <= 7', true, 'messages = 6'],
-    ['messages / 4 == 1.5', true, 'messages = 6'],
+    ['messages / 4 == 1.5', true, 'messages = 6, which gives 1.5'],
     ['messages in 0..5 or count(Seen) == 1', true, 'messages = 6, count(Seen) = 1'],
     ['M.met(r) and r.size == size', true, 'it measures nothing of a run'],
     ['success(Idle) >= 0.5', false, 'success(Idle) = nothing to measure'],

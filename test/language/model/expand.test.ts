@@ -310,7 +310,7 @@ describe('scenarios', () => {
     expect(expanded?.scenarios[0]).toMatchObject({
       duration: 100,
       seeds: 5,
-      vary: { name: 'n', values: [1, 2] },
+      vary: [{ name: 'n', values: [1, 2] }],
       actions: [
         { at: 10, action: { kind: 'crash', nodes: [0], for: 7 } },
         { at: 50, action: { kind: 'crash', nodes: [1] } },

@@ -18,6 +18,7 @@ import {
 } from '../../../src/output/report/markdown.ts';
 import { renderMarkdown } from '../../../src/output/report/report-markdown.ts';
 import { SourceLocator } from '../../../src/output/report/sources.ts';
+import { writeShape } from '../../../src/output/report/xml.ts';
 import { TraceBuilder } from '../../apps/panel/made-up-run.ts';
 import { readJunit, readMarkdown, readMermaid } from '../../support/readers.ts';
 import { tries } from '../../support/tries.ts';
@@ -138,11 +139,11 @@ describe.each(samples)('%j', (sample) => {
   });
 
   it('is text in SVG', () => {
-    const { writePlotFile } = createRequire(import.meta.url)('../../../dist/shared/plot.cjs');
+    const { drawPlotFile } = createRequire(import.meta.url)('../../../dist/shared/plot.cjs');
     const svg = (text: string): string => {
       const axis = { label: text, unit: 'number', scale: 'linear' };
       const chart = { x: { ...axis, scale: 'names' }, y: axis, rules: [], points: [{ series: 0, x: text, y: 1, tip: text }] };
-      return writePlotFile([{ title: text, notes: [text], series: [{ name: text, color: 0, style: 0 }], charts: [chart] }]);
+      return writeShape(drawPlotFile([{ title: text, notes: [text], series: [{ name: text, color: 0, style: 0 }], charts: [chart] }]));
     };
     expect(structure(svg(sample))).toEqual(structure(svg('text')));
     expect(svg(`${sample}\u001b`)).not.toContain('\u001b');

@@ -3,7 +3,6 @@
 import { parseHTML } from 'linkedom';
 import type { ChartSheet } from '../../../base/chart.ts';
 import { type Shape, shape } from '../../../output/diagram/shapes.ts';
-import { writeShape } from '../../../output/report/xml.ts';
 import type { ChartLook } from './draw-chart.ts';
 import { drawSheet, stack } from './draw-sheet.ts';
 
@@ -13,7 +12,7 @@ const colors: ChartLook['colors'] = { text: '#1f2328', muted: '#57606a', paper: 
 const border: number = 16;
 
 /** An SVG file with the sheets below each other. */
-export function writePlotFile(sheets: readonly ChartSheet[]): string {
+export function drawPlotFile(sheets: readonly ChartSheet[]): Shape {
   const { document } = parseHTML('<html></html>');
   const look: ChartLook = { document, width: sheets.some(({ charts }) => charts.length > 1) ? 980 : 640, height: 340, colors, series };
   const drawn = stack(
@@ -23,7 +22,7 @@ export function writePlotFile(sheets: readonly ChartSheet[]): string {
   const [width, height] = [look.width + 2 * border, drawn.height + 2 * border];
   const page = { xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox: `0 0 ${width} ${height}`, 'font-family': 'sans-serif' };
   const content = shape('g', { transform: `translate(${border} ${border})` }, toShape(drawn.element));
-  return `${writeShape(shape('svg', page, shape('rect', { width, height, fill: colors.paper }), content))}\n`;
+  return shape('svg', page, shape('rect', { width, height, fill: colors.paper }), content);
 }
 
 /** The document would write HTML, which lets characters through that XML forbids. */
