@@ -26,6 +26,8 @@ export interface ComparedProtocol {
   readonly title: string;
   readonly system: string;
   readonly result: 'holds' | 'breaks' | 'not-checked';
+  /** Set if it holds only because the scenario promises nothing. */
+  readonly onlyRan?: boolean;
   /** The share of its calls that fail, in the worst run. */
   readonly failedShare: number;
   /** By the `measure`. With `isLeast`, the true value may be higher. */

@@ -6,7 +6,7 @@ import { listed } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
 import { shareOfFailed } from '../../execution/simulator/summary/failed-calls.ts';
 import type { FaultPeriod } from '../../execution/simulator/summary/summary.ts';
-import { notCheckedIn, resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
+import { hasPromise, notCheckedIn, resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { ComparedFailure, ComparedProtocol, ComparisonView } from '../editor-api/comparison-view.ts';
 import type { ScenarioReport } from './report.ts';
 import { chartTable, describeLoad, formatFigure, isLeastLoad, listRunTables, listTableRows, type RunColumn } from './run-table.ts';
@@ -60,6 +60,7 @@ function describeProtocol(column: RunColumn, bounded: Verdict | undefined): Comp
     title,
     system: worst.system,
     result,
+    onlyRan: result === 'holds' && !results.some(hasPromise),
     failedShare,
     figure: findFigure(column, bounded),
     run: { seed: worst.shown?.seed ?? worst.seeds.first, variant: worst.variant ?? undefined },

@@ -6,10 +6,8 @@ import type { LatencyChart } from '../../pipeline/latency-charts.ts';
 export function chartLatency({ service, rate, goal, curves }: LatencyChart): ChartSheet {
   const today = rate || 1;
   const highest = Math.max(1.5 * (goal ?? 0), ...curves.map(({ points }) => 4 * (points[0]?.[1] ?? 0)));
-  const points = curves.flatMap(({ points: all }, series) =>
-    all
-      .filter((_, at) => (all[at - 1]?.[1] ?? 0) < highest)
-      .map(([factor, time]): ChartPoint => ({ series, x: factor * today, y: Math.min(time, highest) })),
+  const points = curves.flatMap((curve, series) =>
+    cutOff(curve.points, highest).map(([factor, y]): ChartPoint => ({ series, x: factor * today, y })),
   );
   const chart: LineChart = {
     x:
@@ -26,4 +24,14 @@ export function chartLatency({ service, rate, goal, curves }: LatencyChart): Cha
     return { name: `${faultModel ?? 'no faults'}: saturated at ${traffic}`, color, style: 0 };
   });
   return { title: `p99 latency of ${service}, by traffic`, notes: [], series, charts: [chart] };
+}
+
+type Curve = LatencyChart['curves'][number]['points'];
+
+/** Ends a curve where it leaves the chart. */
+function cutOff(points: Curve, highest: number): Curve {
+  const at = points.findIndex(([, time]) => time >= highest);
+  if (at < 1) return at < 0 ? points : [];
+  const [[from, low], [to, high]] = [points[at - 1]!, points[at]!];
+  return [...points.slice(0, at), [from + ((to - from) * (highest - low)) / (high - low), highest]];
 }

@@ -42,32 +42,30 @@ export function drawChart(chart: LineChart, pens: readonly Pen[], look: ChartLoo
   const y = labelAxis(axis, domain[1]);
   const places = points.map(({ x }) => Number(x));
   const x = labelAxis(chart.x, Math.max(...places));
-  const marginLeft = 20 + Math.max(...domain.map((value) => textWidth(y.tickFormat(Number(value.toPrecision(2))))), 24);
+  const marginLeft = 20 + Math.max(...domain.map((value) => textWidth(y.format(Number(value.toPrecision(2))))), 24);
   const room = width - marginLeft - margin.right;
   const names = [...new Set(points.map((point) => point.x))];
-  const across: Plot.ScaleOptions =
-    chart.x.scale === 'names'
-      ? { type: 'point', domain: names, tickFormat: (name: string) => fitText(name, room / names.length - 4, 1)[0] }
-      : {
-          ...x,
-          ticks: chooseTicks(chart.x, places, x.tickFormat, room),
-          zero: chart.isSmooth,
-          inset: chart.isSmooth ? 0 : 14,
-        };
+  const hasNames = chart.x.scale === 'names';
+  const across: Plot.ScaleOptions = hasNames
+    ? { type: 'point', domain: names }
+    : { type: x.type, ticks: chooseTicks(chart.x, places, x.format, room), zero: chart.isSmooth, inset: chart.isSmooth ? 0 : 14 };
+  const ticks = axis.scale === 'log' ? listLogTicks(domain, 8) : 5;
+  const nameTick = (name: string): string | undefined => fitText(name, room / names.length - 4, 1)[0];
   return plot(look, {
     ...{ width, height: look.height, marginLeft, marginTop: margin.top, marginRight: margin.right, marginBottom: margin.bottom },
-    x: { label: printableLine(chart.x.label), ...across, labelAnchor: 'center', labelArrow: false },
-    y: {
-      ...y,
-      label: fitText(y.label, width - 8, 1)[0],
-      domain,
-      nice: axis.scale === 'linear',
-      clamp: true,
-      grid: true,
-      ticks: axis.scale === 'log' ? listLogTicks(domain, 8) : 5,
-      labelArrow: false,
-    },
+    x: across,
+    y: { type: y.type, domain, nice: axis.scale === 'linear', clamp: true },
     marks: [
+      // With `tickFormat` instead of `text`, a logarithmic axis would leave some ticks blank.
+      Plot.axisX({
+        ticks: across.ticks,
+        text: hasNames ? nameTick : x.format,
+        label: printableLine(x.label),
+        labelAnchor: 'center',
+        labelArrow: false,
+      }),
+      Plot.axisY({ ticks, text: y.format, label: fitText(y.label, width - 8, 1)[0], labelArrow: false }),
+      Plot.gridY({ ticks }),
       axis.scale === 'linear' ? Plot.ruleY([0]) : null,
       rules.map((rule) => drawRule(rule, points, look)),
       pens.map((pen, series) => drawSeries(chart, series, pen, look, domain[0])),
@@ -113,17 +111,17 @@ function listLogTicks([low, high]: readonly [number, number], most: number): num
 function labelAxis(
   { label, unit, scale }: ChartAxis,
   most: number,
-): { type: 'log' | 'linear'; label: string; tickFormat(value: number): string } {
+): { type: 'log' | 'linear'; label: string; format(value: number): string } {
   const formatNumber = (value: number): string => value.toLocaleString('en', { maximumSignificantDigits: 6 });
   if (scale === 'log') {
-    const format = (value: number): string => (unit === 'rate' ? formatLoad(value) : formatQuantity(value, unit));
-    return { type: 'log', label, tickFormat: unit === 'number' ? formatNumber : format };
+    const withUnit = (value: number): string => (unit === 'rate' ? formatLoad(value) : formatQuantity(value, unit));
+    return { type: 'log', label, format: unit === 'number' ? formatNumber : withUnit };
   }
   const { size, symbol } = chooseScale(most, unit);
   return {
     type: 'linear',
     label: symbol ? `${label} (${symbol.replace(/^\//, '1/')})` : label,
-    tickFormat: (value) => formatNumber(value / size),
+    format: (value) => formatNumber(value / size),
   };
 }
 
@@ -134,7 +132,7 @@ function chooseTicks(
   format: (value: number) => string,
   room: number,
 ): number[] | number {
-  const most = Math.floor(room / 70);
+  const most = Math.floor(room / 80);
   if (!ticks || ticks.length > 12) return scale === 'log' ? listLogTicks([Math.min(...places), Math.max(...places)], most) : most;
   const place = scale === 'log' ? Math.log : Number;
   const pixels = room / (place(ticks.at(-1)!) - place(ticks[0]!));

@@ -57,7 +57,8 @@ function buildName(title: string, index: number, open: OpenRun): HTMLElement {
   return name;
 }
 
-function buildFigure({ measure }: ComparisonView, { result, figure }: ComparedProtocol): HTMLElement {
+function buildFigure({ measure }: ComparisonView, { result, figure, onlyRan }: ComparedProtocol): HTMLElement {
+  if (onlyRan) return h('td', {}, 'ran');
   if (measure === 'load' && result === 'holds' && figure) return h('td', {}, h('b', {}, figure.text));
   const text = { holds: 'passes', breaks: 'fails', 'not-checked': 'not checked' }[result];
   const limit = measure === 'load' && result === 'breaks' && figure ? `${figure.text}, then ` : '';

@@ -23,6 +23,7 @@ export function writeHeadline(view: ComparisonView, ranking: Ranking, failure: C
 
 function tellWinners({ measure, scenario }: ComparisonView, { survivors, passing, lossy, winners, isOpen }: Ranking): string {
   if (winners.length === 0) return `no protocol ${isOpen ? 'is known to pass' : 'passes'} \`${scenario}\``;
+  if (passing.some(({ onlyRan }) => onlyRan)) return `${tell(passing, 'ran', 'ran')} \`${scenario}\``;
   if (lossy.length > 0)
     return `${tell(winners, 'passes', 'pass')} \`${scenario}\`, with fewer failed calls than ${listed(
       lossy.map(({ title }) => title),
@@ -51,7 +52,8 @@ export function writeStanding(view: ComparisonView, protocol: Ranked): string {
   return `${standing}, ${protocol.result === 'holds' ? 'but' : 'and'} ${harm} under that failure.`;
 }
 
-function tellResult({ measure }: ComparisonView, { result, figure }: Ranked): string {
+function tellResult({ measure }: ComparisonView, { result, figure, onlyRan }: Ranked): string {
+  if (onlyRan) return 'ran without a promise';
   if (measure === 'load' && result === 'holds' && figure) return `meets the goals up to \`${figure.text}\``;
   if (measure === 'load' && result === 'breaks' && figure) return `meets the goals up to \`${figure.text}\`, and fails at a higher load`;
   const verb = { holds: 'passes', breaks: 'fails the scenario', 'not-checked': "isn't fully checked" }[result];

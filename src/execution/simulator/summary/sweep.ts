@@ -89,7 +89,7 @@ function addMeasures(sweep: Sweep, results: readonly ScenarioResult[]): Sweep {
   const rows = sweep.rows.map((row, at): SweepRow => {
     const cells = texts.map((text) => {
       const figure = results[at]!.figures?.find((each) => each.text === text);
-      return { result: null, text: figure ? describeEstimate(figure) : '–', value: figure?.value ?? null };
+      return { result: null, text: figure ? describeEstimate(figure) : '–', value: null };
     });
     return { ...row, result: row.result === 'holds' && !hasPromise(results[at]!) ? null : row.result, cells: [...cells, ...row.cells] };
   });
