@@ -168,7 +168,7 @@ async function buildLand() {
   writeOptionalScript('land.js', result.outputFiles[0].text, bundledPackages(result));
 }
 
-/** Observable Plot, for pages and for `--plot`. The standalone build has no command line. */
+/** Observable Plot, for pages and for `--plot`. The standalone command line only serves agents, which draw nothing. */
 async function buildPlot() {
   const small = { minifyIdentifiers: isMinified };
   const result = await bundle('src/apps/panel/charts/plot-main.ts', 'report/plot.js', { ...forBrowser, ...small, write: false });

@@ -255,7 +255,7 @@ describe('expectations', () => {
     for (const name of Object.keys(criteria)) expect(await labels(scenario(`expect ${name}(|)`))).toEqual(['Register']);
     expect(await labels(scenario('expect count(|)'))).toEqual(['Stored']);
     expect(await labels(scenario('expect success(|)'))).toEqual(['Put', 'Get', 'Calls']);
-    expect(await labels(scenario('expect p90(|)'))).toEqual(['latency', 'time_to', 'time_to_reach', 'time_between']);
+    expect(await labels(scenario('expect p90(|)'))).toEqual(['latency', 'time_to', 'time_to_reach', 'time_between', 'time_to_each']);
     expect(await labels(scenario('expect p90(latency(|))'))).toEqual(['Put', 'Get', 'Calls']);
   });
 

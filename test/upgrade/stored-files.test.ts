@@ -55,6 +55,14 @@ it('merges the shards of b52c062c into the report that it gave', async () => {
   expect(resultsIn(stdout)).toEqual(resultsIn(read('b52c062c-merged.json')));
 });
 
+it('reports all values of a `vary` that --set did not narrow in 0.8, with the metric that was stored', async () => {
+  const { scenarios }: Report = JSON.parse((await run('merge 0c70fba8-narrowed.campaign --format json')).stdout);
+  expect(scenarios.map(({ cell, runs, verdicts }) => [cell, runs.length, verdicts[0]!.measured])).toMatchObject([
+    [{ size: 3 }, 2, [{ text: 'messages', value: 6 }]],
+    [{ size: 5 }, 2, [{ text: 'messages', value: 20 }]],
+  ]);
+});
+
 const bytesOf = (name: string): Buffer => readFileSync(join(folder, name));
 const runsIn = (json: string): unknown => (JSON.parse(json) as Report).scenarios.flatMap(({ runs }) => runs.map(({ digest }) => digest));
 

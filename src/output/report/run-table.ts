@@ -214,7 +214,12 @@ function nameLine({ text }: Verdict): string {
 
 function describeVerdict(verdict: Verdict, result: ScenarioResult): string {
   const kind = resultOfVerdict(verdict, result);
-  const figures = (verdict.measured ?? []).flatMap((quantity) => formatFigure(quantity, verdict.limit?.value) ?? []);
+  // Stored runs without figures have only the first metric of a condition, so that needs its name.
+  const name = ({ text }: Quantity): string => (verdict.limit || result.figures ? '' : `${text} = `);
+  const figures = (verdict.measured ?? []).flatMap((quantity) => {
+    const figure = formatFigure(quantity, verdict.limit?.value);
+    return figure === null ? [] : name(quantity) + figure;
+  });
   const { of, seen = 0, runs = 0 } = verdict.rate ?? {};
   const often = of === 'failures' && seen > 0 && runs > 1 ? ` (${seen} of ${runs} runs fail)` : '';
   return `${marks[kind]} ${figures.join(', ') || words[kind]}${often}`;

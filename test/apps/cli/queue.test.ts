@@ -54,6 +54,7 @@ system Ring {
   workload writes on client { call Submit(command: unique) to any(a) with (rate: 20/s, timeout: 1s) }
   scenario Varied under Crashes (duration: 500ms, seeds: 30) {
     vary size in [3, 5]
+    measure messages / size, p50(time_to_each(Heard))
     at 0s chaos(rate: 4/s)
     expect count(Heard) <= limit
     expect p90(time_to(Heard)) <= 1s
@@ -71,8 +72,11 @@ afterAll(() => {
 const run = (args: readonly string[], settings: RunSettings = {}): Promise<Outcome> =>
   dsys.run(args, { cwd: folder, env: { DSYS_QUEUE_PASSWORD: password }, ...settings });
 
-/** A search logs its progress after ten seconds, so these lines depend on the speed of the machine. */
-const dropProgress = (outcome: Outcome): Outcome => ({ ...outcome, stderr: outcome.stderr.replace(/^.*\]: searching\b.*\n/gm, '') });
+/** A search or a grid logs its progress after ten seconds, so these lines depend on the speed of the machine. */
+const dropProgress = (outcome: Outcome): Outcome => ({
+  ...outcome,
+  stderr: outcome.stderr.replace(/^.*\]: (searching|\d+ of \d+ runs)\b.*\n/gm, ''),
+});
 
 it('names what to install for a queue', async () => {
   const { code, stderr } = await run(['worker', `redis://127.0.0.1:${await freePort()}`]);
