@@ -33,6 +33,7 @@ const needingPrograms = [
   'test/apps/cli/html-pictures.test.ts',
   'test/apps/panel/frame.test.ts',
   'test/apps/panel/live.test.ts',
+  'test/apps/panel/study.test.ts',
   'test/apps/panel/stage/examples.test.ts',
   'test/apps/panel/stage/components.test.ts',
   'test/apps/panel/stage/network-pictures.test.ts',
