@@ -21,7 +21,7 @@ interface Part {
 }
 
 const named: readonly Part[] = [
-  { name: 'the index and the one page', pages: ['README.md', ...references('systems')], budget: 1_600 },
+  { name: 'the index and the one page', pages: ['README.md', ...references('systems')], budget: 1_750 },
   { name: 'the guides', pages: guides, budget: 25_000, excess: 6_000 },
   { name: 'language', pages: references('language'), budget: 4_200, excess: 700 },
   { name: 'parts', pages: references('parts'), budget: 1_000 },

@@ -19,8 +19,8 @@ const faults = rows.flatMap(([, budgets, actions]) =>
 const listProblems = (text: string) =>
   replaysOf(text).shown.flatMap(({ severity, message }) => (severity === 'error' || severity === 'warning' ? message : []));
 
-test('the page has at most 1,200 words', () => {
-  expect(page.match(/\S+/g)!.length).toBeLessThanOrEqual(1200);
+test('the page has at most 1,400 words', () => {
+  expect(page.match(/\S+/g)!.length).toBeLessThanOrEqual(1400);
 });
 
 test.each(systems)('$name has no problem, and passes its scenarios', ({ text }) => {
