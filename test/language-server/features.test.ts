@@ -521,7 +521,7 @@ describe('runs', () => {
     const { digest } = await client.request<{ digest: string }>('dsys/run', { ...params, keepsEvents: true });
     await client.request('dsys/run', { ...params, seed: 77 });
     const formats = await client.request<{ format: string; title: string }[]>('dsys/exportFormats', {});
-    expect(formats.map(({ format }) => format)).toEqual([...exportFormats]);
+    expect(formats.map(({ format }) => format)).toEqual(['trace', ...exportFormats]);
     const texts: string[] = [];
     for (let begin = true, more = true; more; begin = false) {
       const piece = await client.request<ExportResult>('dsys/exportRun', { digest, format: 'chrome', begin });

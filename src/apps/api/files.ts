@@ -2,6 +2,7 @@ import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { decodeText } from '../../base/decode-text.ts';
+import { shellWord } from '../../base/shell-word.ts';
 import { listed } from '../../base/units.ts';
 import { isSpecification } from '../../language/frontend/library.ts';
 import type { FileSearch } from '../../language/project/find-files.ts';
@@ -67,7 +68,11 @@ export function shippedFile(path: string): string | null {
 
 /** The text of a specification that the user has named. It may be a pipe, as in `dsys check <(generate)`. */
 export function readNamed(uri: string): string {
-  return given.get(uri) ?? reading(uri, (source) => decodeText(readAtMost(source, maxSourceBytes)));
+  const text = given.get(uri) ?? reading(uri, (source) => decodeText(readAtMost(source, maxSourceBytes)));
+  if (!text.startsWith('{"format":"dsys-trace",')) return text;
+  const path = displayPath(uri);
+  const page = `dsys export html ${shellWord(path)} --out run.html`;
+  throw new UsageError(`\`${path}\` is a saved run, and not a .dsys file; to see it, open it in VS Code, or run \`${page}\``);
 }
 
 /** Turns any failure to read a file or standard input into a usage error. */

@@ -259,8 +259,8 @@ const ownCommands: Commands = {
 
   export(command, terminal) {
     command
-      .description('convert a trace or a network for other tools, such as Perfetto, Jepsen or Gephi, or write the checklist of a change')
-      .addArgument(new Argument('<format>', 'format to write').choices([...exportFormats, 'checklist', 'graphml', 'dot']))
+      .description('make a web page of a trace, convert a trace or a network for other tools, or write the checklist of a change')
+      .addArgument(new Argument('<format>', 'format to write').choices(['html', ...exportFormats, 'checklist', 'graphml', 'dot']))
       .argument('<trace>', 'file written by `dsys run --trace`; for checklist, graphml and dot, a .dsys file')
       .option('--out <file>', 'write to a file (default: print)')
       .option('--from <time>', 'skip what happened before this time of the run, such as 1.5s', time)
@@ -270,10 +270,11 @@ const ownCommands: Commands = {
       .option('--change <name>', 'change to export (checklist only; default: all)')
       .option('--system <name>', 'system to export (graphml and dot only)')
       .addHelpText('after', '\nExample: dsys run bank.dsys Outage --trace run.trace && dsys export chrome run.trace --out run.json')
-      .action(async (format: ExportFormat | GraphFormat | 'checklist', trace: string, options: ExportOptions) => {
+      .action(async (format: 'html' | ExportFormat | GraphFormat | 'checklist', trace: string, options: ExportOptions) => {
         if (format === 'graphml' || format === 'dot')
           return (await import('./commands/export-graph.ts')).exportGraph(terminal, format, trace, options);
         if (options.system !== undefined) throw new UsageError('--system works only with graphml and dot');
+        if (format === 'html') return (await import('./commands/export-page.ts')).exportPage(terminal, trace, options);
         return format === 'checklist'
           ? (await import('./commands/plan.ts')).exportChecklist(terminal, trace, options)
           : (await import('./commands/export.ts')).exportTrace(terminal, format, trace, options);

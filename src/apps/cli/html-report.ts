@@ -60,8 +60,9 @@ export function htmlOf(systems: readonly ReportedSystem[], places: SourceLocator
 
 export function pageOf(view: SystemsView, command: string): string {
   const read = (name: string): string => readFileSync(installed(`dist/report/${name}`), 'utf8');
-  const elk = view.systems.some(drawsServices) ? read('elk.js') : '';
-  const land = view.systems.some(({ topology }) => topology?.nodes.some(({ place }) => place)) ? read('land.js') : '';
+  const topologies = [view.run?.topology, ...view.systems.map(({ topology }) => topology)];
+  const elk = view.systems.some(drawsServices) || view.run?.playback?.diagram.arrows.length ? read('elk.js') : '';
+  const land = topologies.some((topology) => topology?.nodes.some(({ place }) => place)) ? read('land.js') : '';
   const script = `${elk}${land}${read('report.js')}\n${read('THIRD-PARTY-NOTICES.txt').replace(/^/gm, '// ')}\n`;
   const style = read('report.css');
   return renderHtml({ ...view, footer: `Written by dsys ${command}, version ${toolVersion()}.` }, { script, style });

@@ -4,6 +4,7 @@ import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import type { Trace, TraceSink } from '../../execution/simulator/trace/trace.ts';
 import type { TraceEnd } from '../../pipeline/workers/trace-task.ts';
 import { type TraceOrigin, TraceWriter, traceHeader } from '../../stored/trace/trace-file.ts';
+import type { TraceOpening } from '../../stored/trace/trace-opening.ts';
 import { sampledRows } from '../../stored/trace/trace-sample.ts';
 import { OutFile, outFailure } from './out-file.ts';
 
@@ -22,6 +23,13 @@ export interface TracedResult {
   readonly result: ScenarioResult;
   readonly origin: TraceOrigin;
   readonly again: RunAgain;
+  /** Null if the run can't be repeated. */
+  readonly describe: (run: { readonly seed: number; readonly digest: string }) => Promise<DescribedRun | null>;
+}
+
+export interface DescribedRun {
+  readonly trace: Trace | null;
+  readonly opening: TraceOpening | undefined;
 }
 
 /** Where `--trace` writes. */
@@ -131,18 +139,20 @@ class TraceFolder implements TraceTarget {
 /** Writes a run to a file and closes it. The file is deleted if nothing was written. */
 async function writeRun(
   file: OutFile,
-  { result, origin, again }: TracedResult,
+  { result, origin, again, describe }: TracedResult,
   run: { readonly seed: number; readonly digest: string; readonly end: number },
   sample: number,
 ): Promise<CutShort | null> {
   const writer = new TraceWriter((text) => file.write(text));
+  const described = await describe(run);
   let isBegun = false;
   const add = (part: Trace): void => {
     if (!isBegun) writer.header(traceHeader(result, run, part, origin, sample));
+    if (!isBegun && described?.opening) writer.opening(described.opening);
     isBegun = true;
     writer.add(part, sample === 1 ? undefined : sampledRows(part, sample));
   };
-  const kept = result.shown?.seed === run.seed ? result.shown.trace : null;
+  const kept = described?.trace ?? (result.shown?.seed === run.seed ? result.shown.trace : null);
   let end: TraceEnd = { kind: 'whole', digest: run.digest };
   if (kept && !kept.truncated && kept.annex?.values?.fullAt === undefined) add(kept);
   else {

@@ -10,7 +10,7 @@ export interface ExportChoice {
 }
 
 /**
- * `dsys.exportRun`: writes the run that the panel shows in another tool's format. At most it repeats a run that was allowed, so it needs no trust.
+ * `dsys.exportRun`: writes the run that the panel shows as a trace, or in another tool's format. At most it repeats a run that was allowed, so it needs no trust.
  * Resolves with the file, with nothing when the user canceled or there is no run.
  */
 export function registerExport(server: Server, panel: RunPanel): vscode.Disposable {

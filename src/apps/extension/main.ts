@@ -20,6 +20,7 @@ import { registerShowFix } from './show-fix.ts';
 import { registerStatus } from './status.ts';
 import { registerStepping } from './stepping.ts';
 import { registerTopology } from './topology.ts';
+import { registerTraceEditor } from './trace-editor.ts';
 import { registerValuesAtCursor } from './values-at-cursor.ts';
 
 /** What other extensions and the tests may use. */
@@ -52,6 +53,7 @@ export function activate(context: vscode.ExtensionContext): DsysApi {
     registerProve(context, server, panel),
     registerTopology(server, panel),
     registerExport(server, panel),
+    registerTraceEditor(context, (problem) => started.log(problem)),
     registerDebugger(server, panel),
     registerCheckWorkspace(server),
     registerRepair(server),

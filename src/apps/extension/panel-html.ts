@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 
 /** The panel's HTML page. Its content security policy only allows the panel's own script and style sheet. */
-export function panelHtml(webview: vscode.Webview, assets: vscode.Uri): string {
+export function panelHtml(webview: vscode.Webview, assets: vscode.Uri, host: 'vscode' | 'trace' = 'vscode'): string {
   const script = webview.asWebviewUri(vscode.Uri.joinPath(assets, 'panel.js')).toString();
   const style = webview.asWebviewUri(vscode.Uri.joinPath(assets, 'panel.css')).toString();
   const nonce = crypto.randomUUID();
@@ -21,7 +21,7 @@ export function panelHtml(webview: vscode.Webview, assets: vscode.Uri): string {
 <title>dsys run</title>
 </head>
 <body>
-<main id="app" data-host="vscode"><p class="waiting loading">Loading… If this message stays, close the panel and open it again.</p></main>
+<main id="app" data-host="${host}"><p class="waiting loading">Loading… If this message stays, close the panel and open it again.</p></main>
 <script nonce="${nonce}" src="${script}"></script>
 </body>
 </html>`;

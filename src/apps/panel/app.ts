@@ -176,7 +176,7 @@ export function showRun(
     for (const view of [traced?.diagram, traced?.overview, traced?.legend, metrics]) view?.setTheme(changed);
   });
   // The faults of an exploration's run are steps that it chose, not lines of a scenario.
-  const addLines = run.explored ? undefined : host.addLines;
+  const addLines = run.explored || run.stored ? undefined : host.addLines;
   let readState = readStates(run, states);
   const stateAt: typeof readState = (node, timeMs) => {
     // The tables come at once, and have the beginnings of the values.

@@ -1,5 +1,6 @@
 // The entry point for HTML reports. It shows the report whose data the page contains, if there is one.
 
+import 'uplot/dist/uPlot.min.css';
 import './panel.css';
 import './runs/runs.css';
 import './system/system.css';
@@ -21,6 +22,7 @@ import './stage/timeline/timeline.css';
 import './frame/frame.css';
 import './compare/compare.css';
 import './report.css';
+import './violation.css';
 import { showReport } from './report.ts';
 
 const data = document.getElementById('report-data')?.textContent;

@@ -2,12 +2,12 @@
 
 import type { SystemsView } from '../../output/editor-api/system-view.ts';
 import { mountComparisons } from './compare/in-report.ts';
+import { pictureOf } from './shared/picture.ts';
+import { showStoredRun } from './stored-run.ts';
 import { newChoices } from './system/host.ts';
 import { mountSystems } from './system/mount.ts';
 
 export function showReport(page: HTMLElement, view: SystemsView): void {
-  const choices = newChoices();
-  const root = mountComparisons(page, view, choices);
   const [dark, contrast] = [matchMedia('screen and (prefers-color-scheme: dark)'), matchMedia('screen and (prefers-contrast: more)')];
   // The style sheets know the themes by the classes that VS Code sets.
   const setTheme = (isDark: boolean, hasContrast: boolean): void => {
@@ -16,6 +16,13 @@ export function showReport(page: HTMLElement, view: SystemsView): void {
   };
   const followBrowser = (): void => setTheme(dark.matches, contrast.matches);
   for (const query of [dark, contrast]) query.addEventListener('change', followBrowser);
+  followBrowser();
+  if (view.run) {
+    showStoredRun(page, view.run, { savePicture: download });
+    return;
+  }
+  const choices = newChoices();
+  const root = mountComparisons(page, view, choices);
   window.addEventListener('beforeprint', () => {
     setTheme(false, false);
     mountSystems(root, view, { choices, isComplete: true });
@@ -24,6 +31,10 @@ export function showReport(page: HTMLElement, view: SystemsView): void {
     followBrowser();
     mountSystems(root, view, { choices });
   });
-  followBrowser();
   mountSystems(root, view, { choices });
+}
+
+function download(parts: readonly Element[]): void {
+  const href = `data:image/svg+xml,${encodeURIComponent(pictureOf(parts))}`;
+  Object.assign(document.createElement('a'), { href, download: 'run.svg' }).click();
 }

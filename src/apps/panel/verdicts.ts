@@ -19,13 +19,14 @@ export interface VerdictActions {
 export function badge(run: RunView): HTMLElement {
   const { passed: isShownPassing, explored, sweep, seed, skipsSeeds, unreproduced } = run;
   const passed = isShownPassing && sweep?.result !== 'breaks';
+  const hasOpenExpectation = run.verdicts.some(({ kind, isOpen }) => kind === 'expectation' && isOpen);
+  if (run.stored?.hasVerdict === false) return h('span', { class: 'badge ran', title: 'This file has no verdict.' }, 'Recorded');
   if (explored?.isOpen) return h('span', { class: 'badge open' }, 'Not proved');
   if (passed && unreproduced) return h('span', { class: 'badge open' }, 'Not reproduced');
   if (passed && isIdle(run)) return h('span', { class: 'badge open' }, 'Nothing happened');
   if (passed && run.onlyRan) return h('span', { class: 'badge ran', title: 'It promises nothing. Add an expect line.' }, 'Ran');
-  if (passed && skipsSeeds) return h('span', { class: 'badge open' }, `Seed ${seed} passed`);
-  if (passed && run.verdicts.some(({ kind, isOpen }) => kind === 'expectation' && isOpen))
-    return h('span', { class: 'badge open' }, '? Open');
+  if (passed && skipsSeeds && !(run.stored && hasOpenExpectation)) return h('span', { class: 'badge open' }, `Seed ${seed} passed`);
+  if (passed && hasOpenExpectation) return h('span', { class: 'badge open' }, '? Open');
   return h('span', { class: passed ? 'badge passed' : 'badge failed' }, passed ? '✓ Passed' : '✗ Failed');
 }
 
@@ -52,12 +53,9 @@ export function buildBar(run: RunView, actions: Pick<VerdictActions, 'rerun' | '
     ],
     buttons: [
       ...stepButton(run, actions.walk),
-      buildButton({ title: run.skipsSeeds ? 'Run all seeds' : 'Run again', act: () => actions.rerun(undefined) }),
+      ...(run.stored ? [] : [buildButton({ title: run.skipsSeeds ? 'Run all seeds' : 'Run again', act: () => actions.rerun(undefined) })]),
     ],
-    more: [
-      { title: 'Save picture…', act: savePicture },
-      { title: 'Export…', act: actions.exportRun },
-    ],
+    more: [{ title: 'Save picture…', act: savePicture }, ...(run.stored ? [] : [{ title: 'Export…', act: actions.exportRun }])],
   };
 }
 
@@ -84,8 +82,8 @@ export function idleView(run: RunView, addLines: (lines: readonly string[]) => v
   return [h('p', { class: 'note' }, ...withCode(advice), ...offer)];
 }
 
-function isIdle({ scene, states, playback, passed, explored, summary, loads }: RunView): boolean {
-  if (loads || summary?.explanation?.subject.kind === 'network') return false;
+function isIdle({ scene, states, playback, passed, explored, summary, loads, stored }: RunView): boolean {
+  if (loads || stored || summary?.explanation?.subject.kind === 'network') return false;
   const hasServices = playback?.diagram.boxes.some(({ isService }) => isService);
   return passed && !explored && !hasServices && scene?.sent.timesMs.length === 0 && states.timeMs.every((timeMs) => timeMs === 0);
 }
@@ -114,6 +112,7 @@ export function verdictsView(run: RunView, actions: VerdictActions): HTMLElement
 export function heldText({ verdicts, notChecked = [] }: RunView): string {
   const claims = verdicts.filter(({ isNote }) => !isNote);
   const open = Math.max(notChecked.length, claims.filter(({ isOpen }) => isOpen).length);
+  if (claims.length + open === 0) return '';
   const gaps = open > 0 ? `, ${open} not checked` : '';
   return `${claims.filter(({ passed, isOpen }) => passed && !isOpen).length} of ${claims.length} hold${gaps}`;
 }
@@ -133,7 +132,7 @@ function line(run: RunView, verdict: VerdictView, actions: VerdictActions): HTML
   if (timeMs !== null) {
     extras.push(button({ class: 'link', onclick: () => actions.goTo(timeMs) }, `at ${momentText(timeMs)}`));
   }
-  if (seed !== null && seed !== run.seed) {
+  if (seed !== null && seed !== run.seed && !run.stored) {
     extras.push(button({ class: 'link', onclick: () => actions.rerun(seed) }, `show seed ${seed}`));
   }
   const [state, mark] = markOf(verdict);

@@ -1,13 +1,13 @@
 // Builds the scene of a run from its trace.
 
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
-import { EventKind, type EventKindValue, type Trace } from '../../execution/simulator/trace/trace.ts';
+import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
 import type { System } from '../../language/model/system.ts';
 import { countRequests } from './call-counts.ts';
-import type { Scene, Tally } from './scene.ts';
+import type { Scene } from './scene.ts';
 import { findBackers } from './trace-backers.ts';
 import { countEvents } from './trace-events.ts';
-import { collectFlights } from './trace-flights.ts';
+import { collectFlights, tally } from './trace-flights.ts';
 import { measureInboxes } from './trace-inboxes.ts';
 
 export function buildScene(system: System, result: ScenarioResult, trace: Trace, durationMs: number, maxMessages = 30_000): Scene {
@@ -25,16 +25,4 @@ export function buildScene(system: System, result: ScenarioResult, trace: Trace,
     disputed: findBackers(trace),
     members: isDeclared ? system.deployments.map(({ members }) => members) : [],
   };
-}
-
-function tally({ kind: kinds, time, length }: Trace, kind: EventKindValue, maxTallied: number): Tally {
-  let total = 0;
-  for (let row = 0; row < length; row++) if (kinds[row] === kind) total++;
-  const weight = Math.max(1, Math.ceil(total / maxTallied));
-  const timesMs: number[] = [];
-  let seen = 0;
-  for (let row = 0; row < length; row++) {
-    if (kinds[row] === kind && ++seen % weight === 0) timesMs.push((time[row] as number) / 1e6);
-  }
-  return { timesMs, weight };
 }

@@ -17,7 +17,7 @@ import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import type { ComparisonView } from './comparison-view.ts';
 import type { SourceView } from './source-view.ts';
-import type { PlayedRun, SourceRange, TopologyView } from './view-model.ts';
+import type { PlayedRun, RunView, SourceRange, TopologyView } from './view-model.ts';
 
 export type { ConcreteFailure, RobustnessCase, SourceRange };
 
@@ -74,6 +74,8 @@ export interface SystemsView {
   readonly comparisons?: readonly ComparisonView[];
   /** Results that belong to no system, such as the verdict on a recorded history. */
   readonly summaries?: readonly NamedRun[];
+  /** A run from a trace file, which takes the whole page. */
+  readonly run?: RunView;
   /** Set if more will follow, such as fixes and curves. */
   readonly isPartial?: true;
   /** The system to open. The default is the first. */

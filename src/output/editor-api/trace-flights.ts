@@ -1,8 +1,8 @@
 // The movements of a trace's messages. A busy part of a run keeps a sample, chosen by a hash of the messages' ids.
 
 import type { HopTable, WaitTable } from '../../execution/simulator/trace/annex.ts';
-import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
-import { type FlightTable, lossType, type Scene } from './scene.ts';
+import { EventKind, type EventKindValue, type Trace } from '../../execution/simulator/trace/trace.ts';
+import { type FlightTable, lossType, type Scene, type Tally } from './scene.ts';
 
 const parts = 500;
 const ranks = 4_096;
@@ -116,4 +116,16 @@ function tabulate(flights: Flight[]): FlightTable {
 
 function timeOf({ time }: Trace, row: number): number {
   return (time[row] as number) / 1e6;
+}
+
+export function tally({ kind: kinds, time, length }: Trace, kind: EventKindValue, maxTallied: number): Tally {
+  let total = 0;
+  for (let row = 0; row < length; row++) if (kinds[row] === kind) total++;
+  const weight = Math.max(1, Math.ceil(total / maxTallied));
+  const timesMs: number[] = [];
+  let seen = 0;
+  for (let row = 0; row < length; row++) {
+    if (kinds[row] === kind && ++seen % weight === 0) timesMs.push((time[row] as number) / 1e6);
+  }
+  return { timesMs, weight };
 }

@@ -5,11 +5,13 @@ import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts'
 import type { System } from '../../language/model/system.ts';
 import type { PlotView } from './view-model.ts';
 
+type Declared = Pick<System, 'deployments' | 'protocols'>;
+
 /** The number of bins. A plot is only a few hundred pixels wide, so finer bins wouldn't be visible. */
 const bins = 120;
 
 /** Plots message and call rates, the latency of each operation, and cumulative event counts. Empty plots are omitted. */
-export function plotsOf(system: System, trace: Trace, durationMs: number): readonly PlotView[] {
+export function plotsOf(system: Declared, trace: Trace, durationMs: number): readonly PlotView[] {
   if (trace.length === 0 || durationMs <= 0) return [];
   const binMs = durationMs / bins;
   const timeMs = Array.from({ length: bins }, (_, bin) => (bin + 0.5) * binMs);
@@ -76,7 +78,7 @@ export function plotsOf(system: System, trace: Trace, durationMs: number): reado
 }
 
 /** Adds the deployment to the name of a node's operation or event, if several deployments declare that name: `db.Write`. */
-function qualifier({ deployments, protocols }: System): (kind: 'operations' | 'events', name: string, node: number) => string {
+function qualifier({ deployments, protocols }: Declared): (kind: 'operations' | 'events', name: string, node: number) => string {
   const known = new Map<string, string>();
   return (kind, name, node) =>
     getOrInsert(known, `${kind} ${name} ${node}`, () => {

@@ -10,6 +10,7 @@ import type { FaultReach } from '../../execution/simulator/trace/annex.ts';
 import type { BandKind } from '../../language/model/builtins/fault-actions.ts';
 import type { LinkId } from '../../language/model/network/link-id.ts';
 import type { DescribedStep, StepThroughView } from '../../pipeline/step-view.ts';
+import type { TraceEnding } from '../../stored/trace/read-in-parts.ts';
 import type { SentencePart } from '../../words/violations.ts';
 import type { Diagram } from '../diagram/diagram.ts';
 import type { Story } from '../diagram/story.ts';
@@ -416,6 +417,8 @@ export interface RunView {
   /** Missing unless the run was made with `keepsEvents`, and ran some statement. */
   readonly code?: CodeView | undefined;
   readonly plots: readonly PlotView[];
+  /** Set if it comes from a trace file. The notes say what that lacks. */
+  readonly stored?: { readonly hasVerdict: boolean; readonly ending: TraceEnding; readonly notes: readonly string[] };
   /** Set in a light view, until all its details are loaded. */
   readonly deferred?: Deferred;
   /** Rows the trace had but this view left out, so that the panel can say so. */

@@ -4,6 +4,7 @@ import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import type { OperationAnswers } from '../../language/model/answers.ts';
 import { toStoredWord } from '../fault-words.ts';
 import { kindName, namesAction, nodeName } from './trace-names.ts';
+import type { TraceOpening } from './trace-opening.ts';
 import { listTables } from './trace-tables.ts';
 
 /** Columns of a row, in their order in the file. */
@@ -16,6 +17,9 @@ export const traceVersion = 2;
 const chunkRows = 2_000;
 /** A line of a table ends once it has this many characters. */
 const tableLineLength = 100_000;
+
+/** A longer view is left out, so that its line stays readable. */
+const maxViewLength = 12_000_000;
 
 /** Describes the code and options that produced a trace. */
 export interface TraceOrigin {
@@ -38,6 +42,8 @@ export interface TraceHeader extends TraceOrigin {
   readonly system: string;
   readonly scenario: string;
   readonly variant: string | null;
+  /** Set if the run has another schedule than its scenario: `pct:3`. */
+  readonly schedule?: string | undefined;
   readonly seed: number;
   readonly digest: string;
   /** The simulated time at which the run ended, in nanoseconds. */
@@ -62,6 +68,7 @@ export function traceHeader(
     system: result.system,
     scenario: result.scenario,
     variant: result.variant,
+    ...(result.schedule !== undefined && { schedule: result.schedule }),
     seed: run.seed,
     digest: run.digest,
     end: run.end,
@@ -92,6 +99,14 @@ export class TraceWriter {
   header(header: TraceHeader): void {
     this.sample = header.sample;
     this.line(JSON.stringify(header));
+  }
+
+  /** Follows the header. A checksum confirms it at once, so that readers needn't wait for the last line. */
+  opening({ result, view }: TraceOpening): void {
+    this.addTable('result', [result]);
+    const text = view && JSON.stringify(view);
+    if (text && text.length <= maxViewLength) this.putRecords('view', text);
+    this.put(`${JSON.stringify({ rows: this.rows, checksum: this.checksum.toString(), tableChecksum: this.tableChecksum?.toString() })}\n`);
   }
 
   /** Writes the rows of a trace for which `kept` holds, and its tables. */
@@ -157,6 +172,17 @@ export class TraceWriter {
     this.checksum.addText(end);
     return this.checksum.toString();
   }
+}
+
+/** A whole file, for a trace that is in memory. */
+export function renderTrace(header: TraceHeader, trace: Trace, opening: TraceOpening): string[] {
+  const pieces: string[] = [];
+  const writer = new TraceWriter((piece) => pieces.push(piece));
+  writer.header(header);
+  writer.opening(opening);
+  writer.add(trace);
+  writer.finish(trace.truncated);
+  return pieces;
 }
 
 function rowText(trace: Trace, row: number): string {

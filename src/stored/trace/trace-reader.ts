@@ -4,9 +4,11 @@ import { type RequestSource, requestOutcomes, type TraceAnnex } from '../../exec
 import { AnnexBuilder } from '../../execution/simulator/trace/annex-builder.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import { fromStoredWord } from '../fault-words.ts';
+import { AnnexReader } from './annex-reader.ts';
 import { RequestTableBuilder } from './request-table-builder.ts';
 import { type TraceHeader, traceColumns, traceFormat, traceVersion } from './trace-file.ts';
 import { kindNumber, namesAction } from './trace-names.ts';
+import { isStoredResult, type TraceOpening } from './trace-opening.ts';
 
 /** Explains why a file can't be read as a trace. The message follows the file's name in a sentence. */
 export class TraceFileError extends Error {}
@@ -17,6 +19,8 @@ export interface TraceFile {
   readonly trace: Trace;
   /** False if the file is truncated. `trace` then holds only the rows that a checksum confirmed. */
   readonly whole: boolean;
+  /** Absent in files of earlier versions. */
+  readonly opening?: TraceOpening | undefined;
 }
 
 /** The maximum number of rows to hold in memory. Each takes about 100 bytes, plus its texts. */
@@ -30,7 +34,7 @@ type Row = readonly [number, number, number, number, number, number, number];
 export class TraceReader {
   private rest = '';
   private header: TraceHeader | null = null;
-  private ended: { readonly truncated: boolean } | null = null;
+  private ended: { readonly truncated: boolean; readonly valuesUntil: number | undefined } | null = null;
   private readonly checksum = new Digest();
   private readonly nodes = new Map<string, number>();
   private readonly names = new Texts();
@@ -42,6 +46,31 @@ export class TraceReader {
   private readonly sourceIndices = new Map<string, number>();
   /** Rows that a checksum has confirmed. */
   private confirmed = 0;
+  private unconfirmedOpening: TraceOpening | undefined;
+  private opening: TraceOpening | undefined;
+  private readonly annex: AnnexReader | undefined;
+
+  /** Exports need no other table than the requests, so without `readsAnnex` the others are only checked. */
+  constructor({ readsAnnex = false }: { readonly readsAnnex?: boolean } = {}) {
+    const nodeOf = (name: unknown): number => this.nodeOf(name);
+    this.annex = readsAnnex ? new AnnexReader(nodeOf, () => this.changed()) : undefined;
+  }
+
+  get confirmedRows(): number {
+    return this.confirmed;
+  }
+
+  /** Whether a checksum has confirmed anything. */
+  get hasIntactPart(): boolean {
+    return this.confirmed > 0 || this.opening !== undefined || this.ended !== null;
+  }
+
+  /** What checksums have confirmed so far. It can also be read after an error. */
+  intactPart(): TraceFile {
+    const { header, opening } = this;
+    if (!header) throw this.noTrace();
+    return { header, trace: this.columns(header), whole: this.ended !== null, opening };
+  }
 
   /** Parses the next chunk of the file. Throws `TraceFileError`. */
   push(text: string): void {
@@ -57,10 +86,9 @@ export class TraceReader {
 
   /** Returns the parsed trace. Throws `TraceFileError` if the header is incomplete or there is data after the trailer. */
   finish(): TraceFile {
-    const { header } = this;
-    if (!header) throw this.rest === '' ? new TraceFileError('is empty') : this.noTrace();
+    if (!this.header && this.rest === '') throw new TraceFileError('is empty');
     if (this.ended && this.rest !== '' && this.rest !== '\0') throw new TraceFileError(pastEnd);
-    return { header, trace: this.columns(header), whole: this.ended !== null };
+    return this.intactPart();
   }
 
   private line(line: string): void {
@@ -91,6 +119,7 @@ export class TraceReader {
       texts.every((text) => typeof text === 'string') &&
       numbers.every((number) => Number.isSafeInteger(number)) &&
       (header.variant === null || typeof header.variant === 'string') &&
+      typeof (header.schedule ?? '') === 'string' &&
       Array.isArray(header.constants) &&
       Array.isArray(header.nodes) &&
       header.nodes.every((node: unknown) => {
@@ -135,21 +164,30 @@ export class TraceReader {
     const seal = value as Readonly<Record<string, unknown>> | null;
     if (typeof seal !== 'object' || seal === null || seal.rows !== this.rows.length) throw this.changed();
     if (Array.isArray(seal.records)) this.readTable(seal.table, seal.records, line);
-    if (seal.whole === true) {
-      if (seal.tableChecksum !== this.tableChecksum?.toString()) throw this.changed();
-      this.checksum.addText(String(seal.truncated));
-      this.ended = { truncated: seal.truncated === true };
-    }
+    const confirmsTables = seal.whole === true || seal.tableChecksum !== undefined;
+    if (confirmsTables && seal.tableChecksum !== this.tableChecksum?.toString()) throw this.changed();
+    if (seal.whole === true) this.checksum.addText(String(seal.truncated));
     if (seal.checksum !== this.checksum.toString()) throw this.changed();
     this.confirmed = this.rows.length;
+    if (confirmsTables) this.opening = this.unconfirmedOpening;
+    if (seal.whole !== true) return;
+    this.ended = { truncated: seal.truncated === true, valuesUntil: typeof seal.valuesUntil === 'number' ? seal.valuesUntil : undefined };
   }
 
-  /** Exports need no other table than the requests, so the others are only checked. */
   private readTable(table: unknown, records: readonly unknown[], line: string): void {
     this.tableChecksum ??= new Digest();
     this.tableChecksum.addText(line);
-    if (table !== 'requests') return;
-    for (const record of records) this.readRequest(record);
+    for (const record of records) {
+      if (table === 'requests') this.readRequest(record);
+      else if (table === 'result' || table === 'view') this.unconfirmedOpening = this.readOpening(table, record);
+      else this.annex?.read(table, record);
+    }
+  }
+
+  private readOpening(table: 'result' | 'view', record: unknown): TraceOpening {
+    if (table === 'result' && isStoredResult(record)) return { result: record };
+    if (table === 'result' || !this.unconfirmedOpening || typeof record !== 'object' || record === null) throw this.changed();
+    return { ...this.unconfirmedOpening, view: record };
   }
 
   private readRequest(record: unknown): void {
@@ -165,6 +203,7 @@ export class TraceReader {
   /** Only the last line confirms the tables. */
   private finishAnnex(): TraceAnnex | undefined {
     const requests = this.ended && this.requests.finish(this.sources);
+    if (this.ended && this.annex) return { ...this.annex.finish(this.ended.valuesUntil), requests: requests ?? undefined };
     return requests ? { ...new AnnexBuilder().finish(), requests } : undefined;
   }
 
@@ -192,7 +231,7 @@ export class TraceReader {
       name: column(4),
       link: column(5),
       detail: column(6),
-      names: this.names.texts,
+      names: [...this.names.texts],
       details: this.details.texts,
       annex: this.finishAnnex(),
     };

@@ -6,6 +6,7 @@ import {
   type RequestTable,
   requestOutcomes,
   type ValueTable,
+  type WaitTable,
 } from '../../execution/simulator/trace/annex.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 
@@ -17,6 +18,7 @@ export function listTables({ annex, nodes }: Trace, sample: number): Record<stri
   return {
     faults: annex.faults.map((reach) => nameReach(reach, nodes)),
     hops: listHops(annex.hops, nodes, sample),
+    waits: annex.waits ? listWaits(annex.waits, nodes, sample) : [],
     values: annex.values ? listChanges(annex.values, nodes) : [],
     requests: annex.requests ? listRequests(annex.requests, nodes) : [],
   };
@@ -39,6 +41,10 @@ function* listHops({ message, from, to, start, end }: HopTable, nodes: Names, sa
   for (const [row, link] of message.entries()) {
     if (link % sample === 0) yield [start[row], end[row], lookUp(nodes, from[row]), lookUp(nodes, to[row]), link];
   }
+}
+
+function* listWaits({ message, node, time }: WaitTable, nodes: Names, sample: number): Generator<unknown> {
+  for (const [row, link] of message.entries()) if (link % sample === 0) yield [time[row], lookUp(nodes, node[row]), link];
 }
 
 function* listChanges(table: ValueTable, nodes: Names): Generator<unknown> {

@@ -35,7 +35,12 @@ const terminal = {
 const long: ScenarioResult = failing.shown ? { ...failing, shown: { ...failing.shown, trace: { ...trace, truncated: true } } } : failing;
 
 function traced(result: ScenarioResult, again: RunAgain): TracedResult {
-  return { result, origin: { tool: '0.1.0', file: 'bank.dsys', content: 'fedcba9876543210', constants: [] }, again };
+  return {
+    result,
+    origin: { tool: '0.1.0', file: 'bank.dsys', content: 'fedcba9876543210', constants: [] },
+    again,
+    describe: async () => null,
+  };
 }
 
 function traces(options: { trace?: string; export?: { format: 'mermaid'; path: string }[] }): RunTraces {

@@ -2,8 +2,10 @@
 // that is not trusted. There, files are checked, and running one asks first. Then the user trusts it.
 
 import { strict as assert } from 'node:assert';
+import { copyFile, readFile, rm, writeFile } from 'node:fs/promises';
+import path from 'node:path';
 
-export const name = 'session: the installed extension in a workspace that is not trusted, from its example to a run';
+export const name = 'session: the installed extension in a workspace that is not trusted, from its example to a run and its trace';
 export const trust = false;
 export const order = 0;
 
@@ -20,6 +22,7 @@ export default async function installed(workbench) {
   await deployment.filter({ hasText: /survives\s1\scrash/ }).waitFor();
   await workbench.picture('installed-example');
   await workbench.command('View: Revert and Close Editor');
+  await rm(path.join(workbench.workspace, 'etcd-three-zones.dsys'));
 
   // A small one: the example takes long on a busy machine.
   await workbench.openFile('counter.dsys');
@@ -39,7 +42,46 @@ export default async function installed(workbench) {
   assert.match(await panel.locator('.badge').textContent(), /passed/i);
   await workbench.picture('installed-run');
 
+  await keepRun(workbench, panel);
+
   await workbench.command('Workspaces: Manage Workspace Trust');
   await page.locator('.workspace-trust-editor').getByRole('button', { name: 'Trust', exact: true }).click();
   await page.locator('.workspace-trust-editor.trusted').waitFor();
+}
+
+/** Saves the run that is shown, and opens that file, a damaged copy, and the trace of an old release. */
+async function keepRun(workbench, panel) {
+  const { page, workspace } = workbench;
+  const headline = await panel.locator('.frame-words > :first-child').textContent();
+  await panel.getByRole('button', { name: 'More actions' }).click();
+  await panel.getByRole('button', { name: 'Export…' }).click();
+  await workbench.choose('dsys trace');
+  const [kept, cut, old] = ['kept', 'cut', 'old'].map((name) => path.join(workspace, `${name}.trace`));
+  await page.locator('.quick-input-widget', { hasText: 'Export Run' }).getByRole('button', { name: 'Export' }).waitFor();
+  await page
+    .locator('.quick-input-list .monaco-list-row', { hasText: 'counter.dsys' })
+    .or(page.getByRole('option', { name: '..' }))
+    .first()
+    .waitFor();
+  await page.locator('.quick-input-widget input[type=text]').fill(kept);
+  await page.keyboard.press('Enter');
+  await page.locator('.notification-toast', { hasText: 'Saved kept.trace' }).waitFor();
+  await writeFile(cut, (await readFile(kept)).subarray(0, -10));
+  await copyFile(new URL('../../released/stored/995135c7-partition.trace', import.meta.url), old);
+  const open = async (file) => {
+    await workbench.command('View: Close All Editors');
+    await page.locator('iframe.webview').waitFor({ state: 'detached' });
+    await workbench.openFile(path.basename(file));
+    const frame = await workbench.webview();
+    await frame.locator('.stage-frame *').first().waitFor({ state: 'attached' });
+    await workbench.picture(`trace-${path.basename(file, '.trace')}`);
+    return frame;
+  };
+  const same = await open(kept);
+  assert.equal(await same.locator('.frame-words > :first-child').textContent(), headline);
+  await same.getByRole('button', { name: 'Run this seed again' }).waitFor();
+  await (await open(cut)).locator('.stored-note.problem').waitFor();
+  assert.equal(await (await open(old)).locator('.badge').textContent(), 'Recorded');
+  await workbench.command('View: Close All Editors');
+  for (const file of [kept, cut, old]) await rm(file);
 }

@@ -1,5 +1,8 @@
 // As a new user: start from the template of a network, watch it run, and ask for the next word.
 
+import { rm } from 'node:fs/promises';
+import path from 'node:path';
+
 export const name = 'session: a new file runs as it is, and completion teaches links';
 
 /** @param {import('../workbench.mjs').Workbench} workbench */
@@ -33,4 +36,5 @@ export default async function newFile(workbench) {
   // Otherwise the panel would take the focus from the next command.
   await workbench.command('View: Close Editors in Other Groups');
   await workbench.command('View: Revert and Close Editor');
+  await rm(path.join(workbench.workspace, 'network.dsys'));
 }

@@ -12,7 +12,7 @@ const examples = [
 for (const { name, codes, cure } of examples)
   test(`the walkthrough: ${name} has one mistake, whose fix makes its scenario pass`, async () => {
     const uri = await vscode.commands.executeCommand<vscode.Uri>('dsys.openExample', name);
-    assert.equal(uri.toString(), `untitled:${name}.dsys`);
+    assert.equal(vscode.workspace.asRelativePath(uri), `${name}.dsys`);
     const [mistake, ...others] = await diagnosticsWhen(uri, (all) => all.length > 0);
     assert.deepEqual([mistake && codeOf(mistake), ...others.map(codeOf)], codes);
     const run = () => vscode.commands.executeCommand<RunView>('dsys.run', uri);
@@ -25,4 +25,22 @@ for (const { name, codes, cure } of examples)
     await diagnosticsWhen(uri, (all) => all.length === 0);
     assert.equal((await run()).passed, true);
     await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
+    await vscode.workspace.fs.delete(uri);
   });
+
+test('New File creates its file in the workspace, saves it there, and never overwrites one', async () => {
+  const create = () => vscode.commands.executeCommand<vscode.Uri>('dsys.newFile', 'network');
+  const read = async (uri: vscode.Uri) => new TextDecoder().decode(await vscode.workspace.fs.readFile(uri));
+  const first = await create();
+  const template = await read(first);
+  await vscode.window.activeTextEditor?.edit((edit) => edit.insert(new vscode.Position(0, 0), '// Mine.\n'));
+  await vscode.commands.executeCommand('workbench.action.files.save');
+  const second = await create();
+  assert.deepEqual(
+    [first, second].map((uri) => vscode.workspace.asRelativePath(uri)),
+    ['network.dsys', 'network-2.dsys'],
+  );
+  assert.deepEqual([await read(first), await read(second)], [`// Mine.\n${template}`, template]);
+  await vscode.commands.executeCommand('workbench.action.closeAllEditors');
+  for (const uri of [first, second]) await vscode.workspace.fs.delete(uri);
+});

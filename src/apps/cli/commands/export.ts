@@ -1,14 +1,12 @@
-import { closeSync, openSync, readSync } from 'node:fs';
-import { StringDecoder } from 'node:string_decoder';
 import { counted } from '../../../base/units.ts';
 import { type ExportWindow, maxDrawnEvents, renderExport } from '../../../output/report/exports/export.ts';
 import type { ExportFormat } from '../../../output/report/exports/formats.ts';
 import { joined } from '../../../output/report/exports/joined.ts';
-import { type TraceFile, TraceFileError, TraceReader } from '../../../stored/trace/trace-reader.ts';
+import { type TraceFile, TraceReader } from '../../../stored/trace/trace-reader.ts';
 import { suggestion } from '../../api/checker.ts';
 import { UsageError } from '../../api/exit-code.ts';
-import { reason } from '../../api/reason.ts';
 import type { ExportOptions } from '../options.ts';
+import { readTraceFile } from '../read-trace.ts';
 import type { Terminal } from '../terminal.ts';
 import { writeWhole } from '../whole-file.ts';
 
@@ -47,20 +45,11 @@ function windowOf({ header, trace }: TraceFile, path: string, { from = 0, to, no
 }
 
 function readTrace(path: string): TraceFile {
-  try {
-    const file = openSync(path, 'r');
-    try {
-      const reader = new TraceReader();
-      const decoder = new StringDecoder('utf8');
-      const buffer = Buffer.alloc(1 << 20);
-      for (let read = readSync(file, buffer); read > 0; read = readSync(file, buffer)) reader.push(decoder.write(buffer.subarray(0, read)));
-      reader.push(decoder.end());
-      return reader.finish();
-    } finally {
-      closeSync(file);
-    }
-  } catch (error) {
-    if (error instanceof TraceFileError) throw new UsageError(`\`${path}\` ${error.message}`);
-    throw new UsageError(`can't read \`${path}\`: ${reason(error)}`);
-  }
+  const reader = new TraceReader();
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+  const push = (bytes: Uint8Array): boolean => {
+    reader.push(decoder.decode(bytes, { stream: true }));
+    return true;
+  };
+  return readTraceFile(path, { push, finish: () => reader.finish() });
 }

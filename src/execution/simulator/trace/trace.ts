@@ -28,7 +28,7 @@ export interface Trace {
   readonly detail: IntColumn;
   readonly names: readonly string[];
   readonly details: readonly string[];
-  /** Of a trace that was read from a file, it has only the requests. */
+  /** Of a trace that was read from a file, it has only the file's tables. */
   readonly annex?: TraceAnnex | undefined;
 }
 
