@@ -96,7 +96,7 @@ test('an edited verdict is refused, like another kind of file', async () => {
 
 test('a large file yields its beginning first, and reads back the tables that were written', async () => {
   const run = runToSave(`${beat('100us').replace('900', '9000000')}
-    system Lab { node n[2] (cpu: 30us)  run Beat on n  scenario Long (duration: 1s) { } }`);
+    system Lab { node n[2] (cpu: 30us)  run Beat on n  scenario Long (duration: 1s) { at 5ms pause(n[0], for: 5ms) } }`);
   const parts = await read(run.save());
   expect(parts.map(({ ending }) => ending)).toEqual(['loading', 'whole']);
   const [first, whole] = parts.map(({ file }) => file.trace);
