@@ -1,5 +1,7 @@
 import { type CompletionItem, CompletionItemKind } from 'vscode-languageserver';
 import { pluralOf } from '../../src/base/units.ts';
+import type { Declaration } from '../../src/language/frontend/elaborate/context.ts';
+import { touches } from '../host/convert.ts';
 import type { CompletionContext } from './context.ts';
 import type { NamesAt } from './names.ts';
 import type { NextTokens } from './next.ts';
@@ -29,4 +31,10 @@ export function labelItems({ statement, previousWord }: CompletionContext, names
   const labels = statement === 'cut' ? [inNumber('link')] : [...places.map(inNumber), ...copies, ...ofNodes];
   const sortText = previousWord === 'any' ? fit.expected : fit.suitable;
   return [...new Set(labels)].map((label) => ({ label, kind: CompletionItemKind.Keyword, sortText }));
+}
+
+/** The labels of other `domain` lines, for a new one. */
+export function domainLabelItems(declarations: readonly Declaration[], offset: number): CompletionItem[] {
+  const labels = declarations.filter(({ kind, nameSpan }) => kind === 'label' && !touches(nameSpan, offset));
+  return [...new Set(labels.map(({ name }) => name))].map((label) => ({ label, kind: CompletionItemKind.Keyword, sortText: fit.expected }));
 }

@@ -16,7 +16,7 @@ import type { Type } from '../../src/language/model/types.ts';
 import { toRange, touches } from '../host/convert.ts';
 import type { Session } from '../runs/session.ts';
 import { argumentItems, declarationItem, exampleItem } from './arguments.ts';
-import { anyItem, isAtLabel, labelItems } from './budgets.ts';
+import { anyItem, domainLabelItems, isAtLabel, labelItems } from './budgets.ts';
 import { changeItems } from './changes.ts';
 import { type CompletionContext, completionContext } from './context.ts';
 import { findOperandType, findPartType } from './expected.ts';
@@ -104,6 +104,7 @@ function listItems(session: Session, file: CheckedFile, context: CompletionConte
   if (next.parts.has('Accept.deployment')) return [...deploymentItems(file, offset), ...at.ofSystem('service', 'copy').map(item)];
   if (next.parts.has('Change.deployment') || next.parts.has('Run.over')) return deploymentItems(file, offset);
   if (next.parts.has('Exploration.start')) return at.ofSystem('scenario').map(item);
+  if (context.statement === 'domain' && context.previousWord === 'domain') return domainLabelItems(declarations, offset);
   if (isAtLabel(context, next)) return [...(context.previousWord === 'any' ? [] : next.keywords()), ...labelItems(context, at)];
   const ofChanges = changeItems(context, next, file, offset);
   if (ofChanges) return ofChanges;

@@ -68,7 +68,17 @@ const local = new Set<DeclarationKind>([
   'service',
 ]);
 const container = new Set<DeclarationKind>(['protocol', 'system', 'part', 'adversary', 'lemmas', 'specification', 'function']);
-const never = new Set<DeclarationKind>(['field', 'enum-member', 'workload', 'scenario', 'exploration', 'change', 'system', 'part']);
+const never = new Set<DeclarationKind>([
+  'label',
+  'field',
+  'enum-member',
+  'workload',
+  'scenario',
+  'exploration',
+  'change',
+  'system',
+  'part',
+]);
 
 /** Names that begin no value, or rarely do. */
 const notValues = new Set<DeclarationKind>([

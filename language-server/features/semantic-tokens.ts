@@ -49,6 +49,7 @@ const typeOf: Partial<Record<DeclarationKind, TokenType>> = {
   quorum: 'variable',
   zone: 'namespace',
   domain: 'namespace',
+  label: 'type',
   group: 'variable',
   type: 'type',
   given: 'variable',

@@ -58,8 +58,12 @@ export function readImports(parsed: ParsedFile, targets: readonly ImportTarget[]
       if (exported && (exported.kind !== 'system' || isBase(local, parsed.ast))) names.set(local, exported);
       else {
         failed.add(local);
+        const reported = findings.length;
         if (target.outcome === 'file') findings.push(nameProblem(name.name, span, target, exported, suggestions));
         if (target.outcome === 'products') findings.push(unknownProduct(name.name, span, target.names, suggestions));
+        // The rest of the file probably spells it correctly.
+        const meant = findings[reported]?.fixes?.[0]?.edits[0]?.text;
+        if (meant !== undefined && !name.alias) failed.add(meant);
       }
     }
     return {

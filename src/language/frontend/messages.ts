@@ -1,17 +1,19 @@
-import type { Finding, Fix, Label } from '../../base/finding.ts';
+import type { Finding, Label } from '../../base/finding.ts';
 import { type Span, spanBefore, spanNear } from '../../base/source.ts';
 import { faultActions, isFaultAction } from '../model/builtins/fault-actions.ts';
 import { isFaultVerb } from '../model/builtins/faults.ts';
 import { matchFormerOrder, oldWords } from './old-words.ts';
-import { didYouMean } from './suggestions.ts';
+import { didYouMean, nearest } from './suggestions.ts';
+import type { BraceSlip } from './syntax/brace-slips.ts';
 import type { Brackets, UnclosedBrace } from './syntax/brackets.ts';
 import { type Correction, foreignSyntaxAt } from './syntax/corrections.ts';
 import { foreignOperators } from './syntax/foreign-syntax.ts';
 import type { LexicalError, Tokens } from './syntax/lexer.ts';
 import { isItem, misplaced } from './syntax/misplaced.ts';
 import type { ParseError } from './syntax/parse-errors.ts';
-import { END, reservedWords } from './syntax/tokens.ts';
+import { END, keywords, reservedWords } from './syntax/tokens.ts';
 import { asOneQuantity, equivalentUnit, inDays } from './syntax/units.ts';
+import { addBracket, change, closeBeforeKeyword, correctPreviousWord, openInWord } from './syntax-fixes.ts';
 
 /*
  * Turns lexer and parser errors into findings. Specific explanations are tried first, such as a stray bracket, syntax
@@ -202,24 +204,27 @@ export function syntaxFinding(uri: string, tokens: Tokens, brackets: Brackets, e
     ...(reservedName(stop, error, tokens) ??
       withoutBraces(stop, error) ??
       withoutParentheses(stop, error) ??
+      neverClosed(stop, error, tokens, brackets) ??
       expectation(stop, error.expected)),
     ...openLabel(uri, tokens, brackets, error),
   };
-  const ofWord = wrongWord(stop, plain);
+  const ofWord = wrongWord(stop, plain) ?? mistypedKeyword(stop, error, plain);
   const withoutFix = ofWord && !ofWord.fixes ? { span: stop.span, ...ofWord } : plain;
   const explanation =
     strayCloser(stop, tokens, brackets) ??
     (correction && corrected(uri, withWrittenCloser(correction, stop, tokens, brackets), withoutFix)) ??
     ofWord ??
     plain;
-  return {
+  const finding: Finding = {
     code: 'DS0002',
     severity: 'error',
     span: stop.span,
     ...explanation,
-    ...('fixes' in explanation || correction ? {} : fixFor(stop, error, tokens)),
+    ...('fixes' in explanation || correction ? {} : fixFor(stop, error, tokens, brackets)),
     ...(correction ? {} : openLabel(uri, tokens, brackets, error)),
   };
+  const guesses = explanation === plain ? correctPreviousWord(uri, tokens, stop.token) : [];
+  return guesses.length > 0 ? { ...finding, fixes: [...(finding.fixes ?? []), ...guesses] } : finding;
 }
 
 /** If a correction puts brackets around something, the closing one may be there already. */
@@ -235,7 +240,8 @@ type Explanation = Pick<Finding, 'message'> & Partial<Finding>;
 function strayCloser({ found, token, span }: Stop, tokens: Tokens, brackets: Brackets): Explanation | null {
   const open = brackets.openAt(token);
   if (!CLOSING.has(found) || (open >= 0 && (found === '}' || image(tokens, open) !== '{'))) return null;
-  return strayFinding(span, found);
+  const finding = strayFinding(span, found);
+  return { ...finding, fixes: [...(finding.fixes ?? []), ...openInWord(span.uri, tokens, token)] };
 }
 
 /** A closing bracket without an opening one. */
@@ -265,14 +271,43 @@ function oldKeyword({ token, items, span: { uri } }: Stop, tokens: Tokens): (Exp
 
 /** Explains a word that can't start an item of the list being parsed. */
 function wrongWord({ found, before, startsLine, items, span }: Stop, plain: Explanation): Explanation | null {
-  const item = items[items.length - 1];
-  if (item === undefined || !WORD.test(found) || !(startsLine || /^[{}]?$/.test(before))) return null;
-  const better = misplaced(found, item);
+  if (!WORD.test(found) || !(startsLine || /^[{}]?$/.test(before))) return null;
+  const better = items.reduceRight<ReturnType<typeof misplaced>>((first, item) => first ?? misplaced(found, item), null);
   if (!better) return null;
   if ('budget' in better)
     return { message: `a \`faults\` block has no \`${found}\``, help: `Write a budget such as \`${better.budget}\`.` };
   if ('place' in better) return { message: `\`${found}\` goes ${better.place}` };
   return { message: `write \`${better.meant}\` instead of \`${found}\``, fixes: [change(span, better.meant)], plain };
+}
+
+/** Explains a word that is nearly one of the expected keywords. */
+function mistypedKeyword({ found, lineEnds, span }: Stop, { expected }: ParseError, plain: Explanation): Explanation | null {
+  if (lineEnds || !WORD.test(found) || (keywords.has(found) && found.length <= 2)) return null;
+  const meant = nearest(
+    found,
+    expected.filter((name) => keywords.has(name)),
+  );
+  return meant ? { message: `write \`${meant}\` instead of \`${found}\``, fixes: [change(span, meant)], plain } : null;
+}
+
+/** After a closing bracket, saying that another is expected wouldn't tell which. */
+function neverClosed({ before, token }: Stop, { kind, expected }: ParseError, tokens: Tokens, brackets: Brackets): Explanation | null {
+  const open = kind === 'left-out' && before !== '}' && CLOSING.has(before) && expected.includes(before) ? brackets.openAt(token) : -1;
+  return open > 0 ? { message: `the \`${image(tokens, open)}\` after \`${shorten(image(tokens, open - 1))}\` is never closed` } : null;
+}
+
+export function slipFinding(uri: string, tokens: Tokens, slip: BraceSlip): Finding {
+  if (slip.kind === 'doubled') {
+    const span = { uri, start: tokens.start[slip.at] as number, end: tokens.end[slip.at] as number };
+    return { code: 'DS0002', severity: 'error', span, message: 'this `{` is one too many', fixes: [change(span, '', 'Remove the `{`')] };
+  }
+  const { token, expected } = slip.mistake;
+  const stop = stopOf(uri, tokens, slip.mistake);
+  const { message } = expectation(
+    stop,
+    expected.filter((name) => name === '{' || name === 'Block'),
+  );
+  return { code: 'DS0002', severity: 'error', span: stop.span, message, fixes: [addBracket(uri, tokens, token, '{')] };
 }
 
 /** The rules that start with a newly declared name. */
@@ -317,10 +352,14 @@ function fixFor(
   { found, span, atEnd, lineEnds, token }: Stop,
   { expected, kind }: ParseError,
   tokens: Tokens,
+  brackets: Brackets,
 ): Pick<Finding, 'help' | 'fixes'> {
   const closer = expected.find((name) => CLOSING.has(name));
-  const end = tokens.end[token - 1] ?? 0;
-  if (kind === 'left-out' && closer) return { fixes: [change({ uri: span.uri, start: end, end }, closer, `Add \`${closer}\``)] };
+  if (kind === 'left-out' && closer) {
+    const open = closer === '}' ? -1 : brackets.openAt(token);
+    const earlier = open < 0 ? [] : closeBeforeKeyword(span.uri, tokens, open, token, closer);
+    return { fixes: [addBracket(span.uri, tokens, token, closer), ...earlier.map((fix) => ({ ...fix, preferred: false }))] };
+  }
   // Few `run` lines have a layer, but all of them need `on`.
   const [word, another] = expected.filter((name) => !NOISE.has(name) && name !== 'over');
   if (word === undefined || another !== undefined || atEnd || lineEnds || CLOSING.has(found)) return {};
@@ -328,12 +367,6 @@ function fixFor(
   const replaces = /^([=:]|->|in|of|to|on|at|is|from|with)$/.test(found);
   return { fixes: [replaces ? change(span, word) : change(spanBefore(span), `${word} `, `Add \`${word}\``)] };
 }
-
-const change = (span: Span, text: string, title = `Change to \`${text.trim()}\``): Fix => ({
-  title,
-  edits: [{ span, text }],
-  preferred: true,
-});
 
 /** Builds the message and quick fix for a correction. `plain` is what remains if the fix fails. */
 function corrected(uri: string, { start, end, message, help, text }: Correction, plain: Explanation): Explanation {

@@ -2,12 +2,14 @@ import type { Finding } from '../../base/finding.ts';
 import { LineIndex, type Span } from '../../base/source.ts';
 import type { Expression, File, Reply, Return } from './generated/ast.ts';
 import { maxFileLength, maxFindings, maxNesting, maxSyntaxErrors } from './limits.ts';
-import { lexicalFinding, strayFinding, syntaxFinding, unclosedFinding } from './messages.ts';
+import { lexicalFinding, slipFinding, strayFinding, syntaxFinding, unclosedFinding } from './messages.ts';
+import { findBraceSlip } from './syntax/brace-slips.ts';
 import { closeEarlier, matchBrackets } from './syntax/brackets.ts';
 import { withoutFullWidth } from './syntax/full-width.ts';
 import { withoutHyphens } from './syntax/hyphens.ts';
 import { type Tokens, tokenize, withoutToken } from './syntax/lexer.ts';
 import { parseTokens } from './syntax/parse.ts';
+import type { ParseError } from './syntax/parse-errors.ts';
 import { reuseConstants, unchangedParts } from './syntax/unchanged.ts';
 import { spanOf } from './syntax.ts';
 
@@ -27,6 +29,8 @@ export interface ParsedFile {
   readonly findings: readonly Finding[];
   /** The names of declarations that failed to parse. Their uses aren't reported as unknown. */
   readonly dropped: readonly string[];
+  /** Whether a declaration lacks its name, which the rest of the file may use. */
+  readonly lacksName?: boolean;
   /** Whether every brace is closed. */
   readonly balanced: boolean;
   /** The tokens, which are kept for incremental lexing once the text has been edited. */
@@ -64,7 +68,13 @@ function parseAsWritten(uri: string, text: string, before?: ParsedFile): ParsedF
   if (findings.length >= maxSyntaxErrors) return empty(uri, text, [...findings, givenUp(uri, findings)]);
 
   let brackets = matchBrackets(tokens, maxNesting);
-  if (brackets.problem?.kind === 'stray') {
+  const listMistakes = (tried: Tokens): readonly ParseError[] => parseTokens(tried, uri, maxSyntaxErrors, true, new Map()).mistakes;
+  const slip = brackets.isNested || brackets.problem?.kind === 'too-deep' ? undefined : findBraceSlip(tokens, listMistakes);
+  if (slip) {
+    findings.push(slipFinding(uri, tokens, slip));
+    tokens = slip.tokens;
+    brackets = matchBrackets(tokens, maxNesting);
+  } else if (brackets.problem?.kind === 'stray') {
     const { at } = brackets.problem;
     findings.push(strayFinding({ uri, start: tokens.start[at] as number, end: tokens.end[at] as number }, '}'));
     // Removing the stray brace restores the nesting of everything after it.
@@ -99,7 +109,12 @@ function parseAsWritten(uri: string, text: string, before?: ParsedFile): ParsedF
   if (unclosed && !cutOff) findings.push(unclosedFinding(uri, tokens, unclosed));
   if (mistakes.length >= maxSyntaxErrors) findings.push(givenUp(uri, findings));
   findings.sort((a, b) => a.span.start - b.span.start);
-  return { uri, text, lines: new LineIndex(text), ast: file, findings, dropped, balanced, tokens: before && read };
+  const lacksName = mistakes.some(isNameless);
+  return { uri, text, lines: new LineIndex(text), ast: file, findings, dropped, lacksName, balanced, tokens: before && read };
+}
+
+function isNameless({ expected, within }: ParseError): boolean {
+  return expected.some((name) => name === 'ID' || name === 'OtherZone') && !within.includes('Expression');
 }
 
 /** Rejects a text that is too large or binary. */

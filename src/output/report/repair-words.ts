@@ -60,7 +60,9 @@ function describePart(repair: SystemRepair, name: string, isApplied: boolean): s
           ...remaining,
         ];
       return [
-        `dsys found no safe change of placement, counts or settings that repairs ${name}. It tried ${counted(trials, 'version')}, and couldn't remove:`,
+        trials === 0
+          ? `dsys knows no change of placement, counts or settings that could repair ${name}. This remains:`
+          : `dsys found no safe change of placement, counts or settings that repairs ${name}. It tried ${counted(trials, 'version')}, and couldn't remove:`,
         ...remaining,
         ...[...new Set(repair.advice)].slice(0, mostQuoted),
       ];

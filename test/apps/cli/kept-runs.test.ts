@@ -40,7 +40,12 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-const read = (bytes: Uint8Array | string) => Array.fromAsync(listParts(Buffer.from(bytes)));
+async function read(bytes: Uint8Array | string): Promise<TracePart[]> {
+  const parts: TracePart[] = [];
+  for await (const part of listParts(Buffer.from(bytes))) parts.push(part);
+  return parts;
+}
+
 const viewOf = async (bytes: Uint8Array | string, release?: string) => {
   const part = (await read(bytes)).at(-1) as TracePart;
   return toStoredView(part, release ?? part.file.header.tool);

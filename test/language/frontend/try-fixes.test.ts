@@ -196,7 +196,8 @@ describe('a fix that edits another file', () => {
   test('is tried in both files', () => {
     expect(offer(other, 'size')).toEqual(['Rename']);
     expect(offer(other, 'sized')).toEqual([]);
-    expect(offer(other, 'size: Itn')).toEqual(['Rename']);
+    // Its new error could be fixed in turn, but it leaves two for one.
+    expect(offer(other, 'size: Itn')).toEqual([]);
     expect(offer(other, 'size: Nonsense')).toEqual([]);
   });
 

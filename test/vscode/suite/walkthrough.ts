@@ -23,7 +23,8 @@ for (const { name, codes, cure } of examples)
     assert.ok(fix?.edit, actions.map(({ title }) => title).join('; '));
     await vscode.workspace.applyEdit(fix.edit);
     await diagnosticsWhen(uri, (all) => all.length === 0);
-    assert.equal((await run()).passed, true);
+    const { passed, foreseen } = await run();
+    assert.deepEqual({ passed, foreseen }, { passed: true, foreseen: undefined });
     await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
     await vscode.workspace.fs.delete(uri);
   });

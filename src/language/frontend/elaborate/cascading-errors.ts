@@ -18,7 +18,14 @@ export function withoutCascadingErrors(
   // In a member with a syntax error, other findings are likely to be caused by that error.
   const misread = membersWithSyntaxErrors(parsed);
   const apart = known.filter((finding) => finding.severity === 'information' || !misread.some((span) => contains(span, finding.span)));
-  return onceForEachName(apart, missing, parsed);
+  return onceForEachName(parsed.lacksName ? withoutLostName(apart, missing, parsed) : apart, missing, parsed);
+}
+
+/** The first unknown name that resembles no other is probably the one that a declaration lacks. */
+function withoutLostName(findings: readonly Finding[], missing: ReadonlySet<Finding>, { text }: ParsedFile): Finding[] {
+  const nameOf = ({ span }: Finding): string => text.slice(span.start, span.end);
+  const lost = findings.find((finding) => missing.has(finding) && !finding.fixes?.some(({ isGuess }) => isGuess));
+  return findings.filter((finding) => !lost || finding.severity !== 'error' || nameOf(finding) !== nameOf(lost));
 }
 
 /** Reports an unknown name once per declaration. The first use lists the other lines, and its quick fix changes all uses. */
@@ -67,7 +74,16 @@ function membersWithSyntaxErrors(parsed: ParsedFile): Span[] {
     }
   };
   for (const declaration of parsed.ast.declarations) visit(declaration);
-  return [...heads, ...spans.filter((span) => parsed.findings.some((finding) => contains(span, finding.span)))];
+  // A member ends early if the parser can't go on in its line.
+  const blanks = /[ \t]*/y;
+  const cutsShort = ({ end }: Span, { start }: Span): boolean => {
+    blanks.lastIndex = end;
+    return blanks.test(parsed.text) && blanks.lastIndex === start;
+  };
+  return [
+    ...heads,
+    ...spans.filter((span) => parsed.findings.some((finding) => contains(span, finding.span) || cutsShort(span, finding.span))),
+  ];
 }
 
 const contains = (outer: Span, inner: Span): boolean => outer.start <= inner.start && inner.start <= outer.end;

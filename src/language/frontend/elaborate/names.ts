@@ -48,6 +48,15 @@ function literalMeant({ name, arguments: given, $container: parent }: NameUse, e
   return isMisspelledConstant ? null : `"${name}"`;
 }
 
+/** The arguments of an unknown function are still checked, so that their names are resolved and their errors reported. */
+function inferArguments(node: NameUse, mayBeMistyped: boolean, scope: Scope, context: Elaboration): Expression[] {
+  const items = node.arguments?.items ?? [];
+  const infer = (): Expression[] =>
+    items.flatMap(({ value }) => (value && value.$type !== 'Lambda' ? inferExpression(value, null, scope, context) : []));
+  // The function that was meant may take names that are no values, as `count(Elected)` does.
+  return items.length > 0 && mayBeMistyped && scope.suggest(node.name) ? (context.tentatively(infer) ?? []) : infer();
+}
+
 function unknownName(node: NameUse, span: Span, scope: Scope, context: Elaboration): Expression {
   const { name } = node;
   const { environment } = scope;
@@ -55,10 +64,7 @@ function unknownName(node: NameUse, span: Span, scope: Scope, context: Elaborati
   const event = environment?.events.get(name);
   const operation = environment?.operations.get(name);
   const declared = message ?? event ?? operation;
-  // The arguments are still checked, so that their names are resolved and their errors reported.
-  const given = (node.arguments?.items ?? []).flatMap(({ value }) =>
-    value && value.$type !== 'Lambda' ? [inferExpression(value, null, scope, context)] : [],
-  );
+  const given = inferArguments(node, !declared, scope, context);
   if (declared) {
     context.use(span, declared.declaration);
     const help = message
@@ -106,7 +112,7 @@ function unknownName(node: NameUse, span: Span, scope: Scope, context: Elaborati
     const symbol = scope.find(each);
     return symbol !== null && (symbol.settings?.has(scope.setting) ?? true);
   };
-  const near = equivalentName(name, isKnown) ?? scope.suggest(name);
+  const near = equivalentName(name, isKnown) ?? scope.suggest(name) ?? (node.arguments ? null : nearest(name, ['true', 'false']));
   const { $container: around } = node;
   if (!near && around?.$type === 'Assignment' && around.target === node && around.operator !== undefined) {
     const text = `let ${name}`;

@@ -30,13 +30,16 @@ const CLOSERS = new Set(CLOSER.values());
 const roles = kindNames.map((_, kind) => CLOSER.get(kind) ?? (CLOSERS.has(kind) ? -1 : 0));
 
 export interface Brackets {
+  /** Whether all of them match. */
+  readonly isNested: boolean;
   readonly problem: BracketProblem | undefined;
   /** The token index of the innermost bracket that is open at a token, or -1 if there is none. */
   openAt(token: number): number;
 }
 
 export function matchBrackets(tokens: Tokens, maxNesting: number): Brackets {
-  return { problem: isNested(tokens, maxNesting) ? undefined : problemIn(tokens, maxNesting), openAt: (token) => openAt(tokens, token) };
+  const matches = isNested(tokens, maxNesting);
+  return { isNested: matches, problem: matches ? undefined : problemIn(tokens, maxNesting), openAt: (token) => openAt(tokens, token) };
 }
 
 /** A block also ends before the first line that can't be in it, which the parser finds even without indentation. */
@@ -78,7 +81,7 @@ function problemIn(tokens: Tokens, maxNesting: number): BracketProblem | undefin
       while (match >= 0 && CLOSER.get(tokens.kind[open[match] as number] as number) !== kind) match--;
       if (match < 0 && kind === CLOSE_BRACE) tooMany = true;
       if (match < 0 || (kind !== CLOSE_BRACE && match < open.length - 1)) continue;
-      if (kind === CLOSE_BRACE && tokens.firstOfLine[at] && columnOf(tokens, at) > indentation(tokens, open[match] as number)) stray ??= at;
+      if (kind === CLOSE_BRACE && closesEarly(tokens, open[match] as number, at)) stray ??= at;
       if (suspect && suspect.open === open[match] && indentation(tokens, at) >= indentation(tokens, suspect.open)) suspect = undefined;
       if (kind === CLOSE_BRACE && tokens.firstOfLine[at] && !suspect) {
         const inner = open[match] as number;
@@ -96,6 +99,13 @@ function problemIn(tokens: Tokens, maxNesting: number): BracketProblem | undefin
   }
   if (!problem && tooMany && stray !== undefined) problem = { kind: 'stray', at: stray };
   return problem;
+}
+
+/** Whether a `}` that begins a line, or else the line after it, is still indented like the inside of its block. */
+function closesEarly(tokens: Tokens, open: number, at: number): boolean {
+  const first = tokens.firstOfLine[at] ? at : at + 1;
+  if (first >= tokens.count || !tokens.firstOfLine[first] || lineStart(tokens, open) === lineStart(tokens, at)) return false;
+  return columnOf(tokens, first) > indentation(tokens, open);
 }
 
 /** Whether a line is outdented to the level of its enclosing block or further, in a text that indents its blocks. */

@@ -74,6 +74,26 @@ export function withoutToken(tokens: Tokens, at: number): Tokens {
   };
 }
 
+/** Returns a copy of the tokens with an empty one before `at`, at the end of the previous token. */
+export function withToken(tokens: Tokens, at: number, added: number): Tokens {
+  const offset = tokens.end[at - 1] ?? 0;
+  const insert = <T extends Uint8Array | Int32Array>(copy: T, column: T, value: number): T => {
+    copy.set(column);
+    copy.copyWithin(at + 1, at);
+    copy[at] = value;
+    return copy;
+  };
+  const { kind, start, end, firstOfLine } = tokens;
+  return {
+    ...tokens,
+    count: tokens.count + 1,
+    kind: insert<Uint8Array>(new Uint8Array(kind.length + 1), kind, added),
+    start: insert<Int32Array>(new Int32Array(start.length + 1), start, offset),
+    end: insert<Int32Array>(new Int32Array(end.length + 1), end, offset),
+    firstOfLine: insert<Uint8Array>(new Uint8Array(firstOfLine.length + 1), firstOfLine, 0),
+  };
+}
+
 /** The index of the first token that starts at or after an offset, or of the end-of-file token if there is none. */
 export function firstTokenFrom({ start, count }: Tokens, offset: number): number {
   let low = 0;
