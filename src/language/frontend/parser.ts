@@ -114,7 +114,8 @@ function parseAsWritten(uri: string, text: string, before?: ParsedFile): ParsedF
 }
 
 function isNameless({ expected, within }: ParseError): boolean {
-  return expected.some((name) => name === 'ID' || name === 'OtherZone') && !within.includes('Expression');
+  const [only, other] = expected;
+  return (only === 'ID' || only === 'OtherZone') && other === undefined && !within.some((rule) => rule === 'Expression' || rule === 'Run');
 }
 
 /** Rejects a text that is too large or binary. */

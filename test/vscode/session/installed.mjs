@@ -56,16 +56,13 @@ async function keepRun(workbench, panel) {
   await panel.getByRole('button', { name: 'More actions' }).click();
   await panel.getByRole('button', { name: 'Export…' }).click();
   await workbench.choose('dsys trace');
-  const [kept, cut, old] = ['kept', 'cut', 'old'].map((name) => path.join(workspace, `${name}.trace`));
-  await page.locator('.quick-input-widget', { hasText: 'Export Run' }).getByRole('button', { name: 'Export' }).waitFor();
+  const [kept, cut, old] = ['OneCrash-seed1', 'cut', 'old'].map((name) => path.join(workspace, `${name}.trace`));
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'examples' }).waitFor();
+  await page.locator('.quick-input-widget').getByRole('button', { name: 'OK', exact: true }).click();
   await page
-    .locator('.quick-input-list .monaco-list-row', { hasText: 'counter.dsys' })
-    .or(page.getByRole('option', { name: '..' }))
-    .first()
+    .locator('.notification-toast', { hasText: path.basename(kept) })
+    .last()
     .waitFor();
-  await page.locator('.quick-input-widget input[type=text]').fill(kept);
-  await page.keyboard.press('Enter');
-  await page.locator('.notification-toast', { hasText: 'Saved kept.trace' }).waitFor();
   await writeFile(cut, (await readFile(kept)).subarray(0, -10));
   await copyFile(new URL('../../released/stored/995135c7-partition.trace', import.meta.url), old);
   const open = async (file) => {

@@ -64,6 +64,8 @@ function deploymentOf(node: Accept, system: SystemContext): string | null {
   }
   const isRun = system.deployments.some((run) => calledAs(run) === node.deployment || run.local === node.deployment);
   if (!isRun && listWorkloads(system.node.members).includes(node.deployment)) {
+    const workload = system.workloads.get(node.deployment);
+    if (workload) system.context.use(span, workload);
     if (node.outcome.name === 'stops') return node.deployment;
     system.context.error('DS1267', span, `\`${node.deployment}\` is a workload, and only \`stops\` can be accepted for a workload`, {
       help: `Accept \`${node.outcome.name}\` for the deployment that causes it.`,
