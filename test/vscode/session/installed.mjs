@@ -59,16 +59,14 @@ async function keepRun(workbench, panel) {
   const [kept, cut, old] = ['OneCrash-seed1', 'cut', 'old'].map((name) => path.join(workspace, `${name}.trace`));
   await page.locator('.quick-input-list .monaco-list-row', { hasText: 'examples' }).waitFor();
   await page.locator('.quick-input-widget').getByRole('button', { name: 'OK', exact: true }).click();
-  await page
-    .locator('.notification-toast', { hasText: path.basename(kept) })
-    .last()
-    .waitFor();
+  const offer = page.locator('.notification-toast', { hasText: path.basename(kept) }).getByRole('button', { name: 'Open' });
+  await offer.waitFor();
   await writeFile(cut, (await readFile(kept)).subarray(0, -10));
   await copyFile(new URL('../../released/stored/995135c7-partition.trace', import.meta.url), old);
   const open = async (file) => {
     await workbench.command('View: Close All Editors');
     await page.locator('iframe.webview').waitFor({ state: 'detached' });
-    await workbench.openFile(path.basename(file));
+    await (file === kept ? offer.click() : workbench.openFile(path.basename(file)));
     const frame = await workbench.webview();
     await frame.locator('.stage-frame *').first().waitFor({ state: 'attached' });
     await workbench.picture(`trace-${path.basename(file, '.trace')}`);
