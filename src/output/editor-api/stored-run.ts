@@ -81,7 +81,13 @@ export function toStoredView({ file, ending }: TracePart, release: string): RunV
   const { durationMs, cause } = described;
   const knownMs = trace.truncated ? (trace.time.at(-1) ?? 0) / 1e6 : durationMs;
   const tables = tabulate(trace, durationMs);
-  const moves: Moves = { knownMs, ...collectFlights(trace, durationMs, maxFlights), values: trace.annex?.values ?? null };
+  // The opening tells the whole run, and its messages will follow.
+  const isComing = ending === 'loading' && described === own;
+  const moves: Moves = {
+    knownMs: isComing ? durationMs : knownMs,
+    ...collectFlights(trace, durationMs, maxFlights),
+    values: trace.annex?.values ?? null,
+  };
   // The sides count the messages of the whole run.
   const isThere = (row: number): boolean => header.sample === 1 && row < tables.messages.type.length;
   return {

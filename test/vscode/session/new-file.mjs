@@ -11,7 +11,14 @@ export default async function newFile(workbench) {
   const row = (hasText) => page.locator('.quick-input-list .monaco-list-row', { hasText });
   // In a window that is still starting, VS Code's own command fails.
   await page.waitForFunction(() => performance.getEntriesByName('code/LifecyclePhase/Eventually').length > 0);
-  await workbench.command('Create: New File...');
+  const failure = page.getByRole('dialog').getByRole('button', { name: 'OK' });
+  for (let tries = 0; tries < 20; tries++) {
+    await workbench.command('Create: New File...');
+    await row('Distributed System').or(failure).waitFor();
+    if (!(await failure.isVisible())) break;
+    await failure.click();
+    await page.waitForTimeout(1_000);
+  }
   await row('Distributed System').click();
   await row('validators').waitFor();
   await workbench.picture('new-file');
