@@ -55,8 +55,8 @@ export function drawsServices({ map, runs = [] }: SystemsView['systems'][number]
   return diagrams.some((diagram) => diagram?.arrows.length);
 }
 
-export function drawsCharts({ systems, comparisons = [] }: SystemsView): boolean {
-  const pictures = systems.flatMap(({ runs = [] }) => runs.map(({ summary }) => summary.picture));
+export function drawsCharts({ systems, summaries = [], comparisons = [] }: SystemsView): boolean {
+  const pictures = [...summaries, ...systems.flatMap(({ runs = [] }) => runs)].map(({ summary }) => summary.picture);
   return comparisons.some(({ chart }) => chart) || pictures.some((picture) => picture?.kind === 'sweep' && picture.charts);
 }
 

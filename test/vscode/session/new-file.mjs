@@ -1,5 +1,8 @@
 // As a new user: start from the template of a network, watch it run, and ask for the next word.
 
+import { rm } from 'node:fs/promises';
+import path from 'node:path';
+
 export const name = 'session: a new file runs as it is, and completion teaches links';
 
 /** @param {import('../workbench.mjs').Workbench} workbench */
@@ -8,7 +11,14 @@ export default async function newFile(workbench) {
   const row = (hasText) => page.locator('.quick-input-list .monaco-list-row', { hasText });
   // In a window that is still starting, VS Code's own command fails.
   await page.waitForFunction(() => performance.getEntriesByName('code/LifecyclePhase/Eventually').length > 0);
-  await workbench.command('Create: New File...');
+  const failure = page.getByRole('dialog').getByRole('button', { name: 'OK' });
+  for (let tries = 0; tries < 20; tries++) {
+    await workbench.command('Create: New File...');
+    await row('Distributed System').or(failure).waitFor();
+    if (!(await failure.isVisible())) break;
+    await failure.click();
+    await page.waitForTimeout(1_000);
+  }
   await row('Distributed System').click();
   await row('validators').waitFor();
   await workbench.picture('new-file');
@@ -33,4 +43,5 @@ export default async function newFile(workbench) {
   // Otherwise the panel would take the focus from the next command.
   await workbench.command('View: Close Editors in Other Groups');
   await workbench.command('View: Revert and Close Editor');
+  await rm(path.join(workbench.workspace, 'network.dsys'));
 }
