@@ -4,7 +4,11 @@ import type { Session } from './runs/session.ts';
 import type { SharedServices } from './services/server-services.ts';
 import type { Manifests } from './state/manifests.ts';
 
-export type OnRequest = <Params>(method: string, handler: (params: Params, token: CancellationToken) => unknown) => void;
+/** The result gets the basis of the file that the request names. */
+export type OnRequest = <Params extends { readonly uri: string }>(
+  method: string,
+  handler: (params: Params, token: CancellationToken) => unknown,
+) => void;
 
 /** What a tool adds to the language server. A browser loads it too. */
 export interface EditorTool {

@@ -1,5 +1,6 @@
 import type { CodeLens, Command, Range } from 'vscode-languageserver';
 import type { Finding } from '../../src/base/finding.ts';
+import type { Mark } from '../../src/base/mark.ts';
 import type { OutcomeName } from '../../src/base/outcomes.ts';
 import type { LineIndex } from '../../src/base/source.ts';
 import type { Statement } from '../../src/base/statement.ts';
@@ -19,6 +20,12 @@ import type { BackgroundAnalysis } from '../state/background-analysis.ts';
 import { listCounts, summaryOf } from './summaries.ts';
 
 const stepThrough = '$(debug-step-over) Step through';
+
+const runResults: Readonly<Record<Mark, string>> = {
+  holds: '$(pass) passed',
+  breaks: '$(error) failed',
+  'not-checked': '$(question) open',
+};
 
 /**
  * The code lenses: a verdict and "System view" on each system, "Simulate" and the last result on each scenario, and
@@ -70,7 +77,7 @@ export function codeLenses(session: Session, analysis: BackgroundAnalysis, uri: 
       if (compared.length === 0) lenses.push(runLens(scenario.name, range, '$(play) Simulate'));
       const last = session.runOf(uri, code.name, scenario.name);
       if (last) {
-        const result = `${last.passed ? '$(pass) passed' : '$(error) failed'} (${counted(last.seeds, 'seed')})`;
+        const result = `${last.mark ? runResults[last.mark] : '$(info) ran'} (${counted(last.seeds, 'seed')})`;
         const title = last.notChecked.length > 0 ? `${result} · ${last.notChecked.length} not checked` : result;
         lenses.push({ range, command: { title, command: lensCommands.showProblems, arguments: [uri, code.name] } });
       }

@@ -116,7 +116,7 @@ function commandLink(text: string, command: string, params: readonly unknown[]):
 
 /** The cards of one deployment under each fault model, its proofs, and the sources of its defaults, as a Markdown document. */
 export async function details(session: Session, analysis: BackgroundAnalysis, { uri, system, deployment }: DetailsParams): Promise<string> {
-  const { cards } = await analysis.waitForCards(uri, detailsPatienceMs);
+  const cards = await analysis.waitForCards(uri, detailsPatienceMs);
   const own = cards.filter((card) => card.system === system && card.deployment === deployment);
   const checked = session.report(uri).systems.find(({ code }) => code.name === system);
   if (own.length === 0 || !checked) return "The details aren't ready. Try again, or run `dsys analyze --verbose`.";

@@ -5,7 +5,7 @@ import type { ServiceCode, SystemCode } from '../../src/language/model/system-co
 import { markdownText } from '../../src/output/report/markdown.ts';
 import type { CheckedSystem, DeploymentCard } from '../../src/pipeline/api.ts';
 import { toRange } from '../host/convert.ts';
-import { limits } from '../host/limits.ts';
+import { chooseFitting, limits } from '../host/limits.ts';
 import { explorationHints } from '../runs/explorations.ts';
 import type { Session } from '../runs/session.ts';
 import type { BackgroundAnalysis } from '../state/background-analysis.ts';
@@ -21,9 +21,13 @@ interface Figure {
 export function inlayHints(session: Session, analysis: BackgroundAnalysis, uri: string, range: Range): InlayHint[] {
   const lines = session.linesOf(uri);
   if (!lines) return [];
-  const { cards } = analysis.cards(uri);
+  const { cards, fresh } = analysis.cards(uri);
   const { text, systems } = session.report(uri);
-  const figures = systems.flatMap((checked) => [...listMargins(checked, cards), ...listUptimes(checked, text), ...listEstimates(checked)]);
+  const findMargins = (checked: CheckedSystem): Figure[] => {
+    const current = fresh ? cards : analysis.findCards(checked.code);
+    return current ? listMargins(checked, current) : listMargins(checked, cards).map(markOld);
+  };
+  const figures = systems.flatMap((checked) => [...findMargins(checked), ...listUptimes(checked, text), ...listEstimates(checked)]);
   const hints = figures.flatMap(({ offset, label, sentence }): InlayHint[] => {
     const position = toRange({ start: offset, end: offset }, lines).start;
     if (label.length > limits.hint || position.line < range.start.line || position.line > range.end.line) return [];
@@ -32,7 +36,12 @@ export function inlayHints(session: Session, analysis: BackgroundAnalysis, uri: 
   return [...hints, ...explorationHints(session, analysis, uri, range)];
 }
 
-/** What each deployment survives, if it holds under every fault model. The previous cards stay while an edit is analyzed. */
+/** A figure of an earlier text keeps its place while an edit is analyzed. */
+function markOld({ offset, label, sentence }: Figure): Figure {
+  return { offset, label: chooseFitting(limits.hint, `${label} (old)`, 'updating…'), sentence: `Before the last change: ${sentence}` };
+}
+
+/** What each deployment survives, if it holds under every fault model. */
 function listMargins({ code, system, cards: verdicts }: CheckedSystem, cards: readonly DeploymentCard[]): Figure[] {
   // One line has no room for the hints of several alternatives.
   if (code.alternative) return [];

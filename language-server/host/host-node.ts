@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { createConnection, ProposedFeatures } from 'vscode-languageserver/node';
@@ -34,6 +34,15 @@ export const host: Host = {
     }
   },
 
+  versionOfProgram: (path) => {
+    try {
+      const { size, mtimeMs } = statSync(path);
+      return `${size} ${mtimeMs}`;
+    } catch {
+      return 'absent';
+    }
+  },
+
   readText: (uri) => {
     if (!uri.startsWith('file:')) return undefined;
     try {
@@ -45,7 +54,7 @@ export const host: Host = {
 
   // Unreadable folders are skipped. A file in one is still checked when it is opened.
   specificationsBelow: (folder, atMost) => {
-    if (!folder.startsWith('file:')) return [];
+    if (!folder.startsWith('file:')) return undefined;
     const path = fileURLToPath(folder);
     const found: string[] = [];
     for (const file of filesBelow(path, { wanted: isSpecification, unreadable: () => undefined })) {

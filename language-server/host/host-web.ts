@@ -24,7 +24,12 @@ export const host: Host = {
   connect: (options) => {
     connection = createConnection(ProposedFeatures.all, new BrowserMessageReader(self), new BrowserMessageWriter(self), options);
     connection.onNotification(fileNotifications.texts, ({ files }: FileTexts) => {
-      for (const [uri, text] of files) texts.set(host.fileUri(uri), text);
+      for (const [spelled, text] of files) {
+        const uri = host.fileUri(spelled);
+        // It may have been a folder.
+        if (text === null) for (const file of texts.keys()) if (file.startsWith(`${uri}/`)) texts.set(file, null);
+        texts.set(uri, text);
+      }
     });
     return connection;
   },
@@ -38,6 +43,8 @@ export const host: Host = {
 
   readProgram: () => Promise.reject(new Error("programs can't run in a browser")),
 
+  versionOfProgram: () => 'absent',
+
   readText: (uri) => {
     if (!texts.has(uri) && (isSpecification(uri) || isDataFile(uri))) {
       texts.set(uri, null);
@@ -48,7 +55,7 @@ export const host: Host = {
   },
 
   // The extension reports files as it finds them.
-  specificationsBelow: () => [],
+  specificationsBelow: () => undefined,
 
   filesIn: (folder) =>
     [...texts].flatMap(([uri, text]) => (text !== null && uri.slice(0, uri.lastIndexOf('/') + 1) === folder ? [uri] : [])),

@@ -23,8 +23,10 @@ export interface Host {
   readText(uri: string): string | undefined | { readonly error: string };
   /** Reads the program of an external protocol. Rejects with a sentence that says why it can't run. */
   readProgram(name: string, path: string): Promise<UserProgram>;
-  /** The URIs of up to `atMost` specifications in a folder and its subfolders. */
-  specificationsBelow(folder: string, atMost: number): readonly string[];
+  /** A text that changes whenever the file of a program does. */
+  versionOfProgram(path: string): string;
+  /** The URIs of up to `atMost` specifications in a folder and its subfolders. Undefined if the host can't search it. */
+  specificationsBelow(folder: string, atMost: number): readonly string[] | undefined;
   /** The URIs of the files directly in a folder, whose URI ends with a slash. */
   filesIn(folder: string): readonly string[];
   /** The canonical form of a file URI, which the server uses internally. */

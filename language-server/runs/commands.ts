@@ -7,6 +7,7 @@ import {
   ShowMessageNotification,
   WorkDoneProgressCreateRequest,
 } from 'vscode-languageserver';
+import type { Mark } from '../../src/base/mark.ts';
 import { counted, listed } from '../../src/base/units.ts';
 import type { ComparisonView } from '../../src/output/editor-api/comparison-view.ts';
 import type { CompareParams } from '../../src/output/editor-api/messages.ts';
@@ -18,6 +19,12 @@ import type { Session } from './session.ts';
 
 /** The arguments of a code lens command. */
 type Given = readonly [uri: string, choice?: string | (Pick<RunParams, 'system' | 'scenario' | 'seed'> & { readonly compares?: boolean })];
+
+const messageTypes: Readonly<Record<Mark, MessageType>> = {
+  holds: MessageType.Info,
+  breaks: MessageType.Error,
+  'not-checked': MessageType.Warning,
+};
 
 /** Executes code lens commands for editors without our extension, and reports the result in a message. */
 export class Commands {
@@ -46,10 +53,7 @@ export class Commands {
         const result = await this.run(params, token);
         const notChecked = (result.notChecked ?? []).map((text) => `Not checked: ${text}.`);
         const assumed = (result.explored?.assumed ?? []).map((text) => `Assumed: ${text}.`);
-        this.tell(
-          [outcomeOf(result), ...notChecked, ...assumed].join('\n'),
-          result.passed ? MessageType.Info : result.explored?.isOpen ? MessageType.Warning : MessageType.Error,
-        );
+        this.tell([outcomeOf(result), ...notChecked, ...assumed].join('\n'), messageTypes[result.mark ?? 'holds']);
         return { passed: result.passed, seed: result.seed, digest: result.digest };
       }
       case lensCommands.showTopology: {
@@ -89,10 +93,12 @@ export class Commands {
 }
 
 /** A result as text: a title with the scenario's name, followed by each expectation and property that failed. */
-function outcomeOf({ scenario, passed, seeds, seed, problem, verdicts, explored }: RunResult): string {
+function outcomeOf({ scenario, mark, seeds, seed, schedule, problem, verdicts, explored }: RunResult): string {
   if (explored) return [`${scenario}: ${explored.claims[0]}`, ...explored.claims.slice(1), ...explored.growth].join('\n');
   const failed = verdicts.filter((verdict) => !verdict.passed).map(({ text, detail }) => `${text}: ${detail}`);
-  const title = passed ? `${scenario} passed with ${counted(seeds, 'seed')}` : `${scenario} failed, for example with seed ${seed}`;
+  const unbroken = mark === 'holds' ? 'passed with' : mark ? 'is open after' : 'ran with';
+  const example = `seed ${seed}${schedule ? ` and the schedule ${schedule}` : ''}`;
+  const title = mark === 'breaks' ? `${scenario} failed, for example with ${example}` : `${scenario} ${unbroken} ${counted(seeds, 'seed')}`;
   return [title, ...(problem === null ? [] : [problem]), ...failed].join('\n');
 }
 

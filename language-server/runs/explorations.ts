@@ -26,7 +26,7 @@ export function failingRuns(session: Session, analysis: BackgroundAnalysis, uri:
     const known = stateOf(session, analysis, uri, code, name);
     return known !== 'pending' && known?.passed === false;
   });
-  const simulated = code.scenarios.filter(({ name }) => session.runOf(uri, code.name, name)?.passed === false);
+  const simulated = code.scenarios.filter(({ name }) => session.runOf(uri, code.name, name)?.mark === 'breaks');
   return [...simulated, ...explored].map(({ name }) => name);
 }
 

@@ -32,6 +32,7 @@ import { summaryOf } from '../features/summaries.ts';
 import { refuse } from '../host/refuse.ts';
 import { type Run, runEditedCopy } from './edited-copy.ts';
 import { furtherFaultsOf } from './further-faults.ts';
+import { findObstacle } from './obstacle.ts';
 import type { Session } from './session.ts';
 
 /** The request that replays a finding. Null if no run can show it. */
@@ -59,6 +60,8 @@ export class FailureScenarios {
     const report = session.report(uri);
     const [{ systems }, findings] = [report, showFindings(report)];
     const offers = [{ findings: true }, { worstCases: true }].flatMap((wanted) => listOffers(systems, forEditor(findings), wanted));
+    const obstacle = offers.length === 0 ? findObstacle(session, uri) : undefined;
+    if (obstacle) throw refuse(obstacle);
     return offers.flatMap(({ code, finding, replay }) => {
       if (finding) {
         const params = replayParams(session, uri, finding);
@@ -135,9 +138,10 @@ export class FailureScenarios {
     const { uri, replay } = asked;
     if (!replay) return null;
     const source: SystemSource = { text: session.report(uri).text, code, fileAs: (other) => session.fileAs(uri, other) };
+    const basis = session.versions.basisOf(uri);
     let last: RunResult | null = null;
     const found = await awaitHarm<Tried & { variant: Replay; result?: RunResult }>(system, replay, async (variant) => {
-      if (isCancelled() || session.workspace.text(uri) !== source.text) return null;
+      if (isCancelled() || !session.versions.isCurrent(basis)) return null;
       const chosen = choose(source, system, asked, variant);
       if (chosen.kind === 'none') return { outcome: 'not-checked', isAborted: true, variant };
       const { kind, scenario } = chosen;
@@ -145,7 +149,7 @@ export class FailureScenarios {
       last = await (kind === 'saved' ? run(named) : this.runInCopy(named, code, scenario, run));
       return { ...judgeReplay(system, variant, scenario, last.verdicts, ({ isOpen }) => isOpen), variant, result: last };
     });
-    if (session.workspace.text(uri) !== source.text && found?.result !== last) throw refuse('the file has changed during the replay');
+    if (!session.versions.isCurrent(basis) && found?.result !== last) throw refuse('the file has changed during the replay');
     this.found = found && { key: identify(asked), variant: found.variant };
     return found?.result === last ? last : null;
   }

@@ -2,52 +2,48 @@ import type { Diagnostic } from 'vscode-languageserver';
 import type { Finding, Severities } from '../../src/base/finding.ts';
 import { LineIndex, type Span } from '../../src/base/source.ts';
 import type { Steps } from '../../src/base/steps.ts';
-import type { RunSummary } from '../../src/execution/simulator/summary/summary.ts';
 import type { CheckedFile } from '../../src/language/frontend/check-file.ts';
 import type { Declaration } from '../../src/language/frontend/elaborate/context.ts';
 import type { Pages } from '../../src/language/frontend/pages.ts';
 import type { Workspace } from '../../src/language/frontend/workspace.ts';
+import type { Basis } from '../../src/output/editor-api/basis.ts';
 import type { CheckReport } from '../../src/pipeline/api.ts';
 import { type CheckOptions, type CheckStep, checkFile, checkInSteps } from '../../src/pipeline/check.ts';
 import { showFindings } from '../../src/pipeline/copies/shown-findings.ts';
-import type { ExplorationOutcome } from '../../src/pipeline/exploration-outcome.ts';
 import type { LinesOf } from '../host/convert.ts';
 import { toDiagnostic, touches } from '../host/convert.ts';
 import { StepwiseChecks } from '../state/stepwise-check.ts';
+import { type Surroundings, Versions } from '../state/versions.ts';
+import type { LastRun } from './last-run.ts';
 
-/** The result of a scenario's last run. It is shown in the code lens and as diagnostics until the file changes. */
-export interface LastRun {
-  readonly passed: boolean;
-  readonly seeds: number;
-  readonly notChecked: readonly string[];
-  readonly findings: readonly Finding[];
-  /** Set only under `vary`. */
-  readonly sweep?: RunSummary | undefined;
-  /** Set only for explorations. */
-  readonly explored?: ExplorationOutcome | undefined;
-}
+const noSurroundings: Surroundings = { severitiesOf: () => undefined, versionOfManifest: () => undefined, versionOfProgram: () => '' };
 
-/** The state that all features share: the workspace and the results computed from it. Only `update-handler.ts` changes the texts. */
+/** The state that all features share: the workspace and the results computed from it. Only `FileChanges` changes the texts. */
 export class Session {
   /** Numbers the edited copies of files that runs use. */
   copies = 0;
   readonly stepwise: StepwiseChecks = new StepwiseChecks((uri) => this.advance(uri));
+  readonly versions: Versions;
   private reports = new WeakMap<CheckedFile, CheckReport>();
   /** The checks that have begun, but not ended. */
   private paused = new WeakMap<CheckedFile, Steps<CheckStep, CheckReport>>();
   private readonly foreignLines = new Map<string, { text: string; lines: LineIndex }>();
-  private readonly runs = new Map<string, { readonly file: CheckedFile; readonly run: LastRun }>();
+  private readonly runs = new Map<string, { readonly basis: Basis; readonly run: LastRun }>();
 
   constructor(
     readonly workspace: Workspace,
     /** All known files: open ones and those of the workspace's folders. */
     readonly files: () => Iterable<string>,
     readonly pages: Pages,
-    /** The severity overrides from `dsys.json`. */
-    readonly severitiesOf: (uri: string) => Severities | undefined = () => undefined,
+    private readonly surroundings: Surroundings = noSurroundings,
     /** Whether the editor has the panel, so that it needs no reasons beside the text. */
     readonly hasPanel: () => boolean = () => false,
-  ) {}
+  ) {
+    this.versions = new Versions(workspace, surroundings);
+  }
+
+  /** The severity overrides from `dsys.json`. */
+  readonly severitiesOf = (uri: string): Severities | undefined => this.surroundings.severitiesOf(uri);
 
   /** The file's syntax, names and types. */
   file(uri: string): CheckedFile {
@@ -122,15 +118,19 @@ export class Session {
     return lines;
   };
 
-  /** Stores the result of a run. `file` is the version of the file that ran. */
-  rememberRun(file: CheckedFile, system: string, scenario: string, run: LastRun): void {
-    this.runs.set(`${file.uri} ${system} ${scenario}`, { file, run });
+  rememberRun(basis: Basis, system: string, scenario: string, run: LastRun): void {
+    this.runs.set(`${basis.files[0].file} ${system} ${scenario}`, { basis, run });
   }
 
-  /** The result of the last run, unless the file has changed since. */
+  /** The result of the last run, if it is current. */
   runOf(uri: string, system: string, scenario: string): LastRun | undefined {
     const known = this.runs.get(`${uri} ${system} ${scenario}`);
-    return known && known.file === this.file(uri) ? known.run : undefined;
+    return known && this.versions.isCurrent(known.basis) ? known.run : undefined;
+  }
+
+  /** The files whose results depend on a program. */
+  listFilesWithPrograms(): string[] {
+    return [...this.runs.values()].flatMap(({ basis }) => (basis.programs.length > 0 ? basis.files[0].file : []));
   }
 
   /** All findings of a file, from its check and from the last runs of its scenarios. */

@@ -22,6 +22,8 @@ import { ignoreManifests } from '../state/manifests.ts';
 import { tools } from '../tools.ts';
 import { cancelled } from './answer.ts';
 import { DocumentBuilder } from './builder.ts';
+import { FileChanges } from './changes.ts';
+import { Disk } from './disk.ts';
 import { DocumentFactory, Documents, SingleLanguage } from './documents.ts';
 import { languageModule, sharedLanguageModule } from './language.ts';
 import { LanguageServer } from './language-server.ts';
@@ -47,7 +49,8 @@ const addedModule: Module<SharedServices, AddedServices['dsys']> = {
     }),
   Uris: () => new UriMapper(),
   Editor: () => ({ client: clientOf({ capabilities: {} }) }),
-  OnDisk: () => new Set(),
+  Disk: (shared) => new Disk(shared),
+  Changes: (shared) => new FileChanges(shared),
   Workspace: (shared) =>
     new Workspace({
       readText: host.readText,
@@ -62,15 +65,17 @@ const addedModule: Module<SharedServices, AddedServices['dsys']> = {
       shared.dsys.Workspace,
       () => knownFiles(shared),
       host.pages,
-      shared.dsys.Configuration.severitiesOf,
+      {
+        severitiesOf: shared.dsys.Configuration.severitiesOf,
+        versionOfManifest: (uri) => shared.dsys.Manifests.versionOf(uri),
+        versionOfProgram: host.versionOfProgram,
+      },
       () => shared.dsys.Editor.client.isExtension,
     ),
   Analysis: ({ dsys }) =>
     new BackgroundAnalysis(dsys.Session, {
       publish: (uri) => void dsys.Publisher.publish(uri),
-      refresh: () => {
-        for (const what of ['inlayHint', 'codeLens']) void dsys.Connection.sendRequest(`workspace/${what}/refresh`).catch(() => undefined);
-      },
+      refresh: () => dsys.Changes.refresh(),
       progress: (title, work) => withProgress(dsys.Connection, dsys.Editor.client.showsProgress, title, work),
       log: (message) => dsys.Connection.console.error(message),
     }),

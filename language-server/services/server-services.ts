@@ -7,6 +7,8 @@ import type { Session } from '../runs/session.ts';
 import type { BackgroundAnalysis } from '../state/background-analysis.ts';
 import type { Configuration } from '../state/configuration.ts';
 import type { Manifests } from '../state/manifests.ts';
+import type { FileChanges } from './changes.ts';
+import type { Disk } from './disk.ts';
 
 /** What dsys adds to Langium's shared services. Its URIs are the server's own, and `Uris` converts those of documents. */
 export interface AddedServices {
@@ -16,8 +18,8 @@ export interface AddedServices {
     readonly Uris: UriMapper;
     /** It is replaced when the client initializes the server. */
     readonly Editor: { client: Client };
-    /** The files of the workspace's folders. */
-    readonly OnDisk: Set<string>;
+    readonly Disk: Disk;
+    readonly Changes: FileChanges;
     readonly Workspace: Workspace;
     readonly Configuration: Configuration;
     readonly Session: Session;
@@ -47,9 +49,9 @@ export type LanguageServices = LangiumServices & { readonly shared: SharedServic
 
 /** The open files and those of the folders. */
 export function knownFiles({ dsys, workspace }: SharedServices): string[] {
-  return [...new Set([...dsys.OnDisk, ...workspace.TextDocuments.keys().map((uri) => dsys.Uris.ofDocument(uri))])];
+  return [...new Set([...dsys.Disk.files, ...workspace.TextDocuments.keys().map((uri) => dsys.Uris.ofDocument(uri))])];
 }
 
 export function isKnown({ dsys, workspace }: SharedServices, uri: string): boolean {
-  return dsys.OnDisk.has(uri) || workspace.TextDocuments.get(uri) !== undefined;
+  return dsys.Disk.files.has(uri) || workspace.TextDocuments.get(uri) !== undefined;
 }

@@ -1,10 +1,6 @@
 import { DefaultWorkspaceManager, type LangiumDocument, type Stream, type URI, type WorkspaceFolder } from 'langium';
 import { FileChangeType, type FileEvent, type InitializeParams, type WorkspaceFoldersChangeEvent } from 'vscode-languageserver';
-import { host } from '#host';
 import type { SharedServices } from './server-services.ts';
-
-/** The maximum number of workspace files to discover and check. Files that the user opens are always checked. */
-const maxFiles = 2_000;
 
 /** Finds the specifications of the workspace's folders, which can come and go. */
 export class WorkspaceManager extends DefaultWorkspaceManager {
@@ -22,10 +18,10 @@ export class WorkspaceManager extends DefaultWorkspaceManager {
     const folders = [...(this.folders ?? []).filter(({ uri }) => !removed.some((each) => each.uri === uri)), ...added];
     this.folders = folders;
     const isKept = (file: string): boolean => folders.some(({ uri }) => file.startsWith(`${uri.replace(/\/$/, '')}/`));
-    const gone = removed.length > 0 ? [...this.services.dsys.OnDisk].filter((file) => !isKept(file)) : [];
+    const gone = removed.length > 0 ? [...this.services.dsys.Disk.files].filter((file) => !isKept(file)) : [];
     const changes = [
       ...gone.map((uri): FileEvent => ({ uri, type: FileChangeType.Deleted })),
-      ...added.flatMap(({ uri }) => this.filesIn(uri)).map((uri): FileEvent => ({ uri, type: FileChangeType.Changed })),
+      ...added.map(({ uri }): FileEvent => ({ uri, type: FileChangeType.Created })),
     ];
     this.services.lsp.DocumentUpdateHandler.didChangeWatchedFiles?.({ changes });
   }
@@ -36,18 +32,11 @@ export class WorkspaceManager extends DefaultWorkspaceManager {
 
   /** The host follows `.gitignore`. In a browser, it finds nothing, and the extension reports the files as changes. */
   protected override async traverseFolder(folder: URI, found: URI[]): Promise<void> {
-    const { Uris: uris } = this.services.dsys;
-    for (const file of this.filesIn(uris.ofDocument(folder))) found.push(uris.toDocument(file));
+    const { Uris: uris, Disk: disk } = this.services.dsys;
+    for (const file of disk.add(uris.ofDocument(folder))) found.push(uris.toDocument(file));
   }
 
   protected override async loadWorkspaceDocuments(uris: Stream<URI>, collect: (document: LangiumDocument) => void): Promise<void> {
     for (const uri of uris) collect(await this.services.workspace.LangiumDocumentFactory.fromUri(uri));
-  }
-
-  private filesIn(folder: string): string[] {
-    const { OnDisk: onDisk, Uris: uris } = this.services.dsys;
-    const files = host.specificationsBelow(folder, maxFiles - onDisk.size).map((file) => uris.own(file));
-    for (const file of files) onDisk.add(file);
-    return files;
   }
 }

@@ -1,14 +1,14 @@
 import { host } from '#host';
 import { fingerprintOf } from '../../src/language/model/fingerprint.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
-import { type CheckedSystem, type CheckReport, type DeploymentCard, thorough } from '../../src/pipeline/api.ts';
-import { reportOf } from '../../src/pipeline/check.ts';
+import type { CheckReport, DeploymentCard } from '../../src/pipeline/api.ts';
 import { AnalysisClient } from '../../src/pipeline/workers/analysis-client.ts';
 import type { AnalysisRequest } from '../../src/pipeline/workers/analysis-worker.ts';
 import { addUnusedValues, needsVariation } from '../../src/pipeline/workers/vary-report.ts';
 import type { Session } from '../runs/session.ts';
 import { BackgroundRuns } from './background-runs.ts';
 import { DebouncedQueue, Waiters } from './debounced-queue.ts';
+import { completeCheck, isUnfinished } from './thorough-check.ts';
 
 /** Callbacks through which the background analysis updates the editor. */
 export interface AnalysisListener {
@@ -39,8 +39,6 @@ const restingMs = 1_500;
 const maxCachedContents = 128;
 
 type CardKind = Extract<AnalysisRequest['kind'], 'cards' | 'explored'>;
-
-const isUnfinished = ({ leftOpen, lacksFixes = false }: CheckedSystem): boolean => leftOpen || lacksFixes;
 
 const defersFixes = ({ findings }: CheckReport): boolean => findings.some(({ isFixDeferred }) => isFixDeferred);
 
@@ -111,6 +109,17 @@ export class BackgroundAnalysis {
     if (isOpenFile && this.isLeftOpen(report)) this.checkWork.want(uri);
   }
 
+  /** Shows a report of the current text that has the thorough check and generated runs. */
+  adopt(report: CheckReport): void {
+    const { uri } = report;
+    this.checkWork.drop(uri);
+    this.thorough.add(report);
+    this.session.improve(uri, report);
+    this.client.publish(uri);
+    this.client.refresh();
+    this.checkWaiters.wake(uri);
+  }
+
   /** Cancels the work on a file that is gone, which also ends its progress indicator. */
   forget(uri: string): void {
     this.cardWork.drop(uri);
@@ -128,13 +137,18 @@ export class BackgroundAnalysis {
     return { cards: known?.cards ?? [], fresh: false };
   }
 
-  /** Waits up to `atMostMs` for the cards of the current text, and otherwise returns the stale ones. */
-  async waitForCards(uri: string, atMostMs: number): Promise<KnownCards> {
+  /** Waits up to `atMostMs` for the cards of the current text, and otherwise returns those that are ready. */
+  async waitForCards(uri: string, atMostMs: number): Promise<readonly DeploymentCard[]> {
     const now = this.cards(uri);
-    if (now.fresh) return now;
+    if (now.fresh) return now.cards;
     if (this.reportInProgress === null) this.cardWork.hurry(uri);
     await this.cardWaiters.wait(uri, atMostMs);
-    return this.cards(uri);
+    return this.session.report(uri).systems.flatMap(({ code }) => this.findCards(code) ?? []);
+  }
+
+  /** The cards of a system as it is now, or undefined until they are ready. */
+  findCards(code: SystemCode): readonly DeploymentCard[] | undefined {
+    return this.byContent.get(contentOf(code, 'cards'));
   }
 
   /** Lifts the budget for fixes, and waits up to `atMostMs` for the thorough check to finish what was left open. */
@@ -155,9 +169,10 @@ export class BackgroundAnalysis {
 
   /** Waits up to `atMostMs` until they have, or until the text changes. */
   async waitForCells(uri: string, atMostMs: number): Promise<void> {
-    const text = this.session.workspace.text(uri);
+    const { versions } = this.session;
+    const basis = versions.basisOf(uri);
     const deadline = performance.now() + atMostMs;
-    while (performance.now() < deadline && this.session.workspace.text(uri) === text && this.mayCloseCells(uri)) {
+    while (performance.now() < deadline && versions.isCurrent(basis) && this.mayCloseCells(uri)) {
       (this.isLeftOpen(this.session.report(uri)) ? this.checkWork : this.runWork).hurry(uri);
       await this.checkWaiters.wait(uri, quietMs);
     }
@@ -177,8 +192,8 @@ export class BackgroundAnalysis {
     return !this.thorough.has(report) && report.systems.some(isUnfinished);
   }
 
-  /** It never waits for the check of a newer text. */
-  private isCurrent(uri: string, report: CheckReport): boolean {
+  /** Whether no newer or better report has replaced it. It never waits for the check of a newer text. */
+  private isLatest(uri: string, report: CheckReport): boolean {
     return this.session.isReportAtHand(uri) && this.session.report(uri) === report;
   }
 
@@ -187,6 +202,7 @@ export class BackgroundAnalysis {
     const report = this.session.report(uri);
     this.reportInProgress = report;
     const before = this.known.get(uri)?.cards ?? [];
+    const wasUpdating = report.systems.some(({ code, system }) => system && !this.findCards(code));
     const cards: DeploymentCard[] = [];
     for (const { code, system } of report.systems) {
       if (system === null) {
@@ -198,9 +214,9 @@ export class BackgroundAnalysis {
       if (own === null) return;
       cards.push(...own);
     }
-    if (!this.isCurrent(uri, report)) return;
+    if (!this.isLatest(uri, report)) return;
     this.known.set(uri, { report, cards });
-    if (JSON.stringify(before) !== JSON.stringify(cards)) this.client.refresh();
+    if ((wasUpdating && before.length > 0) || JSON.stringify(before) !== JSON.stringify(cards)) this.client.refresh();
     // Explorations take longer, so release the requests that wait for cards first.
     this.cardWaiters.wake(uri);
     for (const { code, runnable } of report.systems) {
@@ -239,20 +255,10 @@ export class BackgroundAnalysis {
     const report = this.session.report(uri);
     const file = this.session.file(uri);
     const isFixRequested = this.requested.has(file);
-    const files = this.session.workspace.snapshot(uri);
-    const systems = await this.client.progress(`dsys: checking ${uri.split('/').at(-1)} thoroughly`, async () => {
-      const checked: CheckedSystem[] = [];
-      for (const system of report.systems) {
-        const answer = isUnfinished(system)
-          ? await this.checkAnalyst.ask({ kind: 'check', code: system.code, files, effort: thorough, isFixRequested })
-          : null;
-        if (answer?.kind === 'stopped' && answer.why === 'cancelled') return null;
-        checked.push(answer?.kind === 'done' && answer.check !== null ? { ...system, ...answer.check, lacksFixes: false } : system);
-      }
-      return checked;
-    });
-    if (systems === null || this.session.file(uri) !== file) return;
-    const better = reportOf(uri, report.text, report.ownFindings, systems, this.session.severitiesOf(uri));
+    const better = await this.client.progress(`dsys: checking ${uri.split('/').at(-1)} thoroughly`, () =>
+      completeCheck(this.session, this.checkAnalyst, report, isFixRequested),
+    );
+    if (better === null) return;
     // The user has asked for a fix meanwhile.
     if (defersFixes(better) && this.requested.has(file)) return this.checkThoroughly(uri);
     this.thorough.add(better);
@@ -268,12 +274,9 @@ export class BackgroundAnalysis {
     const judged = this.runs.isNeeded(report)
       ? await this.client.progress(`dsys: running ${uri.split('/').at(-1)}`, () => this.runs.add(report))
       : report;
-    if (judged === null || !this.isCurrent(uri, report)) return;
+    if (judged === null || !this.isLatest(uri, report)) return;
     if (judged === report) return this.valueWork.want(uri, restingMs - quietMs);
-    this.thorough.add(judged);
-    this.session.improve(uri, judged);
-    this.client.publish(uri);
-    this.client.refresh();
+    this.adopt(judged);
   }
 
   private async varyValues(uri: string): Promise<void> {
@@ -281,7 +284,7 @@ export class BackgroundAnalysis {
     const report = this.session.report(uri);
     if (!report.systems.some((system) => needsVariation(system))) return;
     const varied = await addUnusedValues(report, this.valueAnalyst, { severities: this.session.severitiesOf(uri) });
-    if (varied === null || !this.isCurrent(uri, report)) return;
+    if (varied === null || !this.isLatest(uri, report)) return;
     this.thorough.add(varied);
     this.session.improve(uri, varied);
     if (varied.findings.length !== report.findings.length) this.client.publish(uri);

@@ -12,10 +12,13 @@ export class Configuration {
     file: (folder) => `${folder}/${configName}`,
     read: (uri) => {
       const read = host.readText(uri);
+      this.read.set(uri, JSON.stringify(read));
       if (typeof read === 'object') throw new Error(read.error);
       return read;
     },
   });
+  /** The host's answer for each place where a `dsys.json` was looked for. */
+  private readonly read = new Map<string, string | undefined>();
   /** The URIs of the configuration files that have errors. */
   private readonly wrong = new Set<string>();
 
@@ -43,9 +46,15 @@ export class Configuration {
     }
   }
 
+  /** Whether the host now has another answer for one of the places where a `dsys.json` was looked for. */
+  hasChanged(isWanted: (uri: string) => boolean = () => true): boolean {
+    return this.read.entries().some(([uri, known]) => isWanted(uri) && JSON.stringify(host.readText(uri)) !== known);
+  }
+
   /** Called when a `dsys.json` is changed, created or deleted. */
   changed(): void {
     this.configs.forget();
+    this.read.clear();
     for (const uri of this.wrong) void this.connection.sendDiagnostics({ uri, diagnostics: [] });
     this.wrong.clear();
   }

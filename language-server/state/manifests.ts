@@ -8,6 +8,8 @@ export interface Manifests {
   /** Asks the extension for the YAML documents of these folders. */
   register(folders: readonly string[]): void;
   has(uri: string): boolean;
+  /** It changes with all that the audit of the manifest reads. Undefined unless that is open. */
+  versionOf(uri: string): string | undefined;
   /** A YAML file has changed or, without a URI, the settings. */
   changed(uri?: string): void;
   modelChanged(uri: string): void;
@@ -22,6 +24,7 @@ export function ignoreManifests(connection: Connection): Manifests {
     otherDocuments: () => connection,
     register: () => {},
     has: () => false,
+    versionOf: () => undefined,
     changed: () => {},
     modelChanged: () => {},
     codeActions: async () => [],

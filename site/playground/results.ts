@@ -100,9 +100,18 @@ export class Results {
       this.watch<RunResult>(requests.run, { ...params, shrinks: false, isLight: true }),
     );
     if (!run) return;
-    const { scenario, seed, variant, topology } = run;
+    const { scenario, seed, variant, schedule, topology } = run;
     const isUnsaved = this.unsaved?.scenario === scenario;
-    const origin = { uri, system: topology.system, scenario, seed, variant: variant ?? undefined, isUnsaved, lines: choice.lines };
+    const origin = {
+      uri,
+      system: topology.system,
+      scenario,
+      seed,
+      variant: variant ?? undefined,
+      schedule,
+      isUnsaved,
+      lines: choice.lines,
+    };
     const shown: Shown = { subject: { kind: 'run', run }, origin, version };
     this.shown.run = shown;
     this.select('run');
@@ -123,9 +132,9 @@ export class Results {
   /** Shows the progress of a request in the panel. Resolves with undefined if the user stops it. */
   private async watch<Result>(method: string, params: RunParams): Promise<Result | undefined> {
     const { server, version } = this.project;
-    const { uri, system = '', scenario, seed, variant, lines } = params;
+    const { uri, system = '', scenario, seed, variant, schedule, lines } = params;
     const isUnsaved = this.unsaved !== undefined && this.unsaved.scenario === scenario;
-    const origin: Origin = { uri, system, scenario, seed, variant, lines, isUnsaved, compares: method === requests.compare };
+    const origin: Origin = { uri, system, scenario, seed, variant, schedule, lines, isUnsaved, compares: method === requests.compare };
     const before = this.shown.run;
     const cancel = new CancellationTokenSource();
     let running: RunningView = { system, scenario: isUnsaved ? undefined : scenario };
@@ -259,9 +268,9 @@ export class Results {
       case 'saveScenario':
         return this.saveScenario(message.origin);
       case 'rerun': {
-        const { system, scenario, seed, variant, lines } = message.origin;
+        const { system, scenario, seed, variant, schedule, lines } = message.origin;
         if (message.origin.compares) return this.compare(system, scenario);
-        return this.run({ system, scenario, seed, variant, lines });
+        return this.run({ system, scenario, seed, variant, schedule, lines });
       }
       case 'load':
         return this.load(message.level);

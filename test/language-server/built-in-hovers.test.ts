@@ -13,7 +13,7 @@ import { sections } from '../support/reference-page.ts';
 import { valueEntries } from '../support/word-entries.ts';
 import { session, uri, workspace } from './typing.ts';
 
-const analysis = { waitForCards: async () => ({ cards: [] }), explored: () => [] } as unknown as BackgroundAnalysis;
+const analysis = { waitForCards: async () => [], explored: () => [] } as unknown as BackgroundAnalysis;
 
 async function hoverAt(text: string, offset: number): Promise<string> {
   if (workspace.text(uri) !== text) workspace.setText(uri, text);

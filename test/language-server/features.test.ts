@@ -399,7 +399,7 @@ system Hinted {
     expect(JSON.stringify(hint?.tooltip)).toContain('survives any 2 of 5 members crashing');
   });
 
-  test('while an edit is looked at the old words stay, and an error takes their place', async () => {
+  test('while an edit is looked at the old words stay as old ones, and an error takes their place', async () => {
     const { uri, text } = await at(`${store('faults One { crash 1 of replica }')} |`);
     let ready = client.nextRefresh();
     await hintsOf(uri, text);
@@ -407,7 +407,7 @@ system Hinted {
     const larger = store('faults One { crash 1 of replica }').replace('[5]', '[7]');
     await client.change(uri, larger);
     ready = client.nextRefresh();
-    expect((await hintsOf(uri, larger))[0]?.label).toBe('survives 2 crashes');
+    expect((await hintsOf(uri, larger))[0]?.label).toBe('survives 2 crashes (old)');
     await ready;
     expect((await hintsOf(uri, larger))[0]?.label).toBe('survives 3 crashes');
     const worse = store('faults One { crash 1 of replica } faults Three { crash 3 of replica }');

@@ -78,6 +78,8 @@ test('files are watched where the client offers it', () => {
         globPattern:
           '**/*.{txt,TXT,edges,EDGES,edgelist,EDGELIST,csv,CSV,tsv,TSV,graphml,GRAPHML,xml,XML,gml,GML,dot,DOT,gv,GV,json,JSON,clab.yml,CLAB.YML,clab.yaml,CLAB.YAML}',
       },
+      { globPattern: '**/*.{js,cjs,wasm}', kind: 2 },
+      { globPattern: '**/*', kind: 5 },
     ],
   });
 });

@@ -9,7 +9,9 @@ import {
   State,
 } from 'vscode-languageclient/browser';
 import { decodeOrExplain } from '../../base/decode-text.ts';
-import { hasWorkload, manifestFiles, manifestLanguage, manifestLimits } from '../../output/editor-api/manifests.ts';
+import { isSpecification } from '../../language/frontend/library.ts';
+import { isDataFile } from '../../language/frontend/maps/formats.ts';
+import { hasWorkload, isYamlFile, manifestFiles, manifestLanguage, manifestLimits } from '../../output/editor-api/manifests.ts';
 import { type FileText, type FileTexts, fileNotifications, type WantedFile, type WebStart } from '../../output/editor-api/web-start.ts';
 import { bundledTexts } from './bundled-texts.ts';
 
@@ -58,7 +60,11 @@ export function createClient(context: vscode.ExtensionContext, options: Language
       },
       workspace: {
         didChangeWatchedFile: async (event, next) => {
-          await tell([await fileText(vscode.Uri.parse(event.uri))]);
+          const uri = vscode.Uri.parse(event.uri);
+          const isRead = isSpecification(uri.path) || isDataFile(uri.path) || isYamlFile(uri.path) || uri.path.endsWith('/dsys.json');
+          if (isRead || event.type === FileChangeType.Deleted) await tell([await fileText(uri)]);
+          else if (event.type === FileChangeType.Created && (await isFolder(uri)))
+            await tellNew(await filesIn(new vscode.RelativePattern(uri, pattern)));
           await next(event);
         },
         didChangeWorkspaceFolders: async (event, next) => {
@@ -83,6 +89,13 @@ function folderSchemes(): string[] {
 
 function filesIn(files: vscode.GlobPattern): Thenable<vscode.Uri[]> {
   return vscode.workspace.findFiles(files, '**/{node_modules,dist,out}/**', maxFiles);
+}
+
+function isFolder(uri: vscode.Uri): Thenable<boolean> {
+  return vscode.workspace.fs.stat(uri).then(
+    ({ type }) => type === vscode.FileType.Directory,
+    () => false,
+  );
 }
 
 async function fileText(uri: vscode.Uri): Promise<FileText> {

@@ -5,6 +5,7 @@ import type { RunView } from '../../output/editor-api/view-model.ts';
 import { DebugSession } from '../debugger/debug-session.ts';
 import { matchesLaunch } from '../debugger/launch.ts';
 import { fileOf } from './active-file.ts';
+import type { Watch } from './current-results.ts';
 import type { RunChoice } from './run.ts';
 import type { RunPanel } from './run-panel.ts';
 import type { Server } from './server.ts';
@@ -13,9 +14,9 @@ const debugType = 'dsys';
 
 /** Steps through a run in the editor's debugger, with the panel beside it. */
 export function registerDebugger(server: Server, panel: RunPanel): vscode.Disposable {
-  panel.onDebug = ({ uri, system, scenario, seed }, timeMs, node) => {
+  panel.onDebug = ({ uri, system, scenario, seed, variant, schedule, lines }, timeMs, node) => {
     const file = vscode.Uri.parse(uri);
-    const configuration = { ...configurationFor(file), system, scenario, seed, startAt: { timeMs, node } };
+    const configuration = { ...configurationFor(file), system, scenario, seed, variant, schedule, lines, startAt: { timeMs, node } };
     // The debugger opens code in the active group, which would otherwise be the panel's.
     const editor = vscode.window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri);
     const focused = vscode.window.showTextDocument(file, { viewColumn: editor?.viewColumn ?? vscode.ViewColumn.One });
@@ -35,9 +36,9 @@ export function registerDebugger(server: Server, panel: RunPanel): vscode.Dispos
     }),
     vscode.debug.registerDebugAdapterDescriptorFactory(debugType, {
       async createDebugAdapterDescriptor({ configuration }) {
-        const run = await runOf(panel, configuration);
+        const run = await runOf(server, panel, configuration);
         if (!run) throw new Error('There is no run to step through.');
-        return new vscode.DebugAdapterInlineImplementation(new Adapter(await panel.complete(run, 'everything'), server, panel));
+        return new vscode.DebugAdapterInlineImplementation(new Adapter(run, server, panel));
       },
     }),
   );
@@ -47,12 +48,18 @@ function configurationFor(uri: vscode.Uri): vscode.DebugConfiguration {
   return { type: debugType, request: 'launch', name: 'Step through a simulation', program: uri.toString() };
 }
 
-/** The panel's run if it matches the launch configuration, and otherwise a new run. */
-async function runOf(panel: RunPanel, { program, system, scenario, seed }: vscode.DebugConfiguration): Promise<RunView | undefined> {
+/** The panel's run if it is current and matches the launch configuration, and otherwise a new run. It has all its details. */
+async function runOf(server: Server, panel: RunPanel, configuration: vscode.DebugConfiguration): Promise<RunView | undefined> {
+  const { program, system, scenario, seed, variant, schedule, lines } = configuration;
   const uri = uriOf(String(program));
-  const shown = panel.run;
-  if (shown && panel.shownRun?.uri === uri.toString() && matchesLaunch(shown, { system, scenario, seed })) return shown;
-  return vscode.commands.executeCommand<RunView | undefined>('dsys.run', uri, { system, scenario, seed, shrinks: false });
+  const isOfFile = panel.shownRun?.uri === uri.toString();
+  const shown = isOfFile && panel.run && matchesLaunch(panel.run, { system, scenario, seed }) ? panel.run : undefined;
+  // A server that has restarted no longer has the details.
+  const kept = shown && (await server.results.isCurrent(shown.basis)) && (await panel.complete(shown, 'everything').catch(() => undefined));
+  if (kept) return kept;
+  const choice: RunChoice = { system, scenario, seed, variant, schedule, lines, shrinks: false };
+  const run = await vscode.commands.executeCommand<RunView | undefined>('dsys.run', uri, choice);
+  return run && panel.complete(run, 'everything');
 }
 
 function uriOf(path: string): vscode.Uri {
@@ -64,6 +71,7 @@ class Adapter implements vscode.DebugAdapter {
   private readonly sent = new vscode.EventEmitter<vscode.DebugProtocolMessage>();
   readonly onDidSendMessage = this.sent.event;
   private readonly session: DebugSession;
+  private readonly watch: Watch | undefined;
 
   constructor(run: RunView, server: Server, panel: RunPanel) {
     this.session = new DebugSession(run, {
@@ -73,6 +81,12 @@ class Adapter implements vscode.DebugAdapter {
       pathOf: (uri) => (uri.startsWith('file:') ? vscode.Uri.parse(uri).fsPath : uri),
       evaluate: (params) => server.request(requests.evaluate, params),
     });
+    this.watch = run.basis && server.results.watch(run.basis, (isCurrent) => isCurrent || this.warn());
+  }
+
+  private warn(): void {
+    const output = 'The file has changed since this run, so its lines may not fit. Restart to debug the new text.\n';
+    this.sent.fire({ seq: 0, type: 'event', event: 'output', body: { category: 'important', output } } satisfies DebugProtocol.OutputEvent);
   }
 
   handleMessage(message: vscode.DebugProtocolMessage): void {
@@ -80,6 +94,7 @@ class Adapter implements vscode.DebugAdapter {
   }
 
   dispose(): void {
+    this.watch?.dispose();
     this.sent.dispose();
   }
 }

@@ -3,7 +3,6 @@
 
 import * as vscode from 'vscode';
 import { registerAgentTools } from '#agent-tools';
-import { requests } from '../../output/editor-api/messages.ts';
 import { registerCheckWorkspace } from './check-workspace.ts';
 import { registerDebugger } from './debugger.ts';
 import { registerDetails } from './details.ts';
@@ -13,7 +12,7 @@ import { registerLibraryContent } from './library-content.ts';
 import { startOnDemand } from './on-demand.ts';
 import { registerProve } from './prove.ts';
 import { registerRepair } from './repair.ts';
-import { type FinishedRun, registerRun } from './run.ts';
+import { Simulations } from './run.ts';
 import { RunPanel } from './run-panel.ts';
 import { Server } from './server.ts';
 import { registerShowFix } from './show-fix.ts';
@@ -33,21 +32,16 @@ let server: Server | undefined;
 export function activate(context: vscode.ExtensionContext): DsysApi {
   const started = new Server(context);
   server = started;
-  const panel = new RunPanel(
-    context,
-    (problem) => started.log(problem),
-    (params) => started.request(requests.runDetails, params),
-  );
-  const finished = new vscode.EventEmitter<FinishedRun>();
+  const panel = new RunPanel(context, started);
+  const simulations = new Simulations(started, panel);
   context.subscriptions.push(
-    finished,
+    simulations,
     server,
     panel,
     registerLibraryContent(server),
     registerDetails(server),
     registerExamples(context),
     registerShowFix(),
-    registerRun(server, panel, (run) => finished.fire(run)),
     registerStepping(server, panel),
     registerProve(context, server, panel),
     registerTopology(server, panel),
@@ -61,7 +55,7 @@ export function activate(context: vscode.ExtensionContext): DsysApi {
     // The target of a system's code lens when that reports problems.
     vscode.commands.registerCommand('dsys.showProblems', () => vscode.commands.executeCommand('workbench.actions.view.problems')),
     vscode.commands.registerCommand('dsys.restartServer', () => server?.restart()),
-    startOnDemand(server, finished.event),
+    startOnDemand(server, simulations),
   );
   const start = server.start.bind(server);
   return {

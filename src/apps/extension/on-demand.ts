@@ -1,24 +1,33 @@
 import * as vscode from 'vscode';
 import { hasWorkload, manifestLanguage } from '../../output/editor-api/manifests.ts';
-import type { FinishedRun } from './run.ts';
-import { registerScenarioTests } from './scenario-tests.ts';
+import type { Simulations } from './run.ts';
+import { ScenarioTests } from './scenario-tests.ts';
 import type { Server } from './server.ts';
 
+const specifications = '**/*.dsys';
+
 /**
- * Every YAML file activates the extension. So the server only starts for a specification or a Kubernetes workload, and the test view
- * only appears for a specification.
+ * Every YAML file activates the extension. So the server only starts for a specification or a Kubernetes workload, and the Testing view
+ * only appears for a specification, open or in a folder.
  */
-export function startOnDemand(server: Server, onFinished: vscode.Event<FinishedRun>): vscode.Disposable {
+export function startOnDemand(server: Server, simulations: Simulations): vscode.Disposable {
   let tests: vscode.Disposable | undefined;
+  const addTests = (): void => {
+    tests ??= new ScenarioTests(server, simulations);
+  };
   const look = (document: vscode.TextDocument): void => {
-    if (document.languageId === 'dsys') tests ??= registerScenarioTests(server, onFinished);
+    if (document.languageId === 'dsys') addTests();
     if (!server.isStarted && (document.languageId === 'dsys' || isAudited(document))) void server.start();
   };
   const lookAtAll = (): void => {
     for (const document of vscode.workspace.textDocuments) look(document);
   };
   lookAtAll();
+  if (!tests) void vscode.workspace.findFiles(specifications, '**/node_modules/**', 1).then(([found]) => found && addTests());
+  const watcher = vscode.workspace.createFileSystemWatcher(specifications, false, true, true);
   return vscode.Disposable.from(
+    watcher,
+    watcher.onDidCreate(addTests),
     vscode.workspace.onDidOpenTextDocument(look),
     vscode.workspace.onDidChangeTextDocument(({ document }) => look(document)),
     vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('dsys.audit') && lookAtAll()),

@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
+import type { Basis, Move } from '../../output/editor-api/basis.ts';
 import type { ComparisonView } from '../../output/editor-api/comparison-view.ts';
-import { type RunDetailsParams, runKey } from '../../output/editor-api/messages.ts';
+import { type RunDetailsParams, requests, runKey } from '../../output/editor-api/messages.ts';
 import {
   type FromPanel,
   isMessage,
   type Origin,
   type PanelSubject,
   protocolVersion,
-  type Staleness,
   type SystemRequest,
   type ToPanel,
 } from '../../output/editor-api/panel-messages.ts';
@@ -16,9 +16,13 @@ import { addDetails, type DetailLevel, lacks, type RunDetails } from '../../outp
 import type { RunningView } from '../../output/editor-api/running-view.ts';
 import type { SystemsView } from '../../output/editor-api/system-view.ts';
 import type { RunView, StepsView } from '../../output/editor-api/view-model.ts';
+import { onDidMove, withMove } from './moved-files.ts';
 import { editorsOf, reveal, savePicture } from './panel-actions.ts';
 import { panelHtml } from './panel-html.ts';
+import { PanelStaleness } from './panel-staleness.ts';
+import { basisOf, titles } from './panel-subjects.ts';
 import { connectPointing } from './pointing.ts';
+import type { Server } from './server.ts';
 
 /** Type of the webview; package.json activates on it, so that a panel comes back after the window was reloaded. */
 const viewType = 'dsys.run';
@@ -27,14 +31,17 @@ const maxLoads = 3;
 /** Later attempts wait longer, so that a slow machine gets to finish one. */
 const loadTimeoutMs = 10_000;
 
-const titles = { run: 'Run', running: 'Run', system: 'System view', steps: 'Steps', proof: 'Proof', comparison: 'Comparison' } as const;
-
 /** Identifies the run that is shown. */
 export interface ShownRun {
   readonly uri: string;
   readonly scenario: string;
   readonly seed: number;
   readonly digest: string;
+}
+
+interface Shown {
+  readonly subject: PanelSubject;
+  readonly origin: Origin;
 }
 
 /** The page of a run that goes on. Once the panel shows something else, its calls do nothing. */
@@ -49,14 +56,11 @@ export interface RunningPage {
 export class RunPanel implements vscode.Disposable {
   private panel: vscode.WebviewPanel | undefined;
   /** The current content. It is sent again whenever the page reloads, because VS Code discards a hidden page. */
-  private shown: { readonly subject: PanelSubject; readonly origin: Origin } | undefined;
+  private shown: Shown | undefined;
   private offered: ToPanel | undefined;
   /** The requests for details of the shown run that are in flight. */
   private loads = new Map<DetailLevel, Promise<RunView>>();
-  private isEdited = false;
-  /** Why the system view can't follow the text. */
-  private invalid: string | undefined;
-  private runsUnderWay = 0;
+  readonly staleness: PanelStaleness;
   private waitingForDrawn: (() => void)[] = [];
   /** Runs while the page is expected to report that its script has loaded. */
   private loading: ReturnType<typeof setTimeout> | undefined;
@@ -72,7 +76,7 @@ export class RunPanel implements vscode.Disposable {
   onWalk: (origin: Origin) => void = () => undefined;
 
   /** Called when the user wants the path that is shown as a scenario. */
-  onAddScenario: (steps: StepsView) => void = () => undefined;
+  onAddScenario: (steps: StepsView, origin: Origin) => void = () => undefined;
 
   /** Called when the user asks in the panel for the same run again, or for another seed. */
   onRerun: (origin: Origin, after?: readonly string[]) => void = () => undefined;
@@ -89,14 +93,12 @@ export class RunPanel implements vscode.Disposable {
 
   constructor(
     private readonly context: vscode.ExtensionContext,
-    private readonly log: (problem: string) => void,
-    private readonly fetchDetails: (params: RunDetailsParams) => Promise<RunDetails>,
+    private readonly server: Server,
   ) {
+    this.staleness = new PanelStaleness(server.results, () => this.sendStaleness());
     this.registration = vscode.Disposable.from(
       vscode.window.registerWebviewPanelSerializer(viewType, { deserializeWebviewPanel: async (panel) => this.adopt(panel) }),
-      vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-        if (contentChanges.length > 0 && this.isSourceOfRun(document.uri.toString())) this.setEdited(true);
-      }),
+      onDidMove(server, (move) => this.followMove(move)),
     );
   }
 
@@ -110,6 +112,7 @@ export class RunPanel implements vscode.Disposable {
         scenario: run.scenario,
         seed: run.seed,
         variant: run.variant ?? undefined,
+        schedule: run.schedule,
         isUnsaved: this.isUnsaved(uri.toString(), run.scenario),
         lines,
       },
@@ -122,7 +125,7 @@ export class RunPanel implements vscode.Disposable {
   }
 
   showRunning(origin: Origin, running: RunningView): RunningPage {
-    const { offered, isEdited } = this;
+    const { offered } = this;
     const before = this.panel && this.shown;
     const title = this.panel?.title ?? '';
     void this.show({ kind: 'running', running }, origin, running.scenario ?? running.system);
@@ -136,9 +139,8 @@ export class RunPanel implements vscode.Disposable {
       },
       withdraw: () => {
         if (!isCurrent() || !this.panel) return;
-        this.shown = before;
+        this.replace(before);
         this.offered = offered;
-        this.isEdited = isEdited;
         this.panel.title = title;
         if (!before) this.panel.dispose();
         this.tellShown();
@@ -158,7 +160,7 @@ export class RunPanel implements vscode.Disposable {
   }
 
   private async loadDetails(run: RunView, { key, level }: RunDetailsParams): Promise<RunView> {
-    const details = await this.fetchDetails({ key, level });
+    const details = await this.server.request<RunDetails>(requests.runDetails, { key, level });
     if (!this.shown || this.run?.deferred?.key !== key) return addDetails(run, level, details);
     const fuller = addDetails(this.run, level, details);
     this.shown = { ...this.shown, subject: { kind: 'run', run: fuller } };
@@ -194,39 +196,26 @@ export class RunPanel implements vscode.Disposable {
     void this.panel?.webview.postMessage(this.offered);
   }
 
-  /** Marks the shown run as the previous one until the next has ended. */
-  async whileRunning<Result>(next: Promise<Result>): Promise<Result> {
-    this.runsUnderWay++;
-    this.sendStaleness();
-    try {
-      return await next;
-    } finally {
-      this.runsUnderWay--;
-      this.sendStaleness();
-    }
-  }
-
-  /** The file now has all that the shown run had. */
-  markSaved(): void {
+  /** The file now has all that the shown run had, and this basis if nothing else has changed. */
+  markSaved(basis: Basis | undefined): void {
     if (this.shown) this.shown = { ...this.shown, origin: { ...this.shown.origin, isUnsaved: false, lines: undefined } };
-    this.setEdited(false);
-  }
-
-  private isSourceOfRun(uri: string): boolean {
-    if (this.shown?.subject.kind === 'comparison') return this.shown.origin.uri === uri;
-    return this.run !== undefined && (this.shown?.origin.uri === uri || this.run.handlers.some(({ place }) => place.uri === uri));
-  }
-
-  setEdited(isEdited: boolean): void {
-    if (this.isEdited === isEdited) return;
-    this.isEdited = isEdited;
+    if (basis) this.staleness.follow(basis);
     this.sendStaleness();
   }
 
-  markInvalid(why: string): void {
-    if (!this.systems) return;
-    this.invalid = why;
-    this.sendStaleness();
+  /** A run that goes on follows when it ends. */
+  private followMove(move: Move): void {
+    if (!this.panel || !this.shown || this.shown.subject.kind === 'running') return;
+    const moved = withMove(this.shown, move);
+    if (moved === this.shown) return;
+    this.offered &&= withMove(this.offered, move);
+    this.replace(moved);
+    this.send();
+  }
+
+  private replace(shown: Shown | undefined): void {
+    this.shown = shown;
+    this.staleness.follow(shown && basisOf(shown.subject));
   }
 
   /** Runs a command of the editor in the shown file, and returns the focus to the panel. */
@@ -239,14 +228,8 @@ export class RunPanel implements vscode.Disposable {
   }
 
   private sendStaleness(): void {
-    const ifIdle: Staleness | null = this.isEdited ? 'edited' : null;
-    const message: ToPanel = {
-      version: protocolVersion,
-      type: 'stale',
-      staleness: !this.systems && this.runsUnderWay > 0 ? 'running' : ifIdle,
-      invalid: this.invalid,
-    };
-    if (this.run || this.systems || this.shown?.origin.compares) void this.panel?.webview.postMessage(message);
+    const kind = this.shown?.subject.kind;
+    if (kind && kind !== 'running') void this.panel?.webview.postMessage(this.staleness.describe(kind === 'run' || kind === 'comparison'));
   }
 
   /** Shows the system view; resolves when it is drawn, or when the panel was closed before. */
@@ -259,9 +242,7 @@ export class RunPanel implements vscode.Disposable {
   /** Replaces the system view with a newer version, without revealing the panel. */
   updateSystems(view: SystemsView): void {
     if (this.shown?.subject.kind !== 'system') return;
-    this.isEdited = false;
-    this.invalid = undefined;
-    this.shown = { ...this.shown, subject: { kind: 'system', view, isUpdate: true } };
+    this.replace({ ...this.shown, subject: { kind: 'system', view, isUpdate: true } });
     this.send();
   }
 
@@ -312,11 +293,9 @@ export class RunPanel implements vscode.Disposable {
   }
 
   private async show(subject: PanelSubject, origin: Origin, name: string): Promise<void> {
-    this.shown = { subject, origin };
+    this.replace({ subject, origin });
     this.offered = undefined;
     this.loads = new Map();
-    this.invalid = undefined;
-    this.isEdited = false;
     const panel = this.panel ?? this.create();
     this.tellShown();
     panel.title = `${titles[subject.kind]}: ${name}`;
@@ -357,6 +336,7 @@ export class RunPanel implements vscode.Disposable {
     panel.onDidDispose(() => {
       if (this.panel === panel) this.panel = undefined;
       if (this.shown?.subject.kind === 'running') this.onStop();
+      if (!this.panel) this.staleness.follow(undefined);
       clearTimeout(this.loading);
       this.tellShown();
       this.finishDrawn();
@@ -371,7 +351,7 @@ export class RunPanel implements vscode.Disposable {
     this.loading = setTimeout(() => {
       // A hidden panel loads nothing until it is shown.
       if (!panel.visible) return;
-      this.log(`panel: its script didn't load (attempt ${attempt} of ${maxLoads})`);
+      this.server.log(`panel: its script didn't load (attempt ${attempt} of ${maxLoads})`);
       if (attempt < maxLoads) this.load(panel, attempt + 1);
       else this.finishDrawn();
     }, attempt * loadTimeoutMs);
@@ -384,7 +364,7 @@ export class RunPanel implements vscode.Disposable {
       case 'ready':
         clearTimeout(this.loading);
         if (this.shown) this.send();
-        else if (this.runsUnderWay === 0)
+        else if (!this.staleness.isRunning)
           void this.panel?.webview.postMessage({ version: protocolVersion, type: 'empty' } satisfies ToPanel);
         break;
       case 'drawn':
@@ -415,7 +395,7 @@ export class RunPanel implements vscode.Disposable {
         this.onWalk(message.origin);
         break;
       case 'addScenario':
-        if (this.shown?.subject.kind === 'steps') this.onAddScenario(this.shown.subject.steps);
+        if (this.shown?.subject.kind === 'steps') this.onAddScenario(this.shown.subject.steps, this.shown.origin);
         break;
       case 'showSystem':
         if (!message.isRestore || this.shown === undefined) this.onSystemRequest(message);
@@ -435,7 +415,7 @@ export class RunPanel implements vscode.Disposable {
         this.onExport();
         break;
       case 'problem':
-        this.log(`panel: ${message.message}`);
+        this.server.log(`panel: ${message.message}`);
         // The drawing won't finish, so release the callers that are waiting for it.
         this.finishDrawn();
         break;

@@ -1,8 +1,11 @@
 import * as vscode from 'vscode';
+import { markSigns } from '../../base/mark.ts';
+import type { Based } from '../../output/editor-api/basis.ts';
 import type { ComparisonView } from '../../output/editor-api/comparison-view.ts';
 import type { ShrinkResult } from '../../output/editor-api/messages.ts';
 import {
   type CompareParams,
+  type FileTestResult,
   type ReplaysResult,
   type RunParams,
   type RunResult,
@@ -17,6 +20,7 @@ import { LiveRuns } from './live-runs.ts';
 import { type Asking, programsOf } from './programs.ts';
 import type { RunPanel } from './run-panel.ts';
 import type { Server } from './server.ts';
+import { checksLabel } from './test-tree.ts';
 import { mayRun } from './trust.ts';
 
 /** The arguments that a code lens or the panel passes in addition to the file. */
@@ -25,70 +29,114 @@ export interface RunChoice {
   readonly scenario?: string;
   readonly seed?: number;
   readonly variant?: string;
+  readonly schedule?: string;
   readonly shrinks?: boolean;
   readonly after?: readonly string[];
   readonly lines?: readonly string[];
   readonly compares?: boolean;
 }
 
-/** The result of all seeds of a scenario, or of an exploration. */
-export interface FinishedRun {
-  readonly uri: vscode.Uri;
-  readonly result: RunResult;
+/** The result of all seeds of a scenario, of an exploration, or of a file's checks and generated runs. */
+export type Finished = { readonly uri: vscode.Uri } & ({ readonly run: RunResult } | { readonly file: FileTestResult });
+
+/** Runs scenarios and explorations, and shows them in the panel. */
+export class Simulations implements vscode.Disposable {
+  private readonly live: LiveRuns;
+  private readonly finished = new vscode.EventEmitter<Finished>();
+  private readonly command: vscode.Disposable;
+  private shrinking: vscode.CancellationTokenSource | undefined;
+
+  /** Fires for the results that `dsys test` would give too. */
+  readonly onFinished: vscode.Event<Finished> = this.finished.event;
+
+  constructor(
+    private readonly server: Server,
+    private readonly panel: RunPanel,
+  ) {
+    this.live = new LiveRuns(server, panel);
+    this.command = vscode.commands.registerCommand('dsys.run', (file?: unknown, choice?: RunChoice) => this.run(file, choice, 'ask'));
+    panel.onRerun = ({ uri, system, scenario, seed, variant, schedule, lines, compares }, after) =>
+      void this.run(uri, { system, scenario, seed, variant, schedule, lines, compares, after }, 'reuse');
+  }
+
+  /** For the Testing view, which records the result itself and doesn't wait for the panel. */
+  async test(params: RunParams, token: vscode.CancellationToken): Promise<RunResult | undefined> {
+    const result = await this.simulate(params, token);
+    if (result) void this.show(params, result);
+    return result;
+  }
+
+  dispose(): void {
+    this.command.dispose();
+    this.finished.dispose();
+  }
+
+  /** `dsys.run` resolves with the run once that is drawn and shrunk, or with undefined if nothing has run to its end. */
+  private async run(file: unknown, choice: RunChoice | undefined, asking: Asking): Promise<RunResult | undefined> {
+    const uri = fileOf(file);
+    if (!uri) return void vscode.window.showInformationMessage('Open a .dsys file to run one of its scenarios.');
+    if (!(await mayRun())) return undefined;
+    try {
+      const chosen = choice?.scenario ? choice : await chooseScenario(this.server, uri, choice);
+      if (!chosen) return undefined;
+      if (chosen === 'file') return await this.testFile(uri);
+      return await (chosen.compares ? compare(this.live, this.panel, uri, chosen) : this.play(uri, chosen, asking));
+    } catch (error) {
+      return void vscode.window.showErrorMessage(`Couldn't run it: ${error instanceof Error ? error.message : String(error)}`);
+    }
+  }
+
+  private async play(uri: vscode.Uri, chosen: RunChoice, asking: Asking): Promise<RunResult | undefined> {
+    const programs = await programsOf(this.server, uri, chosen.system, asking);
+    if (!programs) return undefined;
+    const runs = vscode.workspace.getConfiguration('dsys', uri).get<number>('run.seeds') || undefined;
+    const params: RunParams = { uri: uri.toString(), ...chosen, runs, programs };
+    const run = await this.simulate(params);
+    if (!run) return undefined;
+    // Another number of seeds may miss what `dsys test` finds.
+    if (isWhole(params) && (runs === undefined || run.mark === 'breaks')) this.finished.fire({ uri: fileOfResult(run, params), run });
+    await this.show(params, run);
+    return run;
+  }
+
+  private simulate(params: RunParams, token?: vscode.CancellationToken): Promise<RunResult | undefined> {
+    if (isWhole(params)) this.shrinking?.cancel();
+    return this.live.request<RunResult>(requests.run, { ...params, keepsEvents: true, shrinks: false, isLight: true }, token);
+  }
+
+  private async show(params: RunParams, run: RunResult): Promise<void> {
+    await this.panel.showRun(fileOfResult(run, params), run, params.lines);
+    if (run.passed || !isWhole(params)) return;
+    this.shrinking = new vscode.CancellationTokenSource();
+    const shrunk = await shrink(this.server, { ...params, scenario: run.scenario }, this.shrinking.token);
+    if (shrunk) this.panel.offer(run, shrunk.title, { type: 'showShrunk', params: shrunk.params });
+  }
+
+  /** The panel replays an error. Any other result is a message. */
+  private async testFile(uri: vscode.Uri): Promise<undefined> {
+    const progress = { location: vscode.ProgressLocation.Notification, title: checksLabel, cancellable: true };
+    const file = await vscode.window.withProgress(progress, (_, token) =>
+      this.server
+        .request<FileTestResult>(requests.testFile, { uri: uri.toString() }, token)
+        .catch((error: unknown) => (token.isCancellationRequested ? undefined : Promise.reject(error))),
+    );
+    if (!file) return undefined;
+    this.finished.fire({ uri, file });
+    const { mark, problems, claims, replay } = file;
+    if (replay) return void (await vscode.commands.executeCommand(simulateCommand, replay));
+    const text = `${markSigns[mark]} ${problems[0]?.text ?? `${claims[0] ?? 'Nothing breaks'}.`}`.replaceAll('`', '');
+    return void (mark === 'holds' ? vscode.window.showInformationMessage(text) : vscode.window.showWarningMessage(text));
+  }
 }
 
-/**
- * `dsys.run` runs a scenario or an exploration and shows the result. It resolves with the run once that is drawn and
- * shrunk, or with undefined if there was nothing to run or the user stopped it.
- */
-export function registerRun(server: Server, panel: RunPanel, onResult: (run: FinishedRun) => void): vscode.Disposable {
-  const live = new LiveRuns(server, panel);
-  let shrinking: vscode.CancellationTokenSource | undefined;
-  const run = async (file?: unknown, choice?: RunChoice, asking: Asking = 'ask'): Promise<RunResult | undefined> => {
-    const uri = fileOf(file);
-    if (!uri) {
-      void vscode.window.showInformationMessage('Open a .dsys file to run one of its scenarios.');
-      return undefined;
-    }
-    if (!(await mayRun())) return undefined;
-    const chosen = choice?.scenario ? choice : await chooseScenario(server, uri, choice);
-    if (!chosen) return undefined;
-    return chosen.compares ? compare(live, panel, uri, chosen) : play(uri, chosen, asking);
-  };
-  const play = async (uri: vscode.Uri, chosen: RunChoice, asking: Asking): Promise<RunResult | undefined> => {
-    const programs = await programsOf(server, uri, chosen.system, asking);
-    if (!programs) return undefined;
-    const seeds = vscode.workspace.getConfiguration('dsys', uri).get<number>('run.seeds', 0);
-    const params: RunParams = { uri: uri.toString(), ...chosen, ...(seeds > 0 ? { runs: seeds } : {}), keepsEvents: true, programs };
-    // A single seed says nothing about the scenario as a whole.
-    const isWhole = chosen.seed === undefined && !chosen.after && !chosen.lines?.length;
-    if (isWhole) shrinking?.cancel();
-    const result = await live.request<RunResult>(requests.run, { ...params, shrinks: false, isLight: true });
-    if (!result) return undefined;
-    if (isWhole) onResult({ uri, result });
-    await panel.showRun(uri, result, chosen.lines);
-    if (result.passed || !isWhole) return result;
-    shrinking = new vscode.CancellationTokenSource();
-    const shrunk = await shrink(server, { ...params, scenario: result.scenario }, shrinking.token);
-    if (shrunk) panel.offer(result, shrunk.title, { type: 'showShrunk', params: shrunk.params });
-    return result;
-  };
-  panel.onRerun = ({ uri, system, scenario, seed, variant, lines, compares }, after) => {
-    void run(
-      uri,
-      {
-        system,
-        ...(compares ? { compares } : {}),
-        ...(scenario ? { scenario } : {}),
-        ...(seed === undefined ? {} : { seed }),
-        ...(variant ? { variant } : {}),
-        ...(after ? { after } : {}),
-        ...(lines ? { lines } : {}),
-      },
-      'reuse',
-    );
-  };
-  return vscode.commands.registerCommand('dsys.run', (file?: unknown, choice?: RunChoice) => run(file, choice));
+/** The file may have moved during the run. */
+function fileOfResult({ basis }: Based, { uri }: RunParams): vscode.Uri {
+  return vscode.Uri.parse(basis?.files[0].file ?? uri);
+}
+
+/** A single seed says nothing about the scenario as a whole. */
+function isWhole({ seed, after, lines }: RunParams): boolean {
+  return seed === undefined && !after && !lines?.length;
 }
 
 async function shrink(server: Server, params: RunParams, token: vscode.CancellationToken): Promise<ShrinkResult> {
@@ -101,8 +149,11 @@ async function shrink(server: Server, params: RunParams, token: vscode.Cancellat
   }
 }
 
-/** The scenario under the cursor, the only one, or the one that the user picks. */
-async function chooseScenario(server: Server, uri: vscode.Uri, choice: RunChoice | undefined): Promise<RunChoice | undefined> {
+/** It stands for the file's checks and generated runs. */
+const fileItem = { label: checksLabel, description: 'as in dsys test', chosen: 'file' } as const;
+
+/** The scenario under the cursor, the only one, or what the user picks. */
+async function chooseScenario(server: Server, uri: vscode.Uri, choice: RunChoice | undefined): Promise<RunChoice | 'file' | undefined> {
   const params: ScenariosParams = { uri: uri.toString() };
   const all = await server.request<ScenariosResult>(requests.scenarios, params);
   const offered = choice?.system ? all.filter(({ system }) => system === choice.system) : all;
@@ -111,11 +162,11 @@ async function chooseScenario(server: Server, uri: vscode.Uri, choice: RunChoice
   const under = offered.find(({ startLine, endLine }) => line !== undefined && startLine <= line && line <= endLine);
   const only = offered.length === 1 ? offered[0] : undefined;
   const picked = under ?? only ?? (await pick(offered));
-  return picked && { ...choice, system: picked.system, scenario: picked.scenario };
+  return typeof picked === 'object' ? { ...choice, system: picked.system, scenario: picked.scenario } : picked;
 }
 
 /** Without scenarios, the user picks a finding or a worst case. Its command starts the run, so there is nothing left to choose. */
-async function chooseReplay(server: Server, file: ScenariosParams, system: string | undefined): Promise<undefined> {
+async function chooseReplay(server: Server, file: ScenariosParams, system: string | undefined): Promise<'file' | undefined> {
   const all = await server.request<ReplaysResult>(requests.replays, file);
   const offered = all.filter(({ params }) => system === undefined || params.system === system);
   if (offered.length === 0) {
@@ -124,25 +175,24 @@ async function chooseReplay(server: Server, file: ScenariosParams, system: strin
     );
     return undefined;
   }
-  const items = offered.map(({ title, params }) => ({ label: title.replaceAll('`', ''), description: params.system, params }));
-  const item = await vscode.window.showQuickPick(items, { title: 'Run Simulation', placeHolder: 'Finding or worst case to replay' });
-  if (item) await vscode.commands.executeCommand(simulateCommand, item.params);
-  return undefined;
+  const items = offered.map(({ title, params }) => ({ label: title.replaceAll('`', ''), description: params.system, chosen: params }));
+  const options = { title: 'Run Simulation', placeHolder: 'Finding or worst case to replay' };
+  const chosen = (await vscode.window.showQuickPick([...items, fileItem], options))?.chosen;
+  return typeof chosen === 'object' ? void (await vscode.commands.executeCommand(simulateCommand, chosen)) : chosen;
 }
 
-async function pick(offered: readonly ScenarioInfo[]): Promise<ScenarioInfo | undefined> {
+async function pick(offered: readonly ScenarioInfo[]): Promise<ScenarioInfo | 'file' | undefined> {
   const items = offered.map((info) => ({
     label: info.scenario,
     description: `${info.system}${info.explores ? ', tries every run' : ''}`,
-    info,
+    chosen: info,
   }));
-  const item = await vscode.window.showQuickPick(items, { title: 'Run Simulation', placeHolder: 'Scenario' });
-  return item?.info;
+  return (await vscode.window.showQuickPick([...items, fileItem], { title: 'Run Simulation', placeHolder: 'Scenario' }))?.chosen;
 }
 
 async function compare(live: LiveRuns, panel: RunPanel, uri: vscode.Uri, { system, scenario }: RunChoice): Promise<undefined> {
   const runs = vscode.workspace.getConfiguration('dsys', uri).get<number>('run.seeds') || undefined;
   const params: CompareParams = { uri: uri.toString(), system, scenario, runs };
   const comparison = await live.request<ComparisonView>(requests.compare, params);
-  if (comparison) await panel.showComparison(uri, comparison);
+  if (comparison) await panel.showComparison(fileOfResult(comparison, params), comparison);
 }

@@ -33,7 +33,12 @@ export function registerStepping(server: Server, panel: RunPanel): vscode.Dispos
     }
   };
   panel.onWalk = ({ uri, scenario = '', ...choice }) => void walk(vscode.Uri.parse(uri), { ...choice, scenario });
-  panel.onAddScenario = (steps) => void addScenario(steps);
+  panel.onAddScenario = async (shown, { uri, system, path }) => {
+    // An edit may have moved the place for the scenario, or ended the path.
+    const isCurrent = await server.results.isCurrent(shown.basis);
+    const steps = isCurrent ? shown : await walk(vscode.Uri.parse(uri), { system, scenario: shown.exploration, path });
+    if (steps) await addScenario(steps);
+  };
   return vscode.commands.registerCommand('dsys.step', (file: string, choice: StepChoice) => walk(vscode.Uri.parse(file), choice));
 }
 

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { Fix } from '../../base/finding.ts';
+import type { Basis, Move } from '../../output/editor-api/basis.ts';
 import { growView } from '../../output/editor-api/growing-view.ts';
 import { manifestLanguage } from '../../output/editor-api/manifests.ts';
 import type { SystemViewParams } from '../../output/editor-api/messages.ts';
@@ -20,6 +21,7 @@ import type { Located, Preview, SystemsView, SystemView } from '../../output/edi
 import { withFault } from '../../output/editor-api/with-fault.ts';
 import { fileOf } from './active-file.ts';
 import { LastCommit } from './last-commit.ts';
+import { onDidMove, respell, withMove } from './moved-files.ts';
 import type { RunPanel } from './run-panel.ts';
 import type { Server } from './server.ts';
 
@@ -52,7 +54,6 @@ export function registerTopology(server: Server, panel: RunPanel): vscode.Dispos
     vscode.commands.registerCommand(previewCommand, (params: PreviewParams) =>
       view.show(vscode.Uri.parse(params.uri), params.system, params.preview).catch(complain("Couldn't show that")),
     ),
-    vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => contentChanges.length > 0 && view.changed(document)),
     view,
   );
 }
@@ -67,12 +68,10 @@ function complain(what: string): (error: unknown) => undefined {
 
 class SystemViewer {
   private timer: ReturnType<typeof setTimeout> | undefined;
-  /** Counts the edits. A fix is only applied to the text for which it was made. */
-  private edits = 0;
+  private readonly listening: vscode.Disposable;
   private editedAt = -Infinity;
   private readonly lastCommit: LastCommit;
-  private shownEdits = 0;
-  private previewed: Preview | undefined;
+  private previewed: { readonly preview: Preview; readonly basis: Basis } | undefined;
   private followed: AsyncGenerator<SystemsView> | undefined;
   private simulated: FailureScenarioParams | undefined;
   private unsaved: (FailureScenarioParams & { readonly scenario: string }) | undefined;
@@ -82,11 +81,19 @@ class SystemViewer {
     private readonly panel: RunPanel,
   ) {
     this.lastCommit = new LastCommit(vscode, server, () => void this.update());
+    this.listening = vscode.Disposable.from(
+      server.onFilesChanged(({ files }) => this.changed(files)),
+      server.onStarted(() => {
+        this.writeAgain();
+        this.updateSoon();
+      }),
+      onDidMove(server, (move) => this.followMove(move)),
+    );
   }
 
   /** A preview stays until the text changes. */
   async show(uri: vscode.Uri, chosen: string | undefined, preview?: Preview): Promise<SystemsView> {
-    this.previewed = preview;
+    this.previewed = preview && { preview, basis: await this.server.basisOf(uri.toString()) };
     const views = this.grow(uri.toString(), 'outline');
     const first: SystemsView = (await views.next()).value;
     if (chosen !== undefined && !first.systems.some(({ overview }) => overview.system === chosen))
@@ -95,19 +102,27 @@ class SystemViewer {
     return first;
   }
 
-  /** Imports, tables and neighboring manifests can change the view too, so any of these languages counts. */
-  changed({ languageId, uri }: vscode.TextDocument): void {
-    if (
-      uri.scheme === 'output' ||
-      !(['dsys', manifestLanguage].includes(languageId) || /\.(csv|tsv|json|txt|edges|edgelist|graphml|xml|gml|dot|gv)$/i.test(uri.path))
-    )
-      return;
-    this.edits++;
+  private changed(files: readonly string[]): void {
+    const uri = this.panel.systems?.uri;
+    if (!files.some((file) => respell(file) === uri)) return;
     this.editedAt = performance.now();
-    this.previewed = undefined;
+    this.updateSoon();
+  }
+
+  private followMove(move: Move): void {
+    this.simulated &&= withMove(this.simulated, move);
+    this.unsaved &&= withMove(this.unsaved, move);
+    this.writeAgain();
+    this.updateSoon();
+  }
+
+  /** The server runs a scenario that isn't in the file only if it has written it under that URI. */
+  private writeAgain(): void {
+    if (this.unsaved) this.server.request(requests.failureScenario, this.unsaved).catch(() => undefined);
+  }
+
+  private updateSoon(): void {
     clearTimeout(this.timer);
-    if (!this.panel.systems) return;
-    this.panel.setEdited(true);
     this.timer = setTimeout(() => void this.update(), quietMs);
   }
 
@@ -115,7 +130,8 @@ class SystemViewer {
     const { panel } = this;
     if (request.type === 'showSystem') await this.show(vscode.Uri.parse(request.origin.uri), request.origin.system);
     else if (request.type === 'applyFix') {
-      if (this.shownEdits !== this.edits) throw new Error('the file has changed, so wait for the view to update');
+      if (!(await this.server.results.isCurrent(panel.systems?.view.basis)))
+        throw new Error('the file has changed, so wait for the view to update');
       await apply(request.fix.edits);
     } else if (request.type === 'undo' && panel.systems) {
       await panel.runInSource('undo');
@@ -131,13 +147,14 @@ class SystemViewer {
   /** The file may have changed since the run, so the edits are computed now. */
   private async save({ uri, system, scenario, lines = [], isUnsaved }: Origin): Promise<void> {
     const { server, unsaved } = this;
+    const wasCurrent = this.panel.staleness.isCurrent;
     if (isUnsaved && unsaved) {
       const { edit } = await server.request<FailureScenarioResult>(requests.failureScenario, unsaved);
       this.unsaved = undefined;
       if (edit !== null) await apply([edit]);
     }
     if (lines.length > 0) await apply([await server.request<AddLinesResult>(requests.addLines, { uri, system, scenario, lines })]);
-    this.panel.markSaved();
+    this.panel.markSaved(wasCurrent ? await server.basisOf(uri) : undefined);
   }
 
   async simulate(params: FailureScenarioParams): Promise<void> {
@@ -153,25 +170,29 @@ class SystemViewer {
 
   dispose(): void {
     this.lastCommit.dispose();
+    this.listening.dispose();
     clearTimeout(this.timer);
   }
 
   /** The views of the current text. It asks again if the text changes in the meantime. */
   private grow(uri: string, first: SystemViewParams['upTo']): AsyncGenerator<SystemsView> {
+    const { results } = this.server;
     return growView(first, async (upTo) => {
       while (this.sinceEdit() < quietMs) await delay(quietMs - this.sinceEdit());
-      const { edits } = this;
       const plain = await this.server.request<SystemViewResult>(requests.systemView, { uri, upTo });
       const view = plain && !plain.isPartial ? await this.lastCommit.withChanges(uri, plain) : plain;
-      if (view === null || edits !== this.edits) return null;
-      this.shownEdits = edits;
-      return { ...view, ...(this.previewed && { preview: this.previewed }) };
+      if (view === null || !(await results.isCurrent(view.basis))) return null;
+      const { previewed } = this;
+      return previewed && (await results.isCurrent(previewed.basis)) ? { ...view, preview: previewed.preview } : view;
     });
   }
 
   private async update(): Promise<void> {
     const uri = this.panel.systems?.uri;
-    if (uri !== undefined && !this.followed) await this.follow(uri, this.grow(uri, 'verdict'));
+    if (uri === undefined) return;
+    if (!this.followed) await this.follow(uri, this.grow(uri, 'verdict'));
+    // The views that are being followed may be the last of the old text, or of the old URI.
+    else if (!this.panel.staleness.isCurrent) this.updateSoon();
   }
 
   /** Shows each view, until the panel shows something else. */
@@ -205,10 +226,10 @@ class SystemViewer {
 
   /** The picture stays, and says why it is old once the user rests. */
   private async keep(why: string): Promise<void> {
-    const { edits } = this;
-    this.shownEdits = -1;
+    const { editedAt, panel } = this;
+    const kept = panel.systems?.view;
     await delay(idleMs - this.sinceEdit());
-    if (edits === this.edits && this.shownEdits === -1) this.panel.markInvalid(why);
+    if (editedAt === this.editedAt && kept === panel.systems?.view) panel.staleness.markInvalid(why);
   }
 
   private sinceEdit(): number {

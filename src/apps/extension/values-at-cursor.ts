@@ -25,7 +25,8 @@ export function registerValuesAtCursor(panel: RunPanel): vscode.Disposable {
       const run = await panel.complete(shown, 'tables').catch(() => shown);
       const lines = valuesAt(run, indexOf(run), document.getText(range), panel.cursor);
       if (lines.length === 0) return undefined;
-      const text = new vscode.MarkdownString(`At ${momentText(panel.cursor.timeMs)} of the run in the panel:`);
+      const age = panel.staleness.isCurrent ? '' : ', before the file changed';
+      const text = new vscode.MarkdownString(`At ${momentText(panel.cursor.timeMs)} of the run in the panel${age}:`);
       text.appendCodeblock(lines.join('\n'), 'dsys');
       return new vscode.Hover(text, range);
     },

@@ -82,6 +82,8 @@ let clickedMs: number | undefined;
 const systemChoices = newChoices();
 let systems: SystemsView | undefined;
 let isStale = false;
+/** Why the system view can't follow the text. */
+let invalid: string | undefined;
 let declared: Declared | undefined;
 /** The fault model that the cursor of the text is in. */
 let pointedModel: string | undefined;
@@ -99,6 +101,8 @@ function show(subject: PanelSubject, given: Origin): void {
   current?.page.dispose();
   current = undefined;
   systems = undefined;
+  isStale = false;
+  invalid = undefined;
   pointAt(undefined, undefined);
   if (subject.kind === 'running') {
     showRunning(subject.running, origin);
@@ -217,7 +221,10 @@ function drawSystems(view: SystemsView): void {
     },
     savePicture,
     runScenario: (uri, system, scenario) => rerun({ uri, system, scenario, seed: undefined }),
-    drawn: ({ topology, source }) => pointAt(topology, source?.declarations),
+    drawn: ({ topology, source }) => {
+      pointAt(topology, source?.declarations);
+      markInvalid(root, invalid, isStale);
+    },
     ...(!isManifest && { simulate: (system, failure, row) => post({ type: 'simulate', system, failure, row }) }),
   };
   mountSystems(root, view, { host, choices: systemChoices });
@@ -225,13 +232,14 @@ function drawSystems(view: SystemsView): void {
 
 function pointAt(topology: Declared['topology'] | null | undefined, declarations: Declared['declarations'] | undefined): void {
   declared = topology && declarations ? { topology, declarations } : undefined;
-  pointing.show(declared);
+  pointing.show(isStale ? undefined : declared);
 }
 
-/** An edit moves the declarations. The system view will follow it, and so doesn't change meanwhile. */
-function showStaleness(staleness: Staleness | null, invalid: string | undefined): void {
+/** An edit moves the declarations, so nothing points at them meanwhile. */
+function showStaleness(staleness: Staleness | null, why: string | undefined): void {
+  invalid = why;
   isStale = staleness !== null;
-  if (systems) markInvalid(root, invalid);
+  if (systems) markInvalid(root, invalid, isStale);
   else markStale(root, running && staleness === 'running' ? null : staleness);
   pointing.show(isStale ? undefined : declared);
 }
@@ -252,7 +260,7 @@ function followCursor(place: SourcePlace): void {
 
 /** Without a seed, all seeds run. After an edit, the seed that is shown may pass while others fail. */
 function rerun(origin: Origin, seed?: number, variant?: string): void {
-  post({ type: 'rerun', origin: { ...origin, seed, variant: seed === undefined ? undefined : variant } });
+  post({ type: 'rerun', origin: { ...origin, seed, ...(seed === undefined ? { variant: undefined, schedule: undefined } : { variant }) } });
 }
 
 /** Offers to run again. After a reload of the window, the extension no longer has the run. */

@@ -15,17 +15,18 @@ export function markStale(root: HTMLElement, staleness: Staleness | null): void 
   showNotice(root, staleness === null ? undefined : reasons[staleness]);
 }
 
-/** Says why the system view can't follow the text. Its fixes no longer fit. */
-export function markInvalid(root: HTMLElement, why: string | undefined): void {
+/** Marks the system view as that of an earlier text, and says why if it can't follow. Its fixes then no longer fit. */
+export function markInvalid(root: HTMLElement, why: string | undefined, isStale: boolean): void {
+  root.querySelector('.first-screen')?.classList.toggle('stale', isStale);
   for (const apply of root.querySelectorAll<HTMLButtonElement>('button.apply')) apply.disabled = why !== undefined;
-  showNotice(root, why);
+  showNotice(root, why ?? (isStale ? 'Updating…' : undefined));
 }
 
 function showNotice(root: HTMLElement, text: string | undefined): void {
   const shown = root.querySelector('.stale-notice');
   if (shown?.textContent === text) return;
   shown?.remove();
-  if (text) root.querySelector('.frame-path, .run-head')?.prepend(h('span', { class: 'stale-notice', role: 'status' }, text));
+  if (text) root.querySelector('.frame-path, .run-head, .proof')?.prepend(h('span', { class: 'stale-notice', role: 'status' }, text));
 }
 
 export function showOffer(root: HTMLElement, action: Action): void {

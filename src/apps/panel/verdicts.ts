@@ -17,16 +17,17 @@ export interface VerdictActions {
 
 /** The badge with the overall verdict. */
 export function badge(run: RunView): HTMLElement {
-  const { passed: isShownPassing, explored, sweep, seed, skipsSeeds, unreproduced } = run;
-  const passed = isShownPassing && sweep?.result !== 'breaks';
-  if (explored?.isOpen) return h('span', { class: 'badge open' }, 'Not proved');
-  if (passed && unreproduced) return h('span', { class: 'badge open' }, 'Not reproduced');
-  if (passed && isIdle(run)) return h('span', { class: 'badge open' }, 'Nothing happened');
-  if (passed && run.onlyRan) return h('span', { class: 'badge ran', title: 'It promises nothing. Add an expect line.' }, 'Ran');
-  if (passed && skipsSeeds) return h('span', { class: 'badge open' }, `Seed ${seed} passed`);
-  if (passed && run.verdicts.some(({ kind, isOpen }) => kind === 'expectation' && isOpen))
-    return h('span', { class: 'badge open' }, '? Open');
-  return h('span', { class: passed ? 'badge passed' : 'badge failed' }, passed ? '✓ Passed' : '✗ Failed');
+  const { passed, mark, explored, sweep, variant, seed, schedule, skipsSeeds, unreproduced } = run;
+  const open = (text: string): HTMLElement => h('span', { class: 'badge open' }, text);
+  if (explored?.isOpen) return open('Not proved');
+  if (!passed) return mark === 'not-checked' ? open('? Open') : h('span', { class: 'badge failed' }, '✗ Failed');
+  if (mark === 'breaks' || sweep?.result === 'breaks') return open(`Passed with ${variant}, but not with all`);
+  if (unreproduced) return open('Not reproduced');
+  if (isIdle(run)) return open('Nothing happened');
+  if (mark === null && !schedule) return h('span', { class: 'badge ran', title: 'It promises nothing. Add an expect line.' }, 'Ran');
+  if (skipsSeeds || schedule) return open(`Seed ${seed} passed`);
+  const isOpen = mark ? mark === 'not-checked' : run.verdicts.some((each) => each.kind === 'expectation' && each.isOpen);
+  return isOpen ? open('? Open') : h('span', { class: 'badge passed' }, '✓ Passed');
 }
 
 /** The overall verdict, and what was run. */
@@ -36,6 +37,7 @@ export function buildBar(run: RunView, actions: Pick<VerdictActions, 'rerun' | '
     run.topology.system,
     run.faultModel ? `under ${run.faultModel}` : '',
     run.variant ?? '',
+    run.schedule ? `adversarial order (${run.schedule})` : '',
     formatDuration(run.durationMs * 1e6),
     run.explored
       ? (run.explored.claims[0] ?? '')

@@ -4,8 +4,9 @@ import type { OverviewCell } from '../../analysis/views/overview/system-overview
 import type { Served } from '../../base/served-rows.ts';
 import type { Unit } from '../../base/units.ts';
 import type { FaultPeriod } from '../../execution/simulator/summary/summary.ts';
+import type { Based } from './basis.ts';
 
-export interface ComparisonView {
+export interface ComparisonView extends Based {
   /** As it is declared. */
   readonly system: string;
   readonly scenario: string;

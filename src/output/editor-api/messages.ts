@@ -1,19 +1,25 @@
 // The custom requests that extend the Language Server Protocol: their names, parameters and results. Both the client
 // and the server import this file, so they can't disagree.
 
+import type { Mark } from '../../base/mark.ts';
 import type { Repair } from '../../base/repair.ts';
 import type { Replay } from '../../base/replay.ts';
 import type { StatementKind } from '../../base/statement.ts';
+import type { Based, Basis, Move } from './basis.ts';
 import type { DetailLevel } from './run-details.ts';
 import type { LiveProgress } from './running-view.ts';
 import type { ConcreteFailure, Preview, SourceRange, SystemsView, SystemView } from './system-view.ts';
-import type { RunView, StepsView, TopologyView } from './view-model.ts';
+import type { RunView, SourcePlace, StepsView, TopologyView } from './view-model.ts';
 
 /** Names of the custom requests. */
 export const requests = {
   run: 'dsys/run',
   shrink: 'dsys/shrink',
   scenarios: 'dsys/scenarios',
+  tests: 'dsys/tests',
+  testFile: 'dsys/testFile',
+  basis: 'dsys/basis',
+  areCurrent: 'dsys/areCurrent',
   topology: 'dsys/topology',
   systemView: 'dsys/systemView',
   changes: 'dsys/changes',
@@ -46,6 +52,24 @@ export interface PendingDiagnostics {
 }
 
 export const updatingSource = 'dsys, updating…';
+
+/** The server sends this notification to the extension after every change, in the editor or on disk. */
+export const filesChangedNotification: string = 'dsys/filesChanged';
+
+export interface FilesChangedParams {
+  /** The files that have changed, come or gone, and those that depend on them. */
+  readonly files: readonly string[];
+  /** Closed files that have gone, while their text has appeared elsewhere. */
+  readonly moves: readonly Move[];
+}
+
+/** `dsys/areCurrent` says for each basis whether its results still apply. `dsys/basis` takes `ScenariosParams`, and gives the present one. */
+export interface AreCurrentParams {
+  readonly bases: readonly Basis[];
+}
+
+/** The endings of the files that can implement an external protocol. */
+export const programEndings: readonly string[] = ['js', 'cjs', 'wasm'];
 
 /**
  * Commands of code lenses, with their arguments: `dsys.run` (uri: string, choice?: { system, scenario, seed?, compares? }),
@@ -95,7 +119,7 @@ export interface PreviewParams {
 export const libraryScheme = 'dsys-library';
 
 /**
- * `dsys/run` simulates a scenario or runs an exploration. The server reports progress through `$/progress` on
+ * `dsys/run` judges a scenario or an exploration as `dsys test` does. The server reports progress through `$/progress` on
  * `workDoneToken` and stops when the request is canceled. It defaults to the first system and that system's first
  * scenario.
  */
@@ -107,6 +131,8 @@ export interface RunParams {
   readonly seed?: number;
   /** Under `vary`, the value to show, as `RunView.variant` has it. The default is the first that fails, or else the first. */
   readonly variant?: string;
+  /** With `seed`, another order of messages, as `RunView.schedule` has it. Only safety is then checked. */
+  readonly schedule?: string;
   /** For an exploration: start from the state that these steps of `dsys/steps` lead to. */
   readonly after?: readonly string[];
   /** The number of seeds to try. The default is the scenario's own setting. */
@@ -172,6 +198,30 @@ export interface ScenarioInfo {
 }
 
 export type ScenariosResult = readonly ScenarioInfo[];
+
+/** `dsys/tests` lists the files that have a system or an error. */
+export interface TestsParams {
+  /** By default, all that are open or in a folder of the workspace. */
+  readonly files?: readonly string[];
+  /** Whether the server first looks for changes on disk that it hasn't been told of. */
+  readonly rereads?: boolean;
+}
+
+export interface TestedFile {
+  readonly uri: string;
+  readonly scenarios: ScenariosResult;
+}
+
+/** `dsys/testFile` takes `ScenariosParams`, and does the rest of `dsys test`: the checks and the generated runs. */
+export interface FileTestResult extends Based {
+  readonly mark: Mark;
+  /** The errors, or else the open promises. */
+  readonly problems: readonly { readonly text: string; readonly place: SourcePlace | null }[];
+  /** What holds, as sentences without final periods. */
+  readonly claims: readonly string[];
+  /** Shows the first error that a run can show. */
+  readonly replay?: FailureScenarioParams | undefined;
+}
 
 /** `dsys/topology`: nodes, zones and links of a system, without a run. */
 export interface TopologyParams {

@@ -31,6 +31,8 @@ export interface Origin {
   readonly seed: number | undefined;
   /** Under `vary`, the value that is shown. */
   readonly variant?: string | undefined;
+  /** Set if the seed has run with another order of messages than its scenario. */
+  readonly schedule?: string | undefined;
   /** When stepping through an exploration, the steps taken so far. */
   readonly path?: readonly string[];
   /** Whether to stop before the last step of the path. */

@@ -1,3 +1,4 @@
+import type { Based } from './basis.ts';
 import type { SourcePlace } from './view-model.ts';
 
 /** `dsys/prove` proves one `lemmas` block, and stops when the request is canceled. */
@@ -19,7 +20,7 @@ export interface ProofRowView {
 }
 
 /** The result of a proof, in the words of `dsys prove`. */
-export interface ProofView {
+export interface ProofView extends Based {
   readonly name: string;
   readonly verdict: 'proved' | 'failed' | 'undecided' | 'refused';
   readonly headline: string;

@@ -15,6 +15,7 @@ import type { Fix } from '../../base/finding.ts';
 import type { DiffLine } from '../../base/fix-diff.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
+import type { Based } from './basis.ts';
 import type { ComparisonView } from './comparison-view.ts';
 import type { SourceView } from './source-view.ts';
 import type { PlayedRun, SourceRange, TopologyView } from './view-model.ts';
@@ -66,7 +67,7 @@ export interface Preview {
   readonly also?: { readonly title: string; readonly change: Change };
 }
 
-export interface SystemsView {
+export interface SystemsView extends Based {
   /** It takes the place of the fix. */
   readonly preview?: Preview;
   /** The worst first. */

@@ -3,6 +3,7 @@
 
 import type { LoadMap } from '../../analysis/views/overview/system-overview.ts';
 import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
+import type { Mark } from '../../base/mark.ts';
 import type { FaultKind } from '../../base/replay.ts';
 import type { Judged } from '../../base/replayed.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
@@ -13,6 +14,7 @@ import type { DescribedStep, StepThroughView } from '../../pipeline/step-view.ts
 import type { SentencePart } from '../../words/violations.ts';
 import type { Diagram } from '../diagram/diagram.ts';
 import type { Story } from '../diagram/story.ts';
+import type { Based } from './basis.ts';
 import type { Scene } from './scene.ts';
 
 /** Increment this when a change would make an older panel misread newer data. */
@@ -310,7 +312,7 @@ export interface SideView {
 export type { DescribedStep };
 
 /** The view for stepping through an exploration by hand: the current state and the enabled steps. */
-export interface StepsView extends StepThroughView {
+export interface StepsView extends StepThroughView, Based {
   readonly system: string;
   readonly exploration: string;
   readonly faultModel: string | null;
@@ -341,7 +343,7 @@ export interface Deferred {
   readonly hasTables: boolean;
 }
 
-export interface RunView {
+export interface RunView extends Based {
   /** Set if the load of links has a goal. */
   readonly loads?: LoadMap | undefined;
   readonly version: typeof viewVersion;
@@ -380,8 +382,10 @@ export interface RunView {
   readonly seeds: number;
   /** Whether a single seed was asked for, although the scenario has others. */
   readonly skipsSeeds?: boolean;
-  /** Whether the scenario promises nothing, so that it can't be said to pass. */
-  readonly onlyRan?: boolean;
+  /** The worst mark of all that ran, as in `dsys test`. Null if the scenario promises nothing. */
+  readonly mark?: Mark | null;
+  /** Set if the run has another order of messages than its scenario: `pct:3`. */
+  readonly schedule?: string | undefined;
   readonly durationMs: number;
   readonly digest: string;
   readonly topology: TopologyView;

@@ -6,6 +6,8 @@ import { ModelAudits } from './model-audits.ts';
 export const audit: EditorTool = {
   createManifests(shared) {
     const { Connection: connection, Uris: uris, Workspace: workspace, Configuration: configuration } = shared.dsys;
-    return new Manifests(connection, uris, () => isOn(shared, 'audit', 'enabled'), new ModelAudits(workspace, configuration, uris));
+    const isEnabled = (): Promise<boolean> => isOn(shared, 'audit', 'enabled');
+    const models = new ModelAudits(workspace, configuration, uris);
+    return new Manifests(connection, uris, isEnabled, models, (files) => shared.dsys.Changes.announce(files));
   },
 };

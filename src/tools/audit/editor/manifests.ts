@@ -54,6 +54,7 @@ const quietMs = 300;
 export class Manifests {
   private readonly open = new Map<string, TextDocument>();
   private readonly audits = new Map<string, Promise<Audited>>();
+  private readonly revisions = new Map<string, number>();
   /** It keeps the compiled products and its answers from one edit to the next. */
   private judge: Judge | undefined;
   private readonly queue = new DebouncedQueue(
@@ -67,6 +68,7 @@ export class Manifests {
     private readonly uris: UriMapper,
     private readonly isEnabled: () => Promise<boolean>,
     private readonly models: ModelAudits,
+    private readonly onChanged: (uris: readonly string[]) => void,
   ) {}
 
   /** Takes the notifications about YAML documents. The result passes on those about all others. */
@@ -120,6 +122,10 @@ export class Manifests {
     return this.open.has(uri);
   }
 
+  versionOf(uri: string): string | undefined {
+    return this.open.has(uri) ? `revision ${this.revisions.get(uri)}` : undefined;
+  }
+
   /** Audits the open manifests next to a file or in its environment again, or all of them. */
   changed(uri?: string): void {
     this.renew((other) => uri === undefined || folderOf(other) === folderOf(uri) || this.models.areRelated(other, uri));
@@ -130,11 +136,14 @@ export class Manifests {
   }
 
   private renew(isAffected: (uri: string) => boolean): void {
-    for (const other of [...this.open.keys()].filter(isAffected)) {
+    const affected = [...this.open.keys()].filter(isAffected);
+    for (const other of affected) {
+      this.revisions.set(other, (this.revisions.get(other) ?? 0) + 1);
       this.audits.delete(other);
       this.queue.touch(other);
       this.queue.want(other);
     }
+    if (affected.length > 0) this.onChanged(affected);
   }
 
   /** Editors also ask by themselves after each keystroke. Those requests don't start an audit. */
