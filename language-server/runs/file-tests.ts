@@ -3,15 +3,18 @@
 import { interruptAndCheck } from 'langium';
 import type { CancellationToken } from 'vscode-languageserver';
 import { host } from '#host';
+import { noFailure } from '../../src/analysis/views/overview/system-overview.ts';
 import type { Finding } from '../../src/base/finding.ts';
 import { isOpenPromise } from '../../src/base/mark.ts';
 import { isLibraryUri } from '../../src/base/source.ts';
-import type { FileTestResult, TestedFile } from '../../src/output/editor-api/messages.ts';
+import type { FailureScenarioParams, FileTestResult, TestedFile } from '../../src/output/editor-api/messages.ts';
 import type { Report } from '../../src/output/report/report.ts';
 import { markOfReport, statementsOf } from '../../src/output/report/statements.ts';
 import type { CheckReport } from '../../src/pipeline/api.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
+import { isInSystem } from '../../src/pipeline/copies/owners.ts';
 import { showFindings } from '../../src/pipeline/copies/shown-findings.ts';
+import { findGeneratedRun } from '../../src/pipeline/promises/find.ts';
 import { addRuns } from '../../src/pipeline/promises/judge.ts';
 import { summaryOf } from '../../src/pipeline/summary.ts';
 import { AnalysisClient } from '../../src/pipeline/workers/analysis-client.ts';
@@ -91,6 +94,13 @@ async function judge(
   }).catch((error: unknown) => (isUnchanged() ? Promise.reject(error) : null));
 }
 
+/** The generated run that has broken a promise. */
+function findWitness({ uri, systems }: CheckReport, finding: Finding): FailureScenarioParams | undefined {
+  const own = systems.filter(({ code }) => isInSystem(code, finding));
+  const found = finding.witness?.kind === 'run' ? findGeneratedRun(own, undefined, finding.witness.scenario) : undefined;
+  return found && { uri, system: found.code.name, failure: noFailure, row: null, shrunk: found.scenario };
+}
+
 /** The scenarios have marks of their own, also those that need a program. */
 function describe(session: Session, check: CheckReport): Omit<FileTestResult, 'basis'> {
   const { uri } = check;
@@ -108,6 +118,6 @@ function describe(session: Session, check: CheckReport): Omit<FileTestResult, 'b
     mark: markOfReport(report),
     problems: problems.map(({ text, span }) => ({ text, place: span ? placeOf(session, span) : null })),
     claims: said.flatMap(({ kind, text, isPartial, isDetail }) => (kind === 'holds' && !isPartial && !isDetail ? text : [])),
-    replay: errors.flatMap((finding) => replayParams(session, uri, finding) ?? [])[0],
+    replay: errors.flatMap((finding) => replayParams(session, uri, finding) ?? findWitness(check, finding) ?? [])[0],
   };
 }

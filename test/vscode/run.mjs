@@ -26,7 +26,7 @@ const vsixMaxBytes = 10_000_000;
 const maxTidyMs = 15_000;
 const only = option('--only');
 /** Those that CI runs without `--all`. */
-const sampledSessions = ['installed', 'suite', 'debug', 'playback', 'quiet', 'readme', 'web'].map((name) => `${name}.mjs`);
+const sampledSessions = ['installed', 'suite', 'debug', 'playback', 'quiet', 'readme', 'test-view', 'web'].map((name) => `${name}.mjs`);
 const hasPictures = process.argv.includes('--pictures');
 /** For what hangs: a busy machine takes its time. */
 const overallTimeoutMs = Number(process.env.DSYS_VSCODE_TIMEOUT_MS ?? 30 * 60_000);

@@ -20,7 +20,7 @@ import { type Declared, Pointing } from './pointing.ts';
 import { showProof } from './proof/proof.ts';
 import { markInvalid, markStale, offerToSave, showOffer } from './run-notices.ts';
 import { RunningPage } from './running/running.ts';
-import { PreviousRuns } from './runs/previous-run.ts';
+import { PreviousRuns } from './runs/kept-runs.ts';
 import { button, h } from './shared/dom.ts';
 import { pictureOf } from './shared/picture.ts';
 import type { Choices } from './shared/store.ts';
@@ -103,6 +103,7 @@ function show(subject: PanelSubject, given: Origin): void {
   systems = undefined;
   isStale = false;
   invalid = undefined;
+  root.ariaBusy = null;
   pointAt(undefined, undefined);
   if (subject.kind === 'running') {
     showRunning(subject.running, origin);

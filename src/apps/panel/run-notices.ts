@@ -17,9 +17,11 @@ export function markStale(root: HTMLElement, staleness: Staleness | null): void 
 
 /** Marks the system view as that of an earlier text, and says why if it can't follow. Its fixes then no longer fit. */
 export function markInvalid(root: HTMLElement, why: string | undefined, isStale: boolean): void {
-  root.querySelector('.first-screen')?.classList.toggle('stale', isStale);
+  // While the user types, the view only fades, so that nothing moves.
+  root.ariaBusy = String(isStale && why === undefined);
+  root.querySelector('.first-screen')?.classList.toggle('stale', why !== undefined);
   for (const apply of root.querySelectorAll<HTMLButtonElement>('button.apply')) apply.disabled = why !== undefined;
-  showNotice(root, why ?? (isStale ? 'Updating…' : undefined));
+  showNotice(root, why);
 }
 
 function showNotice(root: HTMLElement, text: string | undefined): void {

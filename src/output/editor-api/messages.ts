@@ -267,7 +267,7 @@ export interface FailureScenarioParams {
   readonly isWorstCase?: boolean;
   /** Whether the user has added faults to the replay, so that its prediction no longer applies. */
   readonly isAltered?: boolean;
-  /** The scenario that `dsys/shrink` has written. It takes the place of `failure` and `row`. */
+  /** The scenario that `dsys/shrink` or `dsys/testFile` has written. It takes the place of `failure` and `row`. */
   readonly shrunk?: { readonly name: string; readonly lines: readonly string[] };
 }
 

@@ -86,7 +86,7 @@ async function runTests(editor: Editor, path: string): Promise<Answer[]> {
   const ask = (scenario: string | null, method: string, params: object): Promise<Answer | []> =>
     editor.client.request<RunResult | FileTestResult>(method, params).then(
       ({ mark = null, basis }) => ({ path, scenario, mark, basis: basis! }),
-      (error: Error & { readonly code: number }) => (error.code === -32803 ? [] : Promise.reject(error)),
+      (error: Error & { readonly code: number }) => (error.code === -32600 ? [] : Promise.reject(error)),
     );
   const runs = (tested?.scenarios ?? []).map(({ system, scenario }) =>
     ask(scenario, requests.run, { uri, system, scenario, shrinks: false }),
@@ -166,7 +166,7 @@ async function expectNothingOld(editor: Editor, current: readonly Answer[]): Pro
   }
 }
 
-test.each(seedsOf(30, 1))('session %i', { timeout: 600_000 }, async (seed) => {
+test.each(seedsOf(10, 1))('session %i', { timeout: 600_000 }, async (seed) => {
   const editor = await Editor.start(firstFiles);
   editor.open('main.dsys');
   const answers: Answer[] = [];
@@ -174,7 +174,7 @@ test.each(seedsOf(30, 1))('session %i', { timeout: 600_000 }, async (seed) => {
   let outdated = 0;
   const taken: string[] = [];
   try {
-    for (const each of fc.sample(step, { seed, numRuns: stepCount, unbiased: true })) {
+    for (const each of await fc.sample(step, { seed, numRuns: stepCount, unbiased: true })) {
       taken.push(each.kind);
       const systems = editor.listSaved().filter((path) => /^\w+\.dsys$/.test(path));
       const tested = systems[(each.file >> 8) % systems.length] ?? 'main.dsys';

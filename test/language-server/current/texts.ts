@@ -2,9 +2,10 @@
 
 import * as fc from 'fast-check';
 
-const protocol = (second: string, requirement: string): string => `protocol Race {
+export const protocol = (second: string, requirement: string): string => `protocol Race {
   message First
   message Second
+  operation Ask()
   timer later
   var got = 0
   var wrong = false
@@ -13,6 +14,7 @@ const protocol = (second: string, requirement: string): string => `protocol Race
     broadcast First
     set later after 5ms
   }
+  on op: Ask { reply }
   on recover { set later after 5ms }
   on timeout later { broadcast Second }
   on m: First { got += 1 }
@@ -22,7 +24,7 @@ const protocol = (second: string, requirement: string): string => `protocol Race
 `;
 
 /** It is safe, broken only by another schedule, or broken in every run. */
-const handlers = ['got += 1', 'if got == 0 { wrong = true }', 'if got > 0 { wrong = true }'];
+export const handlers: readonly string[] = ['got += 1', 'if got == 0 { wrong = true }', 'if got > 0 { wrong = true }'];
 
 const lead = fc.constantFrom('', '\n', '// One\n// Two\n');
 
@@ -33,7 +35,7 @@ export const protocolText: fc.Arbitrary<string> = fc
 export const importPaths: readonly string[] = ['./lib/race', './moved/race', './lib/renamed'];
 
 /** They hold, break, and stay open. */
-const expectations = ['expect messages >= 1', 'expect messages >= 1000', 'when s[0].got > 99 crash(s[0])', ''];
+export const expectations: readonly string[] = ['expect messages >= 1', 'expect messages >= 1000', 'expect downtime(Ask) <= 1s', ''];
 
 export function writeSystem(path: string, nodes: number, expectation: string, extra: string): string {
   return `import Race from "${path}"
@@ -54,6 +56,7 @@ const extras = [
   'faults One { crash 1 of s }',
   'scenario Added (duration: 1s, seeds: 1) { expect messages == 0 }',
   'explore All { }',
+  'service Api { needs atleast(1, s)  requires availability >= 99% }',
   'scenario Unfinished (',
 ];
 

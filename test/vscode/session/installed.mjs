@@ -13,6 +13,9 @@ export default async function installed(workbench) {
   await page.locator('.statusbar-item', { hasText: 'Restricted Mode' }).waitFor();
   // VS Code reads what extensions contribute after the window has opened.
   await page.locator('.dsys-lang-file-icon').first().waitFor();
+  // The Testing view is there before any file is open, but the language server, which would find the error of too-small.dsys, is not.
+  await page.locator('.activitybar a[aria-label^="Testing"]').waitFor();
+  await page.locator('.statusbar-item[aria-label*="No Problems"]').waitFor();
   await workbench.command('dsys: Open Example…');
   await page.locator('.quick-input-widget input[type=text]').fill('etcd-three');
   await page.locator('.quick-input-list .monaco-list-row', { hasText: 'etcd-three-zones' }).click();

@@ -14,14 +14,6 @@ function extension(): vscode.Extension<DsysApi> {
   return found;
 }
 
-/** The suite is loaded with the window (`*`), before anybody can open something. */
-const wasActive = vscode.extensions.getExtension('dsys.dsys')?.isActive;
-
-test('it sleeps until a .dsys file is opened', () => {
-  assert.equal(wasActive, false);
-  return Promise.resolve();
-});
-
 test('it activates', async () => {
   await extension().activate();
   assert.equal(extension().isActive, true);

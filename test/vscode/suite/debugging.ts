@@ -56,3 +56,29 @@ test('a run is stepped through, forward and backward', async () => {
     tracking.dispose();
   }
 });
+
+test('after an edit, the debugger makes a new run instead of replaying the old one', async () => {
+  const document = await open('counter.dsys');
+  const choice = { system: 'Counting', scenario: 'OneCrash', seed: 1 };
+  await vscode.commands.executeCommand('dsys.run', document.uri, choice);
+  const edit = new vscode.WorkspaceEdit();
+  edit.insert(document.uri, new vscode.Position(0, 0), '\n'.repeat(40));
+  await vscode.workspace.applyEdit(edit);
+  const stopped = Promise.withResolvers<Stopped>();
+  const tracking = vscode.debug.registerDebugAdapterTrackerFactory('dsys', {
+    createDebugAdapterTracker: () => ({ onDidSendMessage: ({ event, body }) => event === 'stopped' && stopped.resolve(body) }),
+  });
+  try {
+    await vscode.commands.executeCommand('dsys.debug', document.uri, choice);
+    const { threadId } = await withTimeout(stopped.promise, 30_000, () => 'the debugger did not stop');
+    const { stackFrames } = await vscode.debug.activeDebugSession!.customRequest('stackTrace', { threadId });
+    assert.match(document.lineAt(stackFrames[0].line - 1).text, /on start/);
+  } finally {
+    await vscode.debug.stopDebugging();
+    tracking.dispose();
+    const undone = new vscode.WorkspaceEdit();
+    undone.delete(document.uri, new vscode.Range(0, 0, 40, 0));
+    await vscode.workspace.applyEdit(undone);
+    await document.save();
+  }
+});
