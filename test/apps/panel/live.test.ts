@@ -90,4 +90,15 @@ describe.skipIf(!hasBrowser)('a live run', () => {
     expect((await posted('load')).map(({ level }) => level)).toEqual(['tables', 'tables', 'everything']);
     expect(await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow')).toBe(clock);
   });
+
+  test('a passing row of a scenario that fails is neither failed nor green', async () => {
+    const varied =
+      'system S { const n = 1  node a[n]  run P on a  scenario X (duration: 1s, seeds: 1) { vary n in [2, 9]  expect messages <= 9 } }';
+    await panel.client.change(uri, `protocol P { message M  on start { broadcast M }  on m: M { } }\n${varied}`);
+    await panel.showScenario('failing-row');
+    expect(await panel.page.locator('.badge').getAttribute('class')).toBe('badge failed');
+    await panel.showScenario('passing-row', { seed: 1, variant: 'n = 2' });
+    expect(await panel.page.locator('.badge').getAttribute('class')).toBe('badge open');
+    expect(await panel.page.locator('.badge').innerText()).toContain('n = 2');
+  });
 });

@@ -76,7 +76,8 @@ async function moveFiles(workbench, counter) {
 
 async function saveNewFile(workbench) {
   const { page, workspace } = workbench;
-  await workbench.command('File: New Untitled Text File');
+  await page.keyboard.press('Control+Alt+n');
+  await workbench.tab('Untitled-1').waitFor();
   await workbench.command('Change Language Mode');
   await page.locator('.quick-input-widget input[type=text]').fill('dsys');
   await workbench.choose('dsys');
