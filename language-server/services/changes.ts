@@ -2,11 +2,10 @@ import type { FileEvent } from 'vscode-languageserver';
 import { configName } from '../../src/language/project/config.ts';
 import type { Move } from '../../src/output/editor-api/basis.ts';
 import { type FilesChangedParams, filesChangedNotification, programEndings } from '../../src/output/editor-api/messages.ts';
-import { type DiskChange, isAmong } from './disk.ts';
-import { isKnown, knownFiles, type SharedServices } from './server-services.ts';
+import { type DiskChange, isAmong } from '../state/disk.ts';
+import { type FileChanges, isKnown, knownFiles, type SharedServices } from './server-services.ts';
 
-/** Every change of a file passes through here, and reaches all that show a result: diagnostics, lenses, hints and the extension. */
-export class FileChanges {
+export class DefaultFileChanges implements FileChanges {
   constructor(private readonly services: SharedServices) {}
 
   edited(uri: string, text: string): void {
@@ -17,7 +16,6 @@ export class FileChanges {
     this.refreshOpen(dependants);
   }
 
-  /** Unsaved changes are discarded, so the file is what the disk has. */
   closed(uri: string): void {
     const { Workspace: workspace, Publisher: publisher } = this.services.dsys;
     const dependants = workspace.dependants(uri);
@@ -27,7 +25,6 @@ export class FileChanges {
     this.refreshOpen(dependants);
   }
 
-  /** Takes the events of the editor's file watchers. */
   reported(events: readonly FileEvent[]): void {
     const { Disk: disk, Configuration: configuration, Session: session } = this.services.dsys;
     const uris = events.map(({ uri }) => uri);
@@ -38,7 +35,6 @@ export class FileChanges {
     this.apply({ affected: [...affected, ...(hasProgram ? session.listFilesWithPrograms() : [])], moves }, isConfigured);
   }
 
-  /** Before a run, which takes far longer than reading its files. */
   reread(uri: string): void {
     const { Disk: disk, Workspace: workspace, Configuration: configuration } = this.services.dsys;
     this.apply(disk.compare(workspace.sourcesOf(uri)), configuration.hasChanged());
@@ -49,14 +45,12 @@ export class FileChanges {
     this.apply(disk.compareAll(), configuration.hasChanged());
   }
 
-  /** Tells the extension that the results of these files may be old. */
   announce(files: readonly string[], moves: readonly Move[] = []): void {
     const { Connection: connection, Editor: editor, Uris: uris } = this.services.dsys;
     const params: FilesChangedParams = { files, moves };
     if (editor.client.isExtension) void connection.sendNotification(filesChangedNotification, uris.write(params));
   }
 
-  /** Has the editor ask for its hints and lenses again. */
   refresh(): void {
     const { Connection: connection } = this.services.dsys;
     for (const what of ['inlayHint', 'codeLens']) void connection.sendRequest(`workspace/${what}/refresh`).catch(() => undefined);

@@ -18,12 +18,12 @@ import { withProgress } from '../runs/progress.ts';
 import { Session } from '../runs/session.ts';
 import { BackgroundAnalysis } from '../state/background-analysis.ts';
 import { Configuration } from '../state/configuration.ts';
+import { Disk } from '../state/disk.ts';
 import { ignoreManifests } from '../state/manifests.ts';
 import { tools } from '../tools.ts';
 import { cancelled } from './answer.ts';
 import { DocumentBuilder } from './builder.ts';
-import { FileChanges } from './changes.ts';
-import { Disk } from './disk.ts';
+import { DefaultFileChanges } from './changes.ts';
 import { DocumentFactory, Documents, SingleLanguage } from './documents.ts';
 import { languageModule, sharedLanguageModule } from './language.ts';
 import { LanguageServer } from './language-server.ts';
@@ -49,8 +49,13 @@ const addedModule: Module<SharedServices, AddedServices['dsys']> = {
     }),
   Uris: () => new UriMapper(),
   Editor: () => ({ client: clientOf({ capabilities: {} }) }),
-  Disk: (shared) => new Disk(shared),
-  Changes: (shared) => new FileChanges(shared),
+  Disk: ({ dsys, workspace }) =>
+    new Disk(dsys.Workspace, dsys.Uris, {
+      listFolders: () => (workspace.WorkspaceManager.workspaceFolders ?? []).map(({ uri }) => uri),
+      listFiles: () => workspace.TextDocuments.keys().map((uri) => dsys.Uris.ofDocument(uri)),
+      has: (uri) => workspace.TextDocuments.get(uri) !== undefined,
+    }),
+  Changes: (shared) => new DefaultFileChanges(shared),
   Workspace: (shared) =>
     new Workspace({
       readText: host.readText,

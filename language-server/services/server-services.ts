@@ -1,14 +1,13 @@
 import type { LangiumServices, LangiumSharedServices } from 'langium/lsp';
-import type { CancellationToken, Connection, Diagnostic, PublishDiagnosticsParams } from 'vscode-languageserver';
+import type { CancellationToken, Connection, Diagnostic, FileEvent, PublishDiagnosticsParams } from 'vscode-languageserver';
 import type { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { Client } from '../host/client.ts';
 import type { UriMapper } from '../host/uris.ts';
 import type { Session } from '../runs/session.ts';
 import type { BackgroundAnalysis } from '../state/background-analysis.ts';
 import type { Configuration } from '../state/configuration.ts';
+import type { Disk } from '../state/disk.ts';
 import type { Manifests } from '../state/manifests.ts';
-import type { FileChanges } from './changes.ts';
-import type { Disk } from './disk.ts';
 
 /** What dsys adds to Langium's shared services. Its URIs are the server's own, and `Uris` converts those of documents. */
 export interface AddedServices {
@@ -27,6 +26,22 @@ export interface AddedServices {
     readonly Manifests: Manifests;
     readonly Publisher: Publisher;
   };
+}
+
+/** Every change of a file passes through here, and reaches all that show a result: diagnostics, lenses, hints and the extension. */
+export interface FileChanges {
+  edited(uri: string, text: string): void;
+  /** Unsaved changes are discarded, so the file is what the disk has. */
+  closed(uri: string): void;
+  /** Takes the events of the editor's file watchers. */
+  reported(events: readonly FileEvent[]): void;
+  /** Compares a file and its imports with the disk. That is for runs, which take far longer. */
+  reread(uri: string): void;
+  rereadAll(): void;
+  /** Tells the extension that the results of these files may be old. */
+  announce(files: readonly string[]): void;
+  /** Has the editor ask for its hints and lenses again. */
+  refresh(): void;
 }
 
 /** Sends diagnostics, with the version of their document and in the client's spelling of its URI. */

@@ -9,8 +9,6 @@ import {
   State,
 } from 'vscode-languageclient/browser';
 import { decodeOrExplain } from '../../base/decode-text.ts';
-import { isSpecification } from '../../language/frontend/library.ts';
-import { isDataFile } from '../../language/frontend/maps/formats.ts';
 import { hasWorkload, isYamlFile, manifestFiles, manifestLanguage, manifestLimits } from '../../output/editor-api/manifests.ts';
 import { type FileText, type FileTexts, fileNotifications, type WantedFile, type WebStart } from '../../output/editor-api/web-start.ts';
 import { bundledTexts } from './bundled-texts.ts';
@@ -29,6 +27,8 @@ const pattern = '**/{*.dsys,dsys.json}';
 export function createClient(context: vscode.ExtensionContext, options: LanguageClientOptions): LanguageClient {
   const script = vscode.Uri.joinPath(context.extensionUri, sharedBundle).toString(true);
   let worker: ServerWorker | undefined;
+  /** The server asks for the tables and maps that it needs. */
+  const wanted = new Set<string>();
   const connect = async () => {
     const start: WebStart = { script, texts: await bundledTexts(context) };
     worker?.terminate();
@@ -61,7 +61,7 @@ export function createClient(context: vscode.ExtensionContext, options: Language
       workspace: {
         didChangeWatchedFile: async (event, next) => {
           const uri = vscode.Uri.parse(event.uri);
-          const isRead = isSpecification(uri.path) || isDataFile(uri.path) || isYamlFile(uri.path) || uri.path.endsWith('/dsys.json');
+          const isRead = /\.dsys$|\/dsys\.json$/i.test(uri.path) || isYamlFile(uri.path) || wanted.has(uri.toString());
           if (isRead || event.type === FileChangeType.Deleted) await tell([await fileText(uri)]);
           else if (event.type === FileChangeType.Created && (await isFolder(uri)))
             await tellNew(await filesIn(new vscode.RelativePattern(uri, pattern)));
@@ -74,7 +74,11 @@ export function createClient(context: vscode.ExtensionContext, options: Language
       },
     },
   });
-  client.onNotification(fileNotifications.wanted, ({ uri }: WantedFile) => tellNew([vscode.Uri.parse(uri)]));
+  client.onNotification(fileNotifications.wanted, ({ uri }: WantedFile) => {
+    const file = vscode.Uri.parse(uri);
+    wanted.add(file.toString());
+    return tellNew([file]);
+  });
   client.onDidChangeState(async ({ newState }) => {
     if (newState === State.Running) await tellNew(await filesIn(pattern));
   });

@@ -1,7 +1,13 @@
 import * as vscode from 'vscode';
 import type { Basis } from '../../output/editor-api/basis.ts';
 import { type AreCurrentParams, requests } from '../../output/editor-api/messages.ts';
-import type { Server } from './server.ts';
+
+/** The part of the language server that is used here. */
+interface Server {
+  onFilesChanged(listener: () => void): vscode.Disposable;
+  onStarted(listener: () => void): vscode.Disposable;
+  request<Result>(method: string, params: unknown): Promise<Result>;
+}
 
 /** Stands for the result that something shows. */
 export interface Watch extends vscode.Disposable {

@@ -26,10 +26,10 @@ export class PanelStaleness {
   follow(basis: Basis | undefined): void {
     this.watch?.dispose();
     this.invalid = undefined;
-    this.watch = basis && this.results.watch(basis, this.onChange);
+    this.watch = basis && this.results.watch(basis, () => this.markInvalid(undefined));
   }
 
-  markInvalid(why: string): void {
+  markInvalid(why: string | undefined): void {
     this.invalid = why;
     this.onChange();
   }

@@ -83,6 +83,10 @@ class SystemViewer {
     this.lastCommit = new LastCommit(vscode, server, () => void this.update());
     this.listening = vscode.Disposable.from(
       server.onFilesChanged(({ files }) => this.changed(files)),
+      // A busy server reports keystrokes late, which would look like a pause.
+      vscode.workspace.onDidChangeTextDocument(
+        ({ document, contentChanges }) => contentChanges.length > 0 && this.changed([document.uri.toString()]),
+      ),
       server.onStarted(() => {
         this.writeAgain();
         this.updateSoon();
@@ -123,7 +127,15 @@ class SystemViewer {
 
   private updateSoon(): void {
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => void this.update(), quietMs);
+    this.timer = setTimeout(() => void this.updateIfOld(), quietMs);
+  }
+
+  private async updateIfOld(): Promise<void> {
+    const view = this.panel.systems?.view;
+    if (!view || (view.basis && !view.isPartial && (await this.server.results.isCurrent(view.basis)))) return;
+    // The views that are being followed may be the last of the old text, or of the old URI.
+    if (this.followed) this.updateSoon();
+    else await this.update();
   }
 
   async handle(request: SystemRequest): Promise<void> {
@@ -189,10 +201,7 @@ class SystemViewer {
 
   private async update(): Promise<void> {
     const uri = this.panel.systems?.uri;
-    if (uri === undefined) return;
-    if (!this.followed) await this.follow(uri, this.grow(uri, 'verdict'));
-    // The views that are being followed may be the last of the old text, or of the old URI.
-    else if (!this.panel.staleness.isCurrent) this.updateSoon();
+    if (uri !== undefined && !this.followed) await this.follow(uri, this.grow(uri, 'verdict'));
   }
 
   /** Shows each view, until the panel shows something else. */

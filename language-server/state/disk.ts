@@ -2,8 +2,9 @@ import { FileChangeType, type FileEvent } from 'vscode-languageserver';
 import { host } from '#host';
 import { withLineFeeds } from '../../src/base/source.ts';
 import { isSpecification } from '../../src/language/frontend/library.ts';
+import type { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { Move } from '../../src/output/editor-api/basis.ts';
-import { knownFiles, type SharedServices } from './server-services.ts';
+import type { UriMapper } from '../host/uris.ts';
 
 /** The maximum number of workspace files to discover and check. Files that the user opens are always checked. */
 const maxFiles = 2_000;
@@ -17,11 +18,22 @@ export interface DiskChange {
   readonly moves: readonly Move[];
 }
 
+/** What the editor has open. */
+export interface Opened {
+  listFolders(): readonly string[];
+  listFiles(): readonly string[];
+  has(uri: string): boolean;
+}
+
 /** Keeps the list of the folders' specifications, and the workspace's texts, equal to what the disk has. */
 export class Disk {
   readonly files: Set<string> = new Set();
 
-  constructor(private readonly services: SharedServices) {}
+  constructor(
+    private readonly workspace: Workspace,
+    private readonly uris: UriMapper,
+    private readonly opened: Opened,
+  ) {}
 
   /** Adds the specifications of a folder, and returns them. */
   add(folder: string): string[] {
@@ -32,7 +44,7 @@ export class Disk {
 
   /** An event may be about a folder, and its files then get none of their own. */
   apply(events: readonly FileEvent[]): DiskChange {
-    const { Workspace: workspace } = this.services.dsys;
+    const { workspace } = this;
     const named = new Set(events.map(({ uri }) => uri));
     const before = new Set(this.files);
     const deleted = new Set(events.flatMap(({ uri, type }) => (type === FileChangeType.Deleted ? uri : [])));
@@ -53,7 +65,7 @@ export class Disk {
   compareAll(): DiskChange {
     const before = new Set(this.files);
     this.searchAgain();
-    return this.forget(this.listChanged(this.services.dsys.Workspace.readFiles), before);
+    return this.forget(this.listChanged(this.workspace.readFiles), before);
   }
 
   private mayAddFiles({ uri, type }: FileEvent): boolean {
@@ -65,7 +77,7 @@ export class Disk {
   /** Only a search from the top knows what `.gitignore` leaves out. Returns the folders that the host could search. */
   private searchAgain(): Set<string> {
     const searched = new Set<string>();
-    for (const { uri } of this.services.workspace.WorkspaceManager.workspaceFolders ?? []) {
+    for (const uri of this.opened.listFolders()) {
       const folder = new Set([uri.replace(/\/$/, '')]);
       const others = [...this.files].filter((file) => !isAmong(file, folder));
       const found = this.search(uri, maxFiles - others.length);
@@ -78,33 +90,29 @@ export class Disk {
   }
 
   private search(folder: string, atMost: number): string[] | undefined {
-    return host.specificationsBelow(folder, atMost)?.map((file) => this.services.dsys.Uris.own(file));
+    return host.specificationsBelow(folder, atMost)?.map((file) => this.uris.own(file));
   }
 
   private listChanged(files: readonly string[]): string[] {
-    const { Workspace: workspace } = this.services.dsys;
-    return files.filter((file) => !this.isOpen(file) && file.startsWith('file:') && readText(file) !== workspace.text(file));
+    const { workspace } = this;
+    return files.filter((file) => !this.opened.has(file) && file.startsWith('file:') && readText(file) !== workspace.text(file));
   }
 
   /** Drops the texts of these files. An open one keeps the editor's. */
   private forget(files: readonly string[], listedBefore: ReadonlySet<string>): DiskChange {
-    const { Workspace: workspace } = this.services.dsys;
+    const { workspace } = this;
     const gone = [...listedBefore.difference(this.files)];
     const come = [...this.files.difference(listedBefore)];
-    const changed = new Set([...files, ...come].filter((file) => !this.isOpen(file)));
+    const changed = new Set([...files, ...come].filter((file) => !this.opened.has(file)));
     const goneTexts = gone.filter((file) => changed.has(file)).map((file) => [file, workspace.text(file)] as const);
     for (const file of changed) workspace.changed(file);
     const isAffected = (file: string): boolean => workspace.sourcesOf(file).some((source) => changed.has(source));
-    const dependants = changed.size > 0 ? knownFiles(this.services).filter(isAffected) : [];
+    const dependants = changed.size > 0 ? [...this.files, ...this.opened.listFiles()].filter(isAffected) : [];
     const moves = goneTexts.flatMap(([from, text]) => {
       const [to, other] = come.filter((file) => text !== undefined && workspace.text(file) === text);
       return to !== undefined && other === undefined ? { from, to } : [];
     });
     return { affected: [...gone, ...come, ...dependants], moves };
-  }
-
-  private isOpen(uri: string): boolean {
-    return this.services.workspace.TextDocuments.get(uri) !== undefined;
   }
 }
 
