@@ -332,7 +332,7 @@ export class RunPanel implements vscode.Disposable {
       dark: vscode.Uri.joinPath(this.context.extensionUri, 'icons/file-dark.svg'),
     };
     panel.webview.onDidReceiveMessage((message: unknown) => this.receive(message));
-    connectPointing(panel);
+    connectPointing(panel, () => this.server.results.isCurrent(this.shown && basisOf(this.shown.subject)));
     panel.onDidDispose(() => {
       if (this.panel === panel) this.panel = undefined;
       if (this.shown?.subject.kind === 'running') this.onStop();

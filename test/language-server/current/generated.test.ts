@@ -174,7 +174,7 @@ test.each(seedsOf(10, 1))('session %i', { timeout: 600_000 }, async (seed) => {
   let outdated = 0;
   const taken: string[] = [];
   try {
-    for (const each of await fc.sample(step, { seed, numRuns: stepCount, unbiased: true })) {
+    for (const each of await fc.sample(fc.noBias(step), { seed, numRuns: stepCount })) {
       taken.push(each.kind);
       const systems = editor.listSaved().filter((path) => /^\w+\.dsys$/.test(path));
       const tested = systems[(each.file >> 8) % systems.length] ?? 'main.dsys';

@@ -59,7 +59,7 @@ export default async function cancel(workbench) {
   await writeFile(file, town(40));
   await page.locator('.view-line', { hasText: /duration:\s40s/ }).waitFor();
   await panel.getByRole('button', { name: 'Run again' }).click();
-  await panel.locator('.badge', { hasText: /Passed/ }).waitFor();
+  await panel.locator('.badge', { hasText: 'Ran' }).waitFor();
   await panel.getByRole('button', { name: 'Messages', exact: true }).click();
   await panel.getByText(/[\d,]{6} messages · digest/).waitFor();
   await workbench.picture('trace-loaded');

@@ -24,6 +24,14 @@ async function typeAtEnd({ page }, tab, text) {
   await page.keyboard.type(text);
 }
 
+async function save({ page }) {
+  const tab = page.locator('.tab.dirty');
+  if ((await tab.count()) === 0) return;
+  await tab.click();
+  await page.keyboard.press('Control+s');
+  await tab.waitFor({ state: 'detached' });
+}
+
 async function editDuringRun(workbench, text) {
   const { page, workspace } = workbench;
   await writeFile(path.join(workspace, 'slow.dsys'), text);
@@ -43,7 +51,7 @@ async function editDuringRun(workbench, text) {
   await workbench.command('dsys: Restart Language Server');
   await panel.locator('.badge', { hasText: 'Passed' }).waitFor();
   await page.locator('.notification-toast').waitFor({ state: 'detached', timeout: 1_000 });
-  await workbench.command('File: Save All Files');
+  await save(workbench);
 }
 
 async function moveFiles(workbench, counter) {
@@ -70,7 +78,7 @@ async function moveFiles(workbench, counter) {
   await page.keyboard.press('Enter');
   await typeAtEnd(workbench, 'renamed.dsys', 'const');
   await panel.getByText(/line \d+ has an error/i).waitFor();
-  await workbench.command('File: Save All Files');
+  await save(workbench);
   await rename(file('here'), file('there'));
 }
 
@@ -91,5 +99,5 @@ async function saveNewFile(workbench) {
   await page.keyboard.press('Enter');
   await typeAtEnd(workbench, 'saved.dsys', 'system Other { node second[2] }');
   await panel.getByText('Other').first().waitFor({ state: 'attached' });
-  await workbench.command('File: Save All Files');
+  await save(workbench);
 }
