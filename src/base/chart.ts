@@ -59,4 +59,6 @@ export interface ChartPoint {
 export interface RunChoice {
   readonly seed: number;
   readonly variant: string | undefined;
+  /** Set if it has another order of messages than the scenario. */
+  readonly schedule?: string | undefined;
 }

@@ -47,6 +47,6 @@ function describeResult(request: RunRequest, result: ScenarioResult): TraceOpeni
   const varied = result.variant === null ? request : listPossibleParts(planOf(request)).find(({ variant }) => variant === result.variant);
   const system = varied && new PreparedSystem(request, varied.constants).system;
   if (!system) return undefined;
-  const onlyRan = markOfScenario({ result, acceptedGaps: request.code.acceptedGaps }) === null;
-  return toOpening({ ...toLightView(system, result, () => null, ''), onlyRan });
+  const mark = markOfScenario({ result, acceptedGaps: request.code.acceptedGaps });
+  return toOpening({ ...toLightView(system, result, () => null, ''), mark, schedule: result.schedule });
 }

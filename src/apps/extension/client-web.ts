@@ -9,7 +9,7 @@ import {
   State,
 } from 'vscode-languageclient/browser';
 import { decodeOrExplain } from '../../base/decode-text.ts';
-import { hasWorkload, manifestFiles, manifestLanguage, manifestLimits } from '../../output/editor-api/manifests.ts';
+import { hasWorkload, isYamlFile, manifestFiles, manifestLanguage, manifestLimits } from '../../output/editor-api/manifests.ts';
 import { type FileText, type FileTexts, fileNotifications, type WantedFile, type WebStart } from '../../output/editor-api/web-start.ts';
 import { bundledTexts } from './bundled-texts.ts';
 
@@ -27,6 +27,8 @@ const pattern = '**/{*.dsys,dsys.json}';
 export function createClient(context: vscode.ExtensionContext, options: LanguageClientOptions): LanguageClient {
   const script = vscode.Uri.joinPath(context.extensionUri, sharedBundle).toString(true);
   let worker: ServerWorker | undefined;
+  /** The server asks for the tables and maps that it needs. */
+  const wanted = new Set<string>();
   const connect = async () => {
     const start: WebStart = { script, texts: await bundledTexts(context) };
     worker?.terminate();
@@ -58,7 +60,11 @@ export function createClient(context: vscode.ExtensionContext, options: Language
       },
       workspace: {
         didChangeWatchedFile: async (event, next) => {
-          await tell([await fileText(vscode.Uri.parse(event.uri))]);
+          const uri = vscode.Uri.parse(event.uri);
+          const isRead = /\.dsys$|\/dsys\.json$/i.test(uri.path) || isYamlFile(uri.path) || wanted.has(uri.toString());
+          if (isRead || event.type === FileChangeType.Deleted) await tell([await fileText(uri)]);
+          else if (event.type === FileChangeType.Created && (await isFolder(uri)))
+            await tellNew(await filesIn(new vscode.RelativePattern(uri, pattern)));
           await next(event);
         },
         didChangeWorkspaceFolders: async (event, next) => {
@@ -68,7 +74,11 @@ export function createClient(context: vscode.ExtensionContext, options: Language
       },
     },
   });
-  client.onNotification(fileNotifications.wanted, ({ uri }: WantedFile) => tellNew([vscode.Uri.parse(uri)]));
+  client.onNotification(fileNotifications.wanted, ({ uri }: WantedFile) => {
+    const file = vscode.Uri.parse(uri);
+    wanted.add(file.toString());
+    return tellNew([file]);
+  });
   client.onDidChangeState(async ({ newState }) => {
     if (newState === State.Running) await tellNew(await filesIn(pattern));
   });
@@ -83,6 +93,13 @@ function folderSchemes(): string[] {
 
 function filesIn(files: vscode.GlobPattern): Thenable<vscode.Uri[]> {
   return vscode.workspace.findFiles(files, '**/{node_modules,dist,out}/**', maxFiles);
+}
+
+function isFolder(uri: vscode.Uri): Thenable<boolean> {
+  return vscode.workspace.fs.stat(uri).then(
+    ({ type }) => type === vscode.FileType.Directory,
+    () => false,
+  );
 }
 
 async function fileText(uri: vscode.Uri): Promise<FileText> {

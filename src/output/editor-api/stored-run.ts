@@ -52,10 +52,10 @@ function dropPlace(_: string, value: unknown): unknown {
   return 'start' in value ? { ...value, uri: '' } : null;
 }
 
-function toResult({ passed, onlyRan, summary, verdicts, scenario, problem }: RunView): StoredResult {
-  const isOpen = verdicts.some(({ kind, isOpen }) => kind === 'expectation' && isOpen);
+function toResult({ passed, mark, summary, verdicts, scenario, problem }: RunView): StoredResult {
+  const isOpen = mark === 'not-checked' || verdicts.some(({ kind, isOpen }) => kind === 'expectation' && isOpen);
   return {
-    result: toKind({ passed, isOpen, isNote: onlyRan }),
+    result: toKind({ passed, isOpen, isNote: mark === null }),
     sentence: summary?.sentence ?? problem ?? scenario,
     detail: summary?.detail ?? '',
     verdicts: verdicts.map(toStoredVerdict),
@@ -129,7 +129,7 @@ function describeRows({ header, trace, opening }: TraceFile): Described {
     faultModel: null,
     variant: header.variant,
     passed: result !== 'breaks',
-    onlyRan: result === null,
+    mark: result,
     problem: null,
     problemPlace: null,
     seed: header.seed,

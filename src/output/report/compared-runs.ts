@@ -63,7 +63,7 @@ function describeProtocol(column: RunColumn, bounded: Verdict | undefined): Comp
     onlyRan: result === 'holds' && !results.some(hasPromise),
     failedShare,
     figure: findFigure(column, bounded),
-    run: { seed: worst.shown?.seed ?? worst.seeds.first, variant: worst.variant ?? undefined },
+    run: { seed: worst.shown?.seed ?? worst.seeds.first, variant: worst.variant ?? undefined, schedule: worst.schedule },
     ...(served && { served }),
   };
 }

@@ -14,7 +14,8 @@ export class ComparisonPage {
 
   show(root: HTMLElement, view: ComparisonView, origin: Origin): void {
     const { run, savePicture } = this;
-    const open: ComparisonHost['open'] = (system, { seed, variant }) => run({ ...origin, system, compares: false }, seed, variant);
+    const open: ComparisonHost['open'] = (system, { seed, variant, schedule }) =>
+      run({ ...origin, system, schedule, compares: false }, seed, variant);
     this.last = { view, origin };
     root.replaceChildren(buildComparison(view, { open, rerun: () => run(origin), savePicture }));
   }
