@@ -44,6 +44,11 @@ export function formatTime(nanoseconds: number, digits: number = 3): string {
   return `${roundTo(nanoseconds / size, digits)}${unit}`;
 }
 
+/** A moment of a run, as all words, axes and lists of steps write it: `213.6ms`, `70min`, `3.073h`. */
+export function formatInstant(nanoseconds: number): string {
+  return formatTime(nanoseconds, 4);
+}
+
 /** For tables and cards, in up to two units: `2 h 27 min`, `57 min 25 s`, `315 ms`. */
 export function formatSpacedTime(nanoseconds: number): string {
   if (nanoseconds !== 0 && nanoseconds < 1) return 'less than 1 ns';

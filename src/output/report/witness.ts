@@ -1,5 +1,5 @@
 import type { Witness } from '../../base/finding.ts';
-import { formatDuration } from '../../base/units.ts';
+import { formatInstant } from '../../base/units.ts';
 
 /** Describes the example that demonstrates a finding in one line. */
 export function describeWitness(witness: Witness): string {
@@ -34,7 +34,7 @@ export function describeWitness(witness: Witness): string {
     case 'nodes':
       return names(witness.nodes);
     case 'run':
-      return `${witness.scenario}, seed ${witness.seed}${witness.time > 0 ? `, at ${formatDuration(witness.time)}` : ''}`;
+      return `${witness.scenario}, seed ${witness.seed}${witness.time > 0 ? `, at ${formatInstant(witness.time)}` : ''}`;
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Finding, Label } from '../../../base/finding.ts';
 import { isLibraryUri, type Span } from '../../../base/source.ts';
-import { counted, formatDuration } from '../../../base/units.ts';
+import { counted, formatInstant } from '../../../base/units.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { phraseOutcome } from '../../../words/headline.ts';
@@ -43,7 +43,7 @@ function errorFindings(system: System, scenario: Scenario, outcomes: readonly Ta
   return firstErrors(outcomes).map(({ error, seed, seeds }): Finding => {
     const { span, labels } = place(system, scenario, error.span, error.deployment);
     const limit = error.kind === 'limit';
-    const where = error.node ? `\`${error.node}\` at ${formatDuration(error.time)}` : formatDuration(error.time);
+    const where = error.node ? `\`${error.node}\` at ${formatInstant(error.time)}` : formatInstant(error.time);
     return {
       code: error.fault ? 'DS5010' : limit ? 'DS5006' : 'DS5001',
       severity: 'error',
@@ -110,7 +110,7 @@ function propertyFinding(system: System, scenario: Scenario, { violation, seed, 
 
 function propertyMessage(scenario: Scenario, { property, kind, time, detail }: Violation, seed: number): string {
   const run = `(\`${scenario.name}\`, seed ${seed})${detail ? `: ${detail}` : ''}`;
-  const at = formatDuration(time);
+  const at = formatInstant(time);
   if (kind === 'eventually' || kind === 'leads_to') return `\`${property}\` hadn't happened by ${at} ${run}`;
   if (kind === 'assert') return `an assert in \`${property}\` failed at ${at} ${run}`;
   return `\`${property}\` broke at ${at} ${run}`;

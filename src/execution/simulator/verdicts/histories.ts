@@ -1,5 +1,5 @@
 import { alignColumns } from '../../../base/columns.ts';
-import { counted, formatDuration } from '../../../base/units.ts';
+import { counted, formatInstant } from '../../../base/units.ts';
 import { RuntimeFailure } from '../../../compiler/program.ts';
 import { isRefusable } from '../../../language/model/answers.ts';
 import { type Criterion, criteria } from '../../../language/model/builtins/criteria.ts';
@@ -189,7 +189,7 @@ export function conflictingCalls(
       ...texts,
       from: invokedOrder,
       to: isOpen || answeredAt < 0 ? null : answeredOrder,
-      when: formatDuration(invokedAt),
+      when: formatInstant(invokedAt),
       invokedAt,
       answeredAt,
       target,
@@ -204,8 +204,8 @@ const SHOWN = 12;
 function timeline(kernel: Kernel, host: DeploymentHost, operations: readonly HistoryOperation[]): readonly string[] {
   const cells = operations.slice(0, SHOWN).map((operation) => {
     const call = kernel.calls?.records[operation.id];
-    const from = call ? formatDuration(call.invokedAt) : '';
-    const to = operation.response === null || !call ? 'never' : formatDuration(call.answeredAt);
+    const from = call ? formatInstant(call.invokedAt) : '';
+    const to = operation.response === null || !call ? 'never' : formatInstant(call.answeredAt);
     return [
       kernel.system.nodes[operation.client]?.name ?? String(operation.client),
       ...listCells(host, operation),

@@ -1,6 +1,6 @@
 import { gapId } from '../../../base/gap-names.ts';
 import { isLibraryUri } from '../../../base/source.ts';
-import { counted, formatDuration, listed } from '../../../base/units.ts';
+import { counted, formatDuration, formatInstant, listed } from '../../../base/units.ts';
 import { metrics } from '../../../language/model/builtins/metrics.ts';
 import type { Property, SpecificationCode } from '../../../language/model/code.ts';
 import { mayTearWrites } from '../../../language/model/disk-writes.ts';
@@ -347,7 +347,7 @@ function brokenDetail(violation: Violation, violated: readonly TalliedOutcome[],
   const how = violation.kind === 'eventually' || violation.kind === 'leads_to' ? "hadn't happened by" : 'broke at';
   const detail = violation.detail ? `: ${violation.detail}` : '';
   const share = `${seedsOf(violated)} of ${counted(seedsOf(outcomes), 'seed')}`;
-  return `${how} ${formatDuration(violation.time)} in seed ${violated[0]?.result.seed}${detail} (${share})`;
+  return `${how} ${formatInstant(violation.time)} in seed ${violated[0]?.result.seed}${detail} (${share})`;
 }
 
 function earlyText(outcomes: readonly TalliedOutcome[], deployment: number, property: string): string | undefined {
@@ -364,7 +364,7 @@ function earlyText(outcomes: readonly TalliedOutcome[], deployment: number, prop
         : 'missed its deadline'
       : `was never fulfilled${dropped && ` for ${dropped}`} after being triggered`;
   const share = `${seedsOf(affected)} of ${counted(seedsOf(outcomes), 'seed')}`;
-  return `it ${how} at ${formatDuration(first.time)} in seed ${affected[0]?.result.seed} (${share}), but that doesn't count because a fault followed at ${formatDuration(first.restart)}`;
+  return `it ${how} at ${formatInstant(first.time)} in seed ${affected[0]?.result.seed} (${share}), but that doesn't count because a fault followed at ${formatDuration(first.restart)}`;
 }
 
 function heldDetail(open: number, whyIdle: string | false, seeds: number, whyOpen: string, early: string | undefined): string {
