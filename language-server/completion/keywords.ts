@@ -99,7 +99,7 @@ const protocolMembers = [
   ),
   word(
     'show',
-    'What the picture of a run shows of each member: two labels, `leader`, `decided` and `spread`.',
+    'What the picture of a run shows of each member: two labels, `leader`, `decided`, `keeps` and `spread`.',
     'show ${1:term}, leader: ${0:leading}',
   ),
   word('shards', 'Splits the data into partitions, each replicated on a few nodes of a role.', 'shards ${1:members} with (copies: ${0:3})'),

@@ -96,6 +96,10 @@ const joiningWords: Readonly<Record<string, Explanation>> = {
     about: 'The decisions of a member, which the picture of a run compares with those of the others.',
     example: 'show decided: blocks',
   },
+  keeps: {
+    about: 'The keys that a member stores. The picture of a run shows those that no working member has any more.',
+    example: 'show keeps: store.keys',
+  },
   spread: {
     about: 'In `show`, the event that colors the members that a value has reached. In `node`, the zones take turns.',
     example: 'show spread: Heard\nnode replica[6] in spread(a, b, c)',

@@ -29,6 +29,8 @@ export interface ServedRow {
   readonly steps: readonly Readonly<Step>[];
   /** The calls that can still be answered in time. They are in no step. */
   readonly open: number;
+  /** These by the step in which they began. Only set if one has waited longer than answers usually take, and may get none. */
+  readonly openSteps?: readonly number[];
   /** Of the answered calls. Null without any, or if the row mixes operations or services. */
   readonly p99: number | null;
   /** A line's limit for the latency of these callers, and its statistic of their answered calls. */
@@ -50,6 +52,11 @@ export function findStep(time: number, duration: number): number {
 export function addSteps(all: readonly ServedRow['steps'][]): Step[] {
   const add = (at: number, kind: number): number => all.reduce((sum, steps) => sum + (steps[at]?.[kind] ?? 0), 0);
   return createSteps().map((_, at) => [add(at, 0), add(at, 1), add(at, 2)]);
+}
+
+export function addOpenSteps(all: readonly Pick<ServedRow, 'openSteps'>[]): Pick<ServedRow, 'openSteps'> {
+  const known = all.flatMap(({ openSteps }) => (openSteps ? [openSteps] : []));
+  return known[0] ? { openSteps: known[0].map((_, at) => known.reduce((sum, counts) => sum + (counts[at] ?? 0), 0)) } : {};
 }
 
 export function countSteps(steps: ServedRow['steps']): StepCounts {

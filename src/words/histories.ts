@@ -25,6 +25,12 @@ export const historyFacts: FactTable<HistoryFact> = {
     sentence: ({ client, call, value }) =>
       `${quote(client)} got ${show(value)} from ${show(call)}, but whichever came first rules out the other result`,
   },
+  'wrong-answer': {
+    sentence({ client, call, value, as }) {
+      const answer = `${quote(client)} gets ${show(value)} from ${show(call)}`;
+      return { alone: `${answer}, which can't be right`, first: answer, second: `${answer}, and only one can be right` }[as];
+    },
+  },
   'conflicting-calls': {
     sentence: ({ count }) => (count === 0 ? 'no other call explains that' : `that conflicts with ${counted(count, 'other call')}`),
   },

@@ -3,6 +3,7 @@ import type { HopPart } from '../base/explanation/hops.ts';
 import { listNames, quote } from './grammar.ts';
 
 const wayHelp: Readonly<Record<HopPart, string>> = {
+  held: 'No value can pass while the fault lasts. Shorten the fault, or allow for it in the expectation.',
   waiting: 'Let the members pass a value on sooner, or to more of their neighbors.',
   uplinks: 'Raise `uplink`, or send smaller or fewer copies.',
   flight: 'Add links or lower their `latency`.',
@@ -62,6 +63,8 @@ function helpWith(fact: Fact): string | null {
       return `Let ${quote(fact.name)} catch up faster than the others go on.`;
     case 'last-reached':
       return fact.distance !== null && 2 * fact.distance < (fact.last?.time ?? 0) ? wayHelp.handlers : wayHelp.flight;
+    case 'held-up':
+      return wayHelp.held;
     case 'way-time':
       return wayHelp[fact.part];
     case 'full-uplink':

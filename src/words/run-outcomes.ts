@@ -47,9 +47,10 @@ export const runOutcomes: OutcomeTable<RunOutcome> = {
     if (outcome.time < Infinity) return `${subject} loses the last ${phraseTime(outcome)} of its writes`;
     return `${subject} loses all data of ${outcome.store === null ? 'a store' : quote(outcome.store)}`;
   },
-  reaches(subject, { count, total, by }) {
+  reaches(subject, { count, total, by, from }) {
     if (count < total) return `${subject} reaches ${formatCount(count)} of ${counted(total, 'member')}`;
-    return `${subject} reaches ${agree(total, 'the only member', `all ${counted(total, 'member')}`)} by ${formatTime(by)}`;
+    const when = from === undefined ? `by ${formatTime(by)}` : `within ${formatTime(by - from)}`;
+    return `${subject} reaches ${agree(total, 'the only member', `all ${counted(total, 'member')}`)} ${when}`;
   },
   spreads(subject, outcome) {
     const { time, share, statistic } = outcome;

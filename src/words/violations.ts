@@ -1,6 +1,6 @@
 import type { FactOf } from '../base/explanation/explanation.ts';
 import type { Breach, Pair, Stimulus, ViolationFact, ViolationOutcome, ViolationRemark } from '../base/explanation/violation-facts.ts';
-import { enumerated, formatTime } from '../base/units.ts';
+import { counted, enumerated, formatInstant, formatTime } from '../base/units.ts';
 import { agree, type FactTable, listNames, type OutcomeTable, quote, shortenValue } from './grammar.ts';
 
 /** A piece of a sentence. */
@@ -59,6 +59,10 @@ export const violationFacts: FactTable<ViolationFact> = {
       return `${sends} both, but the one to ${unaware} ${fate === 'lost' ? 'is lost' : 'comes too late'}`;
     },
   },
+  undone: {
+    sentence: ({ names, count, time }) =>
+      `at ${formatInstant(time)}, the side of ${listNames(names)} loses, and gives up ${counted(count, 'decision')}`,
+  },
   votes: { sentence: ({ name, message, senders }) => `${quote(name)} receives ${quote(message)} from ${listNames(senders)}` },
   'faulty-members': { sentence: ({ names, state }) => `${listNames(names)} ${agree(names, 'is', 'are')} ${state}` },
   'lost-message': { sentence: ({ message, sender, name }) => `${quote(message)} from ${quote(sender)} to ${quote(name)} is lost` },
@@ -77,7 +81,7 @@ export const violationFacts: FactTable<ViolationFact> = {
 };
 
 function phraseBreach(property: string, { how, at }: Breach): string {
-  const when = at === undefined ? '' : ` at ${formatTime(at, 4)}`;
+  const when = at === undefined ? '' : ` at ${formatInstant(at)}`;
   if (how === 'assert') return `an \`assert\` in ${property} fails${when}`;
   return `${property} ${{ breaks: 'breaks', deadline: 'misses its deadline', unmet: 'is still unmet when the run ends' }[how]}${when}`;
 }

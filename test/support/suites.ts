@@ -42,6 +42,7 @@ const needingPrograms = [
   'test/apps/panel/stage/spread.test.ts',
   'test/apps/panel/stage/stage.test.ts',
   'test/apps/panel/stage/figures.test.ts',
+  'test/apps/panel/stage/moments.test.ts',
   'test/output/editor-api/run-story.test.ts',
   'test/apps/cli/mcp.test.ts',
   'test/pipeline/diff/revisions.test.ts',

@@ -137,9 +137,9 @@ export class DebugSession {
       );
   }
 
-  /** Stops at the first breakpoint. If none is hit, it stops where the property is violated, or else at the start. */
+  /** Stops at the first breakpoint. If none is hit, it stops at the step that breaks a property or fails, or else at the start. */
   private async begin(): Promise<void> {
-    const { cause, steps } = this.run;
+    const { cause, breach, problem, problemPlace, steps } = this.run;
     const { startAt } = this;
     if (startAt) {
       const latest = steps.node.findLastIndex((node, step) => node === startAt.node && (steps.timeMs[step] as number) <= startAt.timeMs);
@@ -147,13 +147,21 @@ export class DebugSession {
       this.stopped('entry');
       return;
     }
-    const brokenAt = cause ? steps.timeMs.findLastIndex((timeMs) => timeMs <= cause.timeMs) : -1;
     this.replay.at = -1;
-    if (await this.toBreakpoint(1)) this.stopped('breakpoint');
-    else {
-      this.replay.at = Math.max(0, brokenAt);
-      this.stopped(cause ? 'exception' : 'entry', cause ? joinParts(cause.sentence) : undefined);
+    if (await this.toBreakpoint(1)) {
+      this.stopped('breakpoint');
+      return;
     }
+    const step = Math.max(0, Math.min(breach?.step ?? 0, this.replay.length - 1));
+    this.replay.at = step;
+    if (!breach) {
+      this.stopped('entry');
+      return;
+    }
+    const isCutShort = step < breach.step;
+    if (breach.error && problemPlace && !isCutShort) this.lastStop = { step, place: problemPlace };
+    const text = cause ? joinParts(cause.sentence) : (problem ?? '');
+    this.stopped('exception', isCutShort ? `${text} That comes after this step, which is the last that the debugger has.` : text);
   }
 
   private async goOn(direction: 1 | -1): Promise<void> {

@@ -2,6 +2,7 @@
 
 import { formatDuration } from '../../base/units.ts';
 import type { RunView, SourcePlace, VerdictView } from '../../output/editor-api/view-model.ts';
+import { quote, shortenValue } from '../../words/grammar.ts';
 import { type Bar, buildButton } from './frame/frame.ts';
 import { button, h, withCode } from './shared/dom.ts';
 import { momentText } from './shared/moment-text.ts';
@@ -43,12 +44,13 @@ export function buildBar(run: RunView, actions: Pick<VerdictActions, 'rerun' | '
         ? `seed ${run.seed}`
         : `${run.seeds.toLocaleString('en')} seeds, showing seed ${run.seed}`,
   ];
-  const described = facts.filter(Boolean).join(' · ');
+  const told = facts.filter(Boolean);
+  const described = told.join(' · ');
   return {
     path: [
       badge(run),
       ...(run.isGenerated ? [] : [h('b', {}, run.scenario)]),
-      h('span', { class: 'facts', title: described }, ...withCode(described)),
+      h('span', { class: 'facts', title: described }, ...told.map((fact, at) => h('span', {}, ...withCode(at > 0 ? ` · ${fact}` : fact)))),
     ],
     buttons: [
       ...stepButton(run, actions.walk),
@@ -69,10 +71,19 @@ export function stepButton({ explored }: RunView, walk: VerdictActions['walk']):
 }
 
 /** The alert for a run-time error or a limit, which is shown above the results. */
-export function problemView({ problem, problemPlace: place }: RunView, reveal: VerdictActions['reveal']): readonly HTMLElement[] {
+export function problemView(run: RunView, reveal: VerdictActions['reveal']): readonly HTMLElement[] {
+  const { problem, problemPlace: place } = run;
   if (!problem) return [];
   const link = place ? [button({ class: 'link', onclick: () => reveal(place) }, 'Show line')] : [];
-  return [h('p', { class: 'problem', role: 'alert' }, ...withCode(problem), ' ', ...link)];
+  return [h('p', { class: 'problem', role: 'alert' }, ...withCode(describeTrigger(run) ?? problem), ' ', ...link)];
+}
+
+/** The headline has the error itself. */
+function describeTrigger({ breach, summary, topology: { nodes } }: RunView): string | undefined {
+  const [message] = breach?.error && summary ? breach.messages : [];
+  if (!message) return undefined;
+  const [from, to] = [message.from, message.to].map((node) => quote(nodes[node]?.name ?? ''));
+  return `It happens while ${to} handles ${quote(`${message.name}(${shortenValue(message.content)})`)} from ${from}.`;
 }
 
 /** A run in which nothing happens passes without showing anything. */

@@ -6,8 +6,16 @@ export interface Trigger {
   readonly model: string | null;
   /** Set if the faults do the harm only in this order. */
   readonly isOrdered?: boolean;
-  /** Set if the faults have happened in a run. With `isLastDecisive`, the last one has tipped the balance. */
-  readonly run?: { readonly scenario: string | null; readonly isHarmless?: boolean; readonly isLastDecisive?: boolean };
+  /**
+   * Set if the faults have happened in a run. With `isLastDecisive`, the last one has tipped the balance. With `needsNames`, the facts
+   * don't tell which faults do the harm.
+   */
+  readonly run?: {
+    readonly scenario: string | null;
+    readonly isHarmless?: boolean;
+    readonly isLastDecisive?: boolean;
+    readonly needsNames?: boolean;
+  };
   /** Set for a migration: the number of a step, or the name of the whole change. */
   readonly phase?: { readonly step: number | string; readonly isDone: boolean };
   /** The lines that allow the faults. */

@@ -57,6 +57,8 @@ export type ViolationFact =
       readonly lies: boolean;
       readonly content: string | null;
     } & Sending)
+  /** The losing side of a fork: from `time` on, these members replace up to `count` decisions by those of the other side. */
+  | { readonly kind: 'undone'; readonly names: readonly string[]; readonly count: number; readonly time: number }
   | { readonly kind: 'votes'; readonly name: string; readonly message: string; readonly senders: readonly string[] }
   | { readonly kind: 'faulty-members'; readonly names: readonly string[]; readonly state: 'down' | 'Byzantine' }
   | { readonly kind: 'lost-message'; readonly message: string; readonly sender: string; readonly name: string }

@@ -7,7 +7,7 @@ import { uniqueBy } from '../../base/unique-by.ts';
 import { counted, enumerated, formatSpacedHours } from '../../base/units.ts';
 import { quote } from '../../words/grammar.ts';
 import { boxIdOf } from './diagram.ts';
-import { type Change, clockText, type Ending, type Fault, type Status, type Step } from './story.ts';
+import type { Change, Ending, Fault, Status, Step } from './story.ts';
 
 /* The sentences and statuses that predictions and runs share. */
 
@@ -96,11 +96,18 @@ export function trackOf(times: readonly number[], statusAt: (time: number) => St
 
 const [maxSteps, maxClauses, maxEndings] = [6, 3, 3];
 
-/** One step for each time that the clock shows. Of too many, it keeps the first ones and the last. */
+/** Steps that are closer than this are one: a hundredth of a second, and from 10 min on a second. */
+function findTick(time: number): number {
+  if (time < 0) return -1;
+  const hundredths = Math.round(time / 1e7);
+  return time < 600e9 ? hundredths : hundredths - (hundredths % 100);
+}
+
+/** One step for each tick. Of too many, it keeps the first ones and the last. */
 export function joinedSteps(all: readonly Step[]): Step[] {
   const distinct = uniqueBy(all, ({ time, text }) => `${time} ${text}`).toSorted((a, b) => a.time - b.time);
   const steps = Array.from(
-    Map.groupBy(distinct, ({ time }) => clockText(time)).values(),
+    Map.groupBy(distinct, ({ time }) => findTick(time)).values(),
     (same): Step => ({ time: same.at(-1)?.time ?? 0, tone: worstOf(same), text: shortened(same, maxClauses, 'event').join('; ') }),
   );
   const [next, last] = [steps[maxSteps - 2], steps.at(-1)];

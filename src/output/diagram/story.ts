@@ -1,4 +1,5 @@
 import type { Tone } from '../../base/tone.ts';
+import { formatInstant } from '../../base/units.ts';
 import type { ReadingKind } from './diagram.ts';
 
 /* What happens on a diagram over time, as data that survives JSON. A prediction and a run tell it in the same form. Times are in ns. */
@@ -104,13 +105,6 @@ export function openingTimeOf({ steps, readings = {}, end }: Story): number {
   return (steps.find(({ tone }) => tone === 'unsafe') ?? jams[0])?.time ?? first;
 }
 
-/** "3:30", "2:30:00", or "0:01.25". */
 export function clockText(time: number): string {
-  if (time < 0) return 'before';
-  const hundredths = Math.round(time / 1e7);
-  const seconds = Math.floor(hundredths / 100);
-  const padded = (part: number): string => `${part}`.padStart(2, '0');
-  const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];
-  const fraction = hundredths % 100 === 0 || seconds >= 600 ? '' : `${(hundredths % 100) / 100}`.slice(1);
-  return `${hours > 0 ? `${hours}:${padded(minutes)}` : minutes}:${padded(seconds % 60)}${fraction}`;
+  return time < 0 ? 'before' : formatInstant(time);
 }

@@ -6,7 +6,7 @@ import { Outage } from '../../analysis/services/what-if.ts';
 import { listGoalLimits } from '../../analysis/views/overview/goal-limits.ts';
 import type { Span } from '../../base/source.ts';
 import { sameStart } from '../../base/source.ts';
-import { counted, formatQuantity, formatShare, formatSpacedHours } from '../../base/units.ts';
+import { counted, formatQuantity, formatShare, formatSpacedHours, formatTime } from '../../base/units.ts';
 import type { RunResult, ScenarioResult, Violation } from '../../execution/simulator/result.ts';
 import { leftOutDeployments } from '../../execution/simulator/services/simulated-deployments.ts';
 import { limitOf } from '../../execution/simulator/summary/limit.ts';
@@ -30,6 +30,7 @@ import {
 } from '../diagram/story-words.ts';
 import { describeBands, groupBands } from './band-words.ts';
 import { type CallCounts, countRequests, findFailures, sumCalls } from './call-counts.ts';
+import { nameUnserved } from './partial-outage.ts';
 import { RunReadings } from './run-readings.ts';
 import { type Failed, findDegraded, findReason } from './run-reasons.ts';
 import { topologyView } from './topology-view.ts';
@@ -228,9 +229,8 @@ class RunStory {
   }
 
   /** What its callers saw overrules what its needs suggest. */
-  private compareWithCalls({ name, isService }: Box, status: Status, period: Period): Status {
-    const own = isService ? this.requests.filter((each) => each.name === name) : this.stripsOf(name);
-    const { answered, failed } = sumCalls(own, period, this.shown.end);
+  private compareWithCalls(box: Box, status: Status, period: Period): Status {
+    const { answered, failed } = sumCalls(this.callsOf(box), period, this.shown.end);
     const share = failed / (answered + failed);
     const failing = `${formatShare(Number(share.toFixed(2)))} of calls fail`;
     if (isOut(status) && answered > 0) return { ...status, text: share >= leastFailing ? failing : 'stalls, but answers some calls' };
@@ -238,6 +238,21 @@ class RunStory {
     const isEarly = period.to === this.first && period.from > 0;
     if (isOut(status) || status.tone === 'unsafe' || isEarly || failed < 2 || share < leastFailing) return status;
     return { tone: share > 0.5 ? 'stops' : 'degraded', text: failing };
+  }
+
+  private callsOf({ name, isService }: Box): readonly CallCounts[] {
+    return isService ? this.requests.filter((each) => each.name === name) : this.stripsOf(name);
+  }
+
+  /** The verbs for one name and for several. What still answers calls isn't simply down. */
+  private describeStop(box: Box, period: Period): readonly [one: string, several: string] {
+    const calls = this.callsOf(box);
+    const { answered, failed } = sumCalls(calls, period, this.shown.end);
+    const { served, seed } = this.result.summary ?? {};
+    const names = calls.map(({ name }) => name);
+    const zones = seed === undefined ? nameUnserved(served, names, period) : null;
+    if (zones) return [`is down for ${zones}`, `are down for ${zones}`];
+    return answered <= leastFailing * failed ? ['is down', 'are down'] : ['answers only some calls', 'answer only some calls'];
   }
 
   /** The times in which an operation of a deployment got no answers. */
@@ -284,25 +299,27 @@ class RunStory {
     const services = boxes.filter(({ isService }) => isService);
     // The calls of a deployment tell its outage better than its quorum does.
     const unmeasured = boxes.filter(({ name }) => this.waitsOf(name).length === 0);
-    const turns = (services.length > 0 ? services : unmeasured).flatMap(({ id, name, isService }) =>
-      (tracks[id] ?? []).flatMap((change, at, track) => {
+    const turns = (services.length > 0 ? services : unmeasured).flatMap((box) =>
+      (tracks[box.id] ?? []).flatMap((change, at, track) => {
         const isTurn = at > 0 && change.tone !== 'unsafe' && change.tone !== 'unknown' && isOut(change) !== isOut(track[at - 1] ?? up);
-        return isTurn ? { time: change.time, stops: isOut(change), name: isService ? name : `\`${name}\`` } : [];
+        if (!isTurn) return [];
+        const { time } = change;
+        const to = track.slice(at).find((later) => !isOut(later))?.time ?? this.shown.end;
+        const verbs = isOut(change) ? this.describeStop(box, { from: time, to }) : (['is back', 'are back'] as const);
+        return { time, stops: isOut(change), verbs, name: box.isService ? box.name : `\`${box.name}\`` };
       }),
     );
-    const ofBoxes = [...Map.groupBy(turns, ({ time, stops }) => `${time} ${stops}`).values()].map((same): Step => {
-      const [{ time, stops }, names] = [same[0] as (typeof turns)[number], same.map(({ name }) => name)];
+    const ofBoxes = [...Map.groupBy(turns, ({ time, verbs }) => `${time} ${verbs}`).values()].map((same): Step => {
+      const [{ time, stops, verbs }, names] = [same[0] as (typeof turns)[number], same.map(({ name }) => name)];
       return {
         time,
         tone: stops ? 'stops' : 'ok',
-        text: stops ? clauseOf(names, 'is down', 'are down') : clauseOf(names, 'is back', 'are back'),
+        text: clauseOf(names, ...verbs),
       };
     });
     const ofCalls = this.strips.flatMap(({ shows, name, outages: [longest] }): Step[] => {
       if (shows === 'service' || longest === undefined) return [];
-      return [
-        { time: longest.from, tone: 'pause', text: `\`${name}\` gets no answer for ${formatSpacedHours(longest.to - longest.from)}` },
-      ];
+      return [{ time: longest.from, tone: 'pause', text: `\`${name}\` gets no answer for ${formatTime(longest.to - longest.from)}` }];
     });
     return [...ofBoxes, ...ofCalls];
   }

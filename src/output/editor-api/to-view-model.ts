@@ -25,6 +25,7 @@ import { noSteps, stepTableOf } from './step-table.ts';
 import { Texts } from './texts.ts';
 import { topologyOfRun } from './topology-view.ts';
 import { bandsOf } from './trace-bands.ts';
+import { findBreach } from './trace-breach.ts';
 import { messagesOf } from './trace-messages.ts';
 import { plotsOf } from './trace-plots.ts';
 import type { CauseView, EventTable, ExploredView, PlayedRun, RunView, SourcePlace, StateTable, VerdictView } from './view-model.ts';
@@ -101,6 +102,7 @@ function buildView(system: System, result: ScenarioResult, placeOf: PlaceOf, has
     verdicts: result.verdicts.map((verdict) => verdictView(system, result, verdict, placeOf)),
     explored: exploredView(result),
     cause: result.cause ? causeView(result.cause, rowOf, placeOf) : null,
+    breach: findBreach(result, trace),
     summary: result.summary && { ...result.summary, explanation: packInfinities(result.summary.explanation) },
     summaryPlaces: result.summary?.links.map(({ span }) => placeOf(span)) ?? [],
     handlers: handlersOf(system, placeOf),
@@ -139,6 +141,7 @@ export function toPlayedRun(system: System, result: ScenarioResult, maxMessages:
     playback: playbackOf(system, result, bands, () => null),
     loads: mapRunLoads(system, result, topology, bands),
     messageTypes: trace.names,
+    breach: findBreach(result, trace),
     summary: result.summary && { ...result.summary, links: [], explanation },
     verdicts: result.verdicts.map((verdict) => verdictView(system, result, verdict, () => null)),
     scene: buildScene(system, result, trace, durationMs, maxMessages),

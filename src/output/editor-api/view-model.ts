@@ -298,6 +298,25 @@ export interface CauseView {
   readonly fork: { readonly node: number; readonly timeMs: number; readonly lies: boolean } | null;
 }
 
+/** Where a run breaks the property of its `CauseView`, or else ends with an error. */
+export interface BreachView {
+  readonly timeMs: number;
+  /** The index of that handler among all steps, or -1. `StepTable` may end before it. */
+  readonly step: number;
+  /** Those that the words blame, or else the one that this handler got. */
+  readonly messages: readonly BlamedMessage[];
+  /** Its node is -1 if no node's code has failed. */
+  readonly error?: { readonly node: number };
+}
+
+export interface BlamedMessage {
+  readonly from: number;
+  readonly to: number;
+  readonly name: string;
+  /** The fields as written. */
+  readonly content: string;
+}
+
 export interface SideView {
   readonly node: number;
   /** The value that this node has and the other doesn't, or '' if there is none. */
@@ -390,6 +409,7 @@ export interface RunView {
   readonly explored: ExploredView | null;
   /** Null where the run broke no property. */
   readonly cause: CauseView | null;
+  readonly breach?: BreachView | undefined;
   /** What happened in the shown run. */
   readonly summary?: RunSummary | undefined;
   /** The place of each link of the summary. */
@@ -424,7 +444,7 @@ export interface RunView {
 
 /** The part of a run's view that the stage plays. */
 export interface PlayedRun
-  extends Pick<RunView, 'topology' | 'durationMs' | 'bands' | 'messageTypes' | 'summary' | 'verdicts' | 'playback' | 'loads'> {
+  extends Pick<RunView, 'topology' | 'durationMs' | 'bands' | 'messageTypes' | 'summary' | 'verdicts' | 'playback' | 'loads' | 'breach'> {
   readonly scene: Scene;
   readonly cause?: Pick<CauseView, 'sides' | 'timeMs' | 'explanation'> | null;
   readonly messages?: Pick<MessageTable, 'from' | 'to'>;

@@ -18,6 +18,7 @@ import { nodeNames } from '../../language/model/text/node-names.ts';
 import { describeFact } from '../../words/facts.ts';
 import { onOneLine } from '../../words/grammar.ts';
 import { adviseOnSplit } from '../../words/run-help.ts';
+import { writeGist } from '../../words/run-summary.ts';
 import { thorough } from '../api.ts';
 import { faultText } from '../replay/fault-text.ts';
 import { type Case, isAccepted, isExpected } from '../scenario-goals.ts';
@@ -157,7 +158,7 @@ export function reportWitness(judged: Case, witness: Witness, described: Scenari
     severity: 'error',
     ...about,
     message: `${what} ${model ? `under \`${model}\`` : 'without any fault'}.`,
-    why: described?.summary?.sentence ?? `${verdict.detail}.`,
+    why: described?.summary ? writeGist(described.summary) : `${verdict.detail}.`,
     notes,
     ...(outcome && subject
       ? { ...orAccept(remedy, acceptHead(outcome, subject, model)), outcome, outcomes: [outcome] }

@@ -3,6 +3,7 @@ import { DebugSession } from '../../../src/apps/debugger/debug-session.ts';
 import { matchesLaunch } from '../../../src/apps/debugger/launch.ts';
 import { Replay } from '../../../src/apps/debugger/replay.ts';
 import type { RunView } from '../../../src/output/editor-api/view-model.ts';
+import { election, missingKey } from '../../support/contradicting-systems.ts';
 import { plantedText } from '../../support/planted.ts';
 import { debuggedRun } from '../../support/run-view.ts';
 
@@ -21,13 +22,17 @@ class Editor {
   readonly heard: Message[] = [];
   readonly followed: (readonly number[])[] = [];
   private seq = 0;
-  private readonly session = new DebugSession(run, {
-    send: (message) => this.heard.push(message as Message),
-    moved: (...place) => this.followed.push(place),
-    uriOf: (path) => `file://${path}`,
-    pathOf: (uri) => decodeURIComponent(uri.slice('file://'.length)),
-    evaluate: async (params) => runs.evaluate(params),
-  });
+  private readonly session: DebugSession;
+
+  constructor(debugged: RunView = run) {
+    this.session = new DebugSession(debugged, {
+      send: (message) => this.heard.push(message as Message),
+      moved: (...place) => this.followed.push(place),
+      uriOf: (path) => `file://${path}`,
+      pathOf: (uri) => decodeURIComponent(uri.slice('file://'.length)),
+      evaluate: async (params) => runs.evaluate(params),
+    });
+  }
 
   async ask(command: string, given: object = {}): Promise<Message> {
     const from = this.heard.length;
@@ -166,4 +171,21 @@ test('reuses a run only if it has the system, scenario and seed of the launch co
   for (const asked of [{ system: 'Other', scenario, seed }, { scenario: 'Other' }, { seed: seed + 1 }]) {
     expect(matchesLaunch(run, asked)).toBe(false);
   }
+});
+
+test('starts at the step that breaks a property, although others run at the same time', async () => {
+  const { view } = debuggedRun('election.dsys', 3, election);
+  expect(view.steps.timeMs.filter((timeMs) => timeMs === view.cause!.timeMs).length).toBeGreaterThan(1);
+  const editor = new Editor(view);
+  await editor.ask('configurationDone');
+  expect(editor.stopped.reason).toBe('exception');
+  expect(await editor.variables('Changed by it')).toMatchObject({ leads: 'true' });
+});
+
+test('starts at the line of a run-time error', async () => {
+  const editor = new Editor(debuggedRun('locks.dsys', 1, missingKey).view);
+  await editor.ask('configurationDone');
+  expect(editor.stopped.reason).toBe('exception');
+  expect(missingKey.split('\n')[(await editor.frame()).line - 1]).toContain('n = n + seen');
+  expect(await editor.variables('Message')).toEqual({ n: '2' });
 });

@@ -112,7 +112,7 @@ test('a deployment that misses a requirement is only down once its calls get no 
     { time: 0, tone: 'risk' },
     { time: 2e9, tone: 'stops' },
   ]);
-  expect(story.steps[0]?.text).toBe('`service` freezes; `Request` gets no answer for 22 s');
+  expect(story.steps[0]?.text).toBe('`service` freezes; `Request` gets no answer for 22s');
 });
 
 test('a missed deadline leaves a deployment down, not unsafe, and its service says why', () => {

@@ -121,7 +121,7 @@ test('an ending names the fault model that a service must survive, unless its st
 });
 
 test('times read like a clock', () => {
-  expect([-1, 0, 1.308e9, 59.999e9, 210e9, 9000e9].map(clockText)).toEqual(['before', '0:00', '0:01.31', '1:00', '3:30', '2:30:00']);
+  expect([-1, 0, 1.308e9, 59.999e9, 210e9, 9000e9].map(clockText)).toEqual(['before', '0s', '1.308s', '60s', '3.5min', '150min']);
 });
 
 test('a large system shows one service', () => {

@@ -32,7 +32,7 @@ export default async function playback(workbench) {
   await panel.getByRole('button', { name: /^orders_dr.*has taken over/ }).waitFor();
   await panel.getByLabel('Also fail').selectOption('zone west');
   await panel.getByRole('button', { name: 'Run with it' }).click();
-  await step(/3:31.*zone west fails/)
+  await step(/3\.517min.*zone west fails/)
     .getByRole('button')
     .click();
   await panel.getByRole('button', { name: /^orders_dr.*: down/ }).waitFor();

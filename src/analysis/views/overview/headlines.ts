@@ -235,7 +235,7 @@ function problemOf(finding: ToldFinding, { rows, columns, findings }: HeadlineIn
     verdict: severity === 'error' ? 'breaks' : 'at-risk',
     text: `${onOneLine(headlineOf(finding))}${mentionTwins(finding)}`,
     ...(explanation?.subject.kind === 'network' && { namesSystem: true }),
-    cause: explanation ? phraseCause(explanation) : null,
+    cause: explanation ? phraseCause(explanation) : tellWitness(finding),
     ...(finding.lead !== undefined && { text: finding.lead, cause: onOneLine(message).replace(/\.$/, '') }),
     ...(outcomes && { harm: { subject: deployment ?? service, outcomes } }),
     explanation,
@@ -300,4 +300,9 @@ function isSlowdownOf({ witness, faultModel }: Finding, failure: ConcreteFailure
 export function uncheckedHeadline(system: string, span: Headline['span'], gaps: readonly Pick<Statement, 'text'>[]): Headline {
   const cause = gaps[0] === undefined ? null : `it didn't check ${gaps[0].text}`;
   return { ...plainHeadline, verdict: 'not-checked', text: `dsys can't tell what \`${system}\` survives`, cause, span };
+}
+
+/** What happened in the generated run that has broken a promise. */
+function tellWitness({ code, why }: Finding): string | null {
+  return code === 'DS5040' && why ? why.replace(/\.$/, '') : null;
 }

@@ -9,7 +9,7 @@ import { minPlottedNodes, type Profile, profileNetwork } from '../../../theory/g
 import { listMeanLatencies } from '../../../theory/paths/arcs.ts';
 import { separateSides } from '../../../theory/paths/sides.ts';
 import { classesFingerprint } from '../../facts/links.ts';
-import { countUnmeasuredLinks, listSidesAfter } from '../../facts/network-figures.ts';
+import { countUnmeasuredLinks, isSplit, listSidesAfter } from '../../facts/network-figures.ts';
 import { modelsOf } from '../../rules/fault-models.ts';
 import { factsOfNetwork } from '../../rules/whole-network.ts';
 import { describeDamage } from '../../wording/network-words.ts';
@@ -87,7 +87,10 @@ function plotCase(system: System, model: FaultModel, effort: number): Robustness
   const facts = factsOfNetwork(system, model, { effort });
   const harm = facts.figures.get('connected_share');
   const { sample, value, bound } = harm;
-  const sizes = separateSides(listSidesAfter(facts, harm)).map(({ length }) => length);
+  // The search only keeps faults that cut a survivor off, but the model takes its nodes away all the same.
+  const isHarmless = !sample && !isSplit(harm);
+  const damage = isHarmless ? { faults: facts.family.maximum(['crash'], facts.deployment.members, facts.work()).faults, cut: [] } : harm;
+  const sizes = separateSides(listSidesAfter(facts, damage)).map(({ length }) => length);
   return { model: model.name, sizes, mean: sample ? averageDraws(sample) : null, isExact: sample?.isExact ?? value === bound };
 }
 

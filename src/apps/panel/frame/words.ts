@@ -17,10 +17,14 @@ export interface FactLine {
   readonly range?: SourceRange | undefined;
 }
 
+export function splitSentences(text: string): string[] {
+  return text.split(/(?<=\.) (?=[A-Z])/);
+}
+
 /** Further sentences are in smaller type. */
 export function buildHeadline(tone: Tone, text: string, tag: 'h1' | 'h2' = 'h1'): HTMLElement {
-  const [first = '', ...rest] = text.split(/(?<=\. )(?=[A-Z])/);
-  const more = rest.length > 0 ? [h('small', {}, ...writeNames(rest.join('')))] : [];
+  const [first = '', ...rest] = splitSentences(text);
+  const more = rest.length > 0 ? [' ', h('small', {}, ...writeNames(rest.join(' ')))] : [];
   const [sign, word] = toneSigns[tone];
   const mark = h('span', { class: `frame-sign is-${tone}`, role: 'img', 'aria-label': `${word}:` }, tone === 'risk' ? '!' : sign);
   return h(tag, { class: 'frame-headline' }, mark, ' ', h('span', {}, ...writeNames(first), ...more));
@@ -35,7 +39,7 @@ export function writeFact(fact: Fact): (Node | string)[] {
 }
 
 export function isAboutVictims({ kind }: Fact): boolean {
-  return kind === 'affected' || kind === 'callers' || kind === 'carried';
+  return kind === 'affected' || kind === 'callers' || kind === 'carried' || kind === 'wrong-answer';
 }
 
 /** Those of the facts that say who is hurt. */

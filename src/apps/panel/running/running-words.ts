@@ -1,10 +1,9 @@
 // The sentences about a run that goes on, or that the user has stopped.
 
 import { countSteps } from '../../../base/served-rows.ts';
-import { counted, formatCount, formatTime } from '../../../base/units.ts';
+import { counted, formatCount, formatInstant, formatTime } from '../../../base/units.ts';
 import type { RunMoment } from '../../../execution/simulator/run-moment.ts';
 import type { LiveProgress, RunningView } from '../../../output/editor-api/running-view.ts';
-import { writeTime } from '../stage/timeline/axis.tsx';
 
 /** After this many seeds, their count says more than the time within one. */
 const manySeeds = 10;
@@ -15,7 +14,7 @@ export function writeTitle({ progress = {}, isStopped }: RunningView): string {
   if (!moment) return isStopped ? 'Stopped before the run began' : 'Starting…';
   if (seeds && countsSeeds(progress))
     return `${isStopped ? 'Stopped after' : 'Running:'} ${formatCount(seeds.done)} of ${formatCount(seeds.total)} seeds`;
-  return `${isStopped ? 'Stopped at' : 'Running:'} ${writeClock(roundNow(moment), moment)} of ${writeClock(moment.duration, moment)}`;
+  return `${isStopped ? 'Stopped at' : 'Running:'} ${formatInstant(roundNow(moment))} of ${formatInstant(moment.duration)}`;
 }
 
 function countsSeeds({ seeds, isRepeat }: LiveProgress): boolean {
@@ -26,12 +25,6 @@ function countsSeeds({ seeds, isRepeat }: LiveProgress): boolean {
 export function roundNow({ now, duration }: RunMoment): number {
   const step = Math.min(1e9, 10 ** Math.floor(Math.log10(duration / 20)));
   return now < duration ? step * Math.floor(now / step) : duration;
-}
-
-/** As on the axis, in ns. */
-function writeClock(time: number, { duration }: RunMoment): string {
-  const durationMs = duration / 1e6;
-  return writeTime(time / 1e6, 10 ** Math.floor(Math.log10(durationMs / 100)), durationMs);
 }
 
 /** What is running, from the general to the particular. */
@@ -79,5 +72,5 @@ function writeCalls({ served }: RunMoment): string {
 
 function writeNextFault(moment: RunMoment): string {
   const next = moment.faults.find(({ from }) => from > moment.now);
-  return next ? `At ${writeClock(next.from, moment)}, ${next.label}.` : '';
+  return next ? `At ${formatInstant(next.from)}, ${next.label}.` : '';
 }

@@ -11,11 +11,13 @@ import { toSentence } from '../../../words/grammar.ts';
 import { writeHeadline } from '../../../words/headline.ts';
 import { listDetails } from '../../../words/run-summary.ts';
 import { describeRule } from '../cause/broken-rule.ts';
-import { buildHeadline, type FactLine, isAboutVictims, listFacts, writeFact, writeVictims } from '../frame/words.ts';
+import { buildHeadline, type FactLine, isAboutVictims, listFacts, splitSentences, writeFact, writeVictims } from '../frame/words.ts';
 import { button, h, rich } from '../shared/dom.ts';
 import { explainRun, listLeadingFacts } from '../stage/account.ts';
 import { bandsAt } from '../stage/faults.ts';
 import type { Film } from '../stage/film.ts';
+import { describeLostKeys } from '../stage/keys/words.ts';
+import { isCramped } from '../stage/page.ts';
 import { historyFigure } from './history-figure.ts';
 import { compareWithPrevious } from './previous-run.ts';
 import { summaryView } from './summary-view.ts';
@@ -30,6 +32,8 @@ type RunWords = Readonly<Record<'words' | 'figures' | 'details', readonly HTMLEl
 
 /** A measured figure agrees with a predicted one within this share. */
 const tolerance = 0.1;
+/** About three lines. */
+const maxCrampedLength = 180;
 
 export function tellRun(run: RunView, film: Film | null, actions: Actions): RunWords {
   const { sweep, summary, summaryPlaces, variant, seed } = run;
@@ -60,7 +64,7 @@ function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLEl
   const own = isOfCause ? toSentence(writeHeadline(explanation) + describeFaults(run)) : (summary?.sentence ?? run.scenario);
   const others =
     explanation && facts.length > 0 ? listDetails(explanation).filter((fact) => !facts.includes(fact) && !isAboutVictims(fact)) : undefined;
-  const rest = (others?.map(describeFact) ?? [summary?.detail]).filter(Boolean).join(' ');
+  const rest = others?.map(describeFact) ?? splitSentences(summary?.detail ?? '');
   const changes = film ? compareWithPrevious(film) : [];
   const isUnexplained = facts.length === 0 || (run.passed && !cause);
   const [remark] = [
@@ -68,11 +72,12 @@ function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLEl
     ...(cause?.documentation ? [describeRule({ ...cause, step: '' }, actions.reveal)] : []),
     ...compareWithPrediction(run),
     ...(isUnexplained ? tellForeseen(run) : []),
-    h('p', { class: 'lead' }, ...rich(rest)),
+    h('p', { class: 'lead' }),
   ];
-  const victims = writeVictims([...(others ? (explanation?.asides ?? []) : []), ...(run.callers ?? [])]);
+  const victims = tellVictims(run, film, others ? explanation?.asides : []);
+  if (remark?.classList.contains('lead')) remark.append(...rich(fitSentences(rest, victims.textContent.length)));
   // A narrow panel has no room for both the victims and the details.
-  const isBrief = victims.hasChildNodes() && facts.length > 1 && remark?.classList.contains('lead');
+  const isBrief = victims.hasChildNodes() && facts.length > 1 && remark?.matches('.lead, .rule');
   const closing = isBrief ? h('p', {}) : (remark as HTMLElement);
   if (changes.length === 0) closing.prepend(victims);
   return [
@@ -80,6 +85,22 @@ function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLEl
     ...listFacts(facts.map((fact) => tellFact(fact, run, actions))),
     closing,
   ];
+}
+
+function tellVictims({ summary, cause, callers = [] }: RunView, film: Film | null, asides: readonly Fact[] = []): HTMLElement {
+  // The cause of a violation knows nothing of the calls.
+  const answers = (cause && summary?.explanation?.asides?.filter(({ kind }) => kind === 'wrong-answer')) ?? [];
+  const victims = writeVictims(answers.length > 0 ? answers : [...asides, ...callers]);
+  const lostKeys = film && describeLostKeys(film);
+  if (lostKeys) victims.prepend(...rich(lostKeys), ' ');
+  return victims;
+}
+
+/** In a cramped panel, as many whole sentences as fit after some characters. */
+function fitSentences(sentences: readonly string[], taken: number): string {
+  const texts = sentences.map((_, dropped) => sentences.slice(0, sentences.length - dropped).join(' '));
+  const fits = (text: string): boolean => !isCramped() || taken + text.length <= maxCrampedLength;
+  return texts.find(fits) ?? (taken > 0 ? '' : (sentences[0] ?? ''));
 }
 
 /** The headline of a violation names no fault, so this adds those of its moment. */

@@ -1,8 +1,12 @@
-import { formatMoment, formatSeconds } from '../../../base/units.ts';
+import { formatMoment, formatSeconds, formatTime } from '../../../base/units.ts';
 
-/** Formats a time, such as `1.25s` or `340ms`, with enough digits to distinguish steps of `stepMs`. */
-export function momentText(timeMs: number, stepMs = 0.001): string {
-  return formatMoment(timeMs * 1e6, stepMs * 1e6);
+const minuteMs = 60_000;
+
+/** Formats a time as the words do, such as `340ms`, `1.25s` or `70min`, with enough digits to distinguish steps of `stepMs`. */
+export function momentText(timeMs: number, stepMs?: number): string {
+  // Only seconds can tell the single steps of a long run apart.
+  if (timeMs < minuteMs || (stepMs ?? Infinity) < timeMs / 1e5) return formatMoment(timeMs * 1e6, (stepMs ?? 0.001) * 1e6);
+  return formatTime(timeMs * 1e6, Math.max(4, Math.ceil(Math.log10(timeMs / (stepMs ?? timeMs))) + 1));
 }
 
 /** `16.6899s`, for columns. */

@@ -67,6 +67,12 @@ export function explainRun({ summary, cause }: Pick<PlayedRun, 'summary' | 'caus
   return summary?.isInferred || summary?.explainsDelay ? summed : (cause?.explanation ?? summed);
 }
 
+/** The calls that conflict with each other, if the headline is about a property. */
+export function listWrongAnswers({ run }: { readonly run: PlayedRun }): { readonly node: number; readonly at: number }[] {
+  const answers = run.summary?.explanation?.asides?.filter((fact) => fact.kind === 'wrong-answer') ?? [];
+  return answers.map(({ client, at = 0 }) => ({ node: run.topology.nodes.findIndex(({ name }) => name === client), at }));
+}
+
 export function listMissedTurns(explanation: Explanation | undefined): FactOf<'missed-turns'>[] {
   return [...(explanation?.facts ?? []), ...(explanation?.asides ?? [])].filter((fact) => fact.kind === 'missed-turns');
 }

@@ -10,6 +10,7 @@ import { listPictures } from './choice.ts';
 import { Playback, type Situation } from './components/playback.ts';
 import { bandsAt, Faults } from './faults.ts';
 import { Flights } from './flights.ts';
+import { followKeys, type KeptKeys } from './keys/losses.ts';
 import { findPointers, type Pointers } from './pointers.ts';
 import { type Fork, type Label, Shown } from './shown.ts';
 import { findWave, type Wave } from './wave.ts';
@@ -21,7 +22,7 @@ export interface Moment {
   readonly fork: Fork | null;
   /** The side of each member in a disagreement. */
   readonly camps: ReadonlyMap<number, number>;
-  /** The nodes at which a property has broken, unless they have camps. */
+  /** The node with an error, or those at which a property has broken unless they have camps. */
   readonly culprits: readonly number[];
 }
 
@@ -59,6 +60,8 @@ export class Film {
   /** Set if honest members have decided differently by the first violation. */
   readonly fork: Fork | null;
   readonly pointers: Pointers | null;
+  /** Null if the words describe another seed. */
+  readonly keys: KeptKeys | null;
   private last: (Moment & { readonly applied: number; readonly isBroken: boolean; readonly situation: Situation | undefined }) | undefined;
 
   /** @param zeroMs of a prediction: when its failure begins, and its clock shows 0. */
@@ -85,6 +88,7 @@ export class Film {
     this.isWaveStuck = this.isOnlyLate && Boolean(this.wave?.missed.length);
     this.fork = this.violationMs === null ? null : this.momentAt(this.violationMs).fork;
     this.pointers = findPointers(run);
+    this.keys = run.summary?.seed === undefined ? followKeys(run) : null;
     this.pictures = listPictures(this);
   }
 
@@ -93,15 +97,17 @@ export class Film {
     const faults = this.faultsAt(timeMs);
     shown.seek(timeMs);
     const situation = this.playback?.situationAt(timeMs);
-    const { cause } = this.run;
-    const isBroken = timeMs >= (cause?.timeMs ?? Infinity);
+    const { cause, breach } = this.run;
+    const isBroken = timeMs >= ((cause ?? breach)?.timeMs ?? Infinity);
     if (last?.faults === faults && last.isBroken === isBroken && last.applied === shown.applied && last.situation === situation)
       return last;
     const found = shown.findFork((node) => faults.conditionOf(node) !== 'byzantine');
     const fork = found && { ...found, camps: this.orderCamps(found.camps) };
     const sides = fork?.camps ?? this.orderCamps(this.findSides(situation));
     const camps = new Map(sides.flatMap(({ nodes }, camp) => nodes.map((node) => [node, camp])));
-    const culprits = isBroken && camps.size === 0 ? (cause?.sides.map(({ node }) => node) ?? []) : [];
+    const uncamped = camps.size === 0 ? (cause?.sides ?? []) : [];
+    const broken = breach?.error ? [breach.error] : uncamped;
+    const culprits = isBroken ? broken.flatMap(({ node }) => (node >= 0 ? node : [])) : [];
     this.last = { faults, shown, fork, camps, culprits, isBroken, situation, applied: shown.applied };
     return this.last;
   }

@@ -5,13 +5,23 @@ import { isOut } from '../../../output/diagram/story.ts';
 import { findFailures } from '../../../output/editor-api/call-counts.ts';
 import type { BandView } from '../../../output/editor-api/view-model.ts';
 import type { Film } from './film.ts';
+import { findCountedTime, isCountedAt } from './members/sides.ts';
 import { listCalls, listStale, listStrips } from './timeline/lanes.ts';
 
 type Period = Pick<BandView, 'fromMs' | 'toMs'>;
 
-/** The violation, the harm that the words tell or told, the middle of a wave, or else a busy moment of a lesser harm or the fault. */
+/** The picture must open on the members that the words count, also if the harm lasts longer. */
 export function findOpeningTime(film: Film): number {
+  const timeMs = findTellingTime(film);
+  if (film.pictures[0] !== 'Members' || film.run.breach || isCountedAt(film, timeMs)) return timeMs;
+  const countedMs = findCountedTime(film);
+  return countedMs === undefined ? timeMs : findMiddle(film, findSteadySpell(film, countedMs));
+}
+
+/** The violation, the harm that the words tell or told, the middle of a wave, or else a busy moment of a lesser harm or the fault. */
+function findTellingTime(film: Film): number {
   const { wave, isWaveStuck, isOnlyLate, violationMs, playback, run } = film;
+  if (run.breach?.error) return run.breach.timeMs;
   // What has stopped a wave may be gone by the deadline.
   if (wave && isWaveStuck) return wave.timesMs.at(-1) as number;
   if (violationMs !== null && !isOnlyLate) return violationMs;

@@ -1,6 +1,7 @@
 // What the pictures need to know about the page that they are in.
 
 import { once } from '../../../base/once.ts';
+import type { Size } from './geometry.ts';
 
 const ruler = once(() => ({
   context: document.createElement('canvas').getContext('2d'),
@@ -46,4 +47,27 @@ export function prefersStillness(): boolean {
 
 export function classes(...names: readonly (string | false | undefined)[]): string {
   return names.filter(Boolean).join(' ');
+}
+
+/** The smallest scale at which texts can still be read. */
+const leastScale = 0.7;
+
+/** Whether the panel is as low as in a laptop's window. The style sheets ask the same. */
+export function isCompact(): boolean {
+  return matches('screen and (height < 760px)');
+}
+
+/** Whether, besides, the words are above the picture. */
+export function isCramped(): boolean {
+  return isCompact() && matches('(width <= 900px)');
+}
+
+function matches(query: string): boolean {
+  return typeof matchMedia === 'function' && matchMedia(query).matches;
+}
+
+/** In a low or narrow panel, a drawing shrinks if it then fits its frame. Otherwise it keeps the size of its texts, and scrolls. */
+export function findScale(drawing: Size, frame: Size): number {
+  const scale = Math.min(1, frame.width / drawing.width, frame.height / drawing.height);
+  return scale >= leastScale && (isCompact() || matches('screen and (width < 600px)')) ? scale : 1;
 }

@@ -137,7 +137,7 @@ export class Shown {
   private apply(row: number): void {
     const { lines, line, node, index, value } = this.table;
     const { kind } = lines[line[row] as number] as ShownLine;
-    if (kind === 'spread') return;
+    if (kind === 'spread' || kind === 'keeps') return;
     const state = getOrInsert(this.states[line[row] as number] as Map<number, number[]>, node[row] as number, () => []);
     if (kind === 'leader') {
       state[0] = index[row] as number;

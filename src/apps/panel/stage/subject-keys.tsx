@@ -28,6 +28,13 @@ export function drawSubjectKey(film: Footage, numbers: readonly number[] = []): 
   );
 }
 
+/** The sides of a prediction are the choice of a check, and not those of any scenario. */
+export function drawSplitKey({ isPredicted, account, run }: Footage): VNode | false {
+  const model = account.explanation?.trigger.model;
+  const isSplit = isPredicted && run.bands.some(({ reach }) => reach?.kind === 'sides');
+  return isSplit && Boolean(model) && <span class="key">{`one split that ${model} allows`}</span>;
+}
+
 function describeDeployment(film: Footage): string | undefined {
   const { playback } = film.run;
   // A risk or a gap has no explanation.

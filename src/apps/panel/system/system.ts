@@ -7,6 +7,7 @@ import { buildFrame } from '../frame/frame.ts';
 import { buildServedFigure } from '../runs/served-figure.ts';
 import { summaryView } from '../runs/summary-view.ts';
 import { button, h } from '../shared/dom.ts';
+import { isCramped } from '../stage/page.ts';
 import { chooseCase, listCases, modelOf } from './cases.ts';
 import { coalitionViews } from './coalitions.ts';
 import { downtimeView } from './downtime.ts';
@@ -18,7 +19,7 @@ import { createLinkEditor } from './link-edits.ts';
 import { NetworkView } from './network-view.ts';
 import { buildNodeTable } from './node-table.ts';
 import { fold, heading, mark, rich, toneOfVerdict } from './parts.ts';
-import { playerView } from './player.ts';
+import { buildPlayer, playerView } from './player.ts';
 import { keepStage } from './prediction.ts';
 import { premisesView } from './premises.ts';
 import { buildPromises } from './promises.ts';
@@ -52,6 +53,9 @@ export function systemView(whole: SystemView, host: SystemHost, choices: SystemC
   };
   const footer = preview ? buildPreviewCard(preview, host) : buildFixCard(view, host, showFix);
   const save = (): void => host.savePicture?.([...frame.querySelectorAll('.frame-words > *, .stage-view')]);
+  const table = offerPromises(whole, host, choices, page);
+  // Neither could be read if they shared a cramped panel.
+  const isTableBelow = host.reveal !== undefined && (hasMap || hasNodes) && isCramped();
   const frame: HTMLElement = buildFrame({
     bar: {
       path: [name, ...buildCaseChooser(whole, choices, redraw)],
@@ -59,7 +63,7 @@ export function systemView(whole: SystemView, host: SystemHost, choices: SystemC
       more: host.savePicture ? [{ title: 'Save picture…', act: save }] : [],
     },
     words: [...tellVerdict(view, host), outcome],
-    table: offerPromises(whole, host, choices, page),
+    table: isTableBelow ? undefined : table,
     picture: hasMap || hasNodes ? keepStage(choices) : undefined,
     footer,
   });
@@ -77,6 +81,7 @@ export function systemView(whole: SystemView, host: SystemHost, choices: SystemC
   const whatIf = hasMap ? new WhatIf(view, map, choices, host, around, isComplete) : null;
   const network = hasNodes && !whatIf ? new NetworkView(view, topology, choices, host, around) : null;
   const pages = listPages(view, host, choices, isComplete, whatIf ?? network);
+  if (table && isTableBelow) pages.unshift({ title: 'Promises', content: [table] });
   const keepOpen = (title: string | undefined): void => {
     choices.drawer = title;
   };
@@ -128,7 +133,8 @@ function buildCaseChooser({ overview }: SystemView, choices: SystemChoices, redr
   const others = [...listCases(overview).keys()].filter((model) => model !== own);
   // The table of promises offers the same cases.
   if (overview.promises) return [];
-  if (others.length === 0) return own ? [h('span', {}, `worst case of ${own}`)] : [];
+  if (others.length === 0)
+    return own ? [h('span', { class: 'facts', title: `worst case of ${own}` }, h('span', {}, `worst case of ${own}`))] : [];
   const options = [own, ...others].map((model) =>
     h(
       'option',
@@ -196,6 +202,12 @@ function listRuns({ runs = [] }: SystemView, choices: SystemChoices, isComplete:
   ];
 }
 
+/** The calls of a run that breaks a property may all be answered, so only its stage shows what is wrong. */
+function drawRun(summary: NamedRun['summary'], played: NamedRun['played']): HTMLElement[] {
+  if (played && summary.explanation?.outcome.kind === 'violated') return [buildPlayer(played)];
+  return [...buildServedFigure(summary), ...(played ? [playerView(played)] : [])];
+}
+
 /** The first `opened` runs show their picture. The others are folded, with their sentence beside the name. */
 function runsView(name: string, runs: readonly NamedRun[], choices: SystemChoices, opened: number): HTMLElement[] {
   if (runs.length === 0) return [];
@@ -206,8 +218,7 @@ function runsView(name: string, runs: readonly NamedRun[], choices: SystemChoice
       [h('b', {}, title), ' ', h('span', { class: 'when-closed' }, mark(toneOfVerdict[summary.result]), ' ', ...rich(summary.sentence))],
       () => [
         summaryView(summary, { heading: 'h3' }),
-        ...buildServedFigure(summary),
-        ...(played ? [playerView(played)] : []),
+        ...drawRun(summary, played),
         ...(repeat === undefined ? [] : [h('p', { class: 'note' }, 'To repeat it, run ', h('code', {}, repeat), '.')]),
       ],
       at < opened,

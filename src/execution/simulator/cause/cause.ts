@@ -21,6 +21,8 @@ export interface Cause {
   readonly fork: Fork | null;
   /** The messages to blame, and the step in which each side decided. Empty without such messages or a differing entry. */
   readonly moments: readonly CauseMoment[];
+  /** The ids (`Trace.link`) of the messages that have broken it: those to blame, or else the votes on which the sides decided. */
+  readonly blamed?: readonly number[];
   /** Whether long numbers stand for hashes. */
   readonly hasHashes: boolean;
 }

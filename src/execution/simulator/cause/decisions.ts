@@ -1,5 +1,6 @@
 // Where the decisions that two members `show` first differ. Unlike the values in the rows of a trace, they are whole.
 
+import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { ValueTree } from '../../../base/value-tree.ts';
 import type { Violation } from '../result.ts';
 import type { ShownTable } from '../trace/annex.ts';
@@ -24,8 +25,48 @@ export function findRivalDecisions(table: ShownTable, violation: Violation, node
   return difference ? { position: at + 1, ...difference } : null;
 }
 
-function listDecisions(table: ShownTable, { deployment, time }: Violation, node: number): ValueTree[] {
-  const line = table.lines.findIndex((each) => each.deployment === deployment && each.kind === 'decided');
+export interface UndoneDecisions {
+  readonly nodes: readonly number[];
+  /** The most that one of them gives up at once. */
+  readonly count: number;
+  readonly time: number;
+}
+
+/** The members that give up their side of a fork after the violation. Null unless all honest members agree in the end. */
+export function findUndone(
+  table: ShownTable,
+  violation: Violation,
+  { position }: RivalDecisions,
+  byzantine: readonly number[],
+): UndoneDecisions | null {
+  if (table.fullAt !== undefined) return null;
+  const line = findLine(table, violation);
+  const logs = new Map<number, number[]>();
+  const dropped: { readonly node: number; readonly value: number; readonly count: number; readonly time: number }[] = [];
+  for (const [row, value] of table.value.entries()) {
+    const [node, index, time] = [table.node[row] as number, table.index[row] as number, table.time[row] as number];
+    if (table.line[row] !== line || byzantine.includes(node)) continue;
+    const log = getOrInsert(logs, node, () => []);
+    const held = log[position - 1];
+    if (time >= violation.time && index < position && held !== undefined)
+      dropped.push({ node, value: held, count: log.length - index, time });
+    log.length = index;
+    if (value >= 0) log.push(value);
+  }
+  const [winner, ...rivals] = new Set([...logs.values()].flatMap((log) => log[position - 1] ?? []));
+  const losses = dropped.filter(({ value }) => value !== winner);
+  if (rivals.length > 0 || winner === undefined || !losses[0]) return null;
+  const nodes = [...new Set(losses.map(({ node }) => node))].sort((a, b) => a - b);
+  return { nodes, count: Math.max(...losses.map(({ count }) => count)), time: losses[0].time };
+}
+
+function findLine({ lines }: ShownTable, { deployment }: Violation): number {
+  return lines.findIndex((each) => each.deployment === deployment && each.kind === 'decided');
+}
+
+function listDecisions(table: ShownTable, violation: Violation, node: number): ValueTree[] {
+  const line = findLine(table, violation);
+  const { time } = violation;
   const decisions: ValueTree[] = [];
   for (const [row, value] of table.value.entries()) {
     if (table.line[row] !== line || table.node[row] !== node || (table.time[row] as number) > time) continue;

@@ -8,6 +8,7 @@ import type { Violation } from '../result.ts';
 import { EventKind } from '../trace/trace.ts';
 import { detailAt, nameAt } from '../trace/trace-steps.ts';
 import type { CauseMoment } from './cause.ts';
+import { findUndone } from './decisions.ts';
 import { type Evidence, explainState, findStimulus, listValues, nameOf, type Reasons, remark } from './evidence.ts';
 import { explainDisagreement, explainFork } from './explain-disagreement.ts';
 import { explainWait } from './explain-wait.ts';
@@ -17,7 +18,7 @@ export function explainViolation(evidence: Evidence): Explanation {
   const found = isLate(violation) ? explainWait(evidence) : explainBadState(evidence);
   const { states, causes, asides }: Reasons = forked ? { ...found, ...explainFork(evidence, forked) } : found;
   const breach: Breach = { how: classify(violation, hasDeadline && !ending), at: ending ? undefined : violation.time };
-  if (!guarantee) return { ...explainBreach(violation, breach), facts: [...states, ...causes], asides };
+  if (!guarantee) return { ...explainBreach(violation, breach), facts: [...states, ...causes, ...explainUndone(evidence)], asides };
   // Users don't know the properties and variables of the library, so these come last.
   return {
     ...guarantee,
@@ -30,6 +31,15 @@ export function explainViolation(evidence: Evidence): Explanation {
       ...asides,
     ],
   };
+}
+
+function explainUndone(evidence: Evidence): Fact[] {
+  const { history, violation, rivals, byzantine } = evidence;
+  const table = history.trace.annex?.shown;
+  const undone = table && rivals && findUndone(table, violation, rivals, byzantine);
+  return undone
+    ? [{ kind: 'undone', names: undone.nodes.map((node) => nameOf(evidence, node)), count: undone.count, time: undone.time }]
+    : [];
 }
 
 export function explainUntraced(violation: Violation): Explanation {
@@ -84,11 +94,16 @@ function explainStep(evidence: Evidence): Fact {
   return remark(violation.time === 0 ? 'from-start' : 'earlier-step');
 }
 
+/** The rows of the messages that the words blame. */
+export function listBlamedSends({ forked, onBothSides, news }: Evidence): readonly number[] {
+  return forked?.sent ?? onBothSides ?? (news ? [news.row] : []);
+}
+
 export function listMoments(evidence: Evidence): CauseMoment[] {
-  const { history, holdings, entry, forked, onBothSides, news, show } = evidence;
+  const { history, holdings, entry, show } = evidence;
   const { trace } = history;
   if (holdings.length !== 2 || isLate(evidence.violation) || evidence.guarantee) return [];
-  const sends = (forked?.sent ?? onBothSides ?? (news ? [news.row] : [])).map((row) => ({
+  const sends = listBlamedSends(evidence).map((row) => ({
     row,
     text: `sends ${nameOf(evidence, trace.peer[row])} ${nameAt(trace, row)}(${show(detailAt(trace, row))})`,
   }));

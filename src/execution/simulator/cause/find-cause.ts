@@ -3,6 +3,7 @@
 // nodes different things (the fork). If there is no such step, the explanation names the messages on which each node
 // based its decision.
 
+import type { Explanation } from '../../../base/explanation/explanation.ts';
 import { shortenHashes } from '../../../base/value-tree.ts';
 import { isPlain } from '../../../compiler/layout.ts';
 import type { System } from '../../../language/model/system.ts';
@@ -13,7 +14,7 @@ import type { Cause, CauseSide, Fork } from './cause.ts';
 import { findRivalDecisions } from './decisions.ts';
 import { type DifferingEntry, findDifferingEntry } from './entries.ts';
 import { type Evidence, type NodeValues, sideValues } from './evidence.ts';
-import { explainViolation, listMoments } from './explain-violation.ts';
+import { explainViolation, listBlamedSends, listMoments } from './explain-violation.ts';
 import { type ForkStep, findFork } from './fork.ts';
 import { computesHashes } from './hashes.ts';
 import { findNews } from './news.ts';
@@ -93,8 +94,10 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
   const facts = { byzantine, memberValues, history, violation, step, holdings, values, forked, votes, onBothSides, news, fork, ending };
   const guarantee = missedGuarantee(system, violation);
   const evidence: Evidence = { ...facts, byzantineSenders, rivals, entry, guarantee, hasDeadline: property.hasDeadline, show };
+  const explanation = explainViolation(evidence);
   return {
-    explanation: explainViolation(evidence),
+    explanation,
+    blamed: listBlamed(evidence, explanation),
     moments: listMoments(evidence),
     property: violation.property,
     deployment: violation.deployment,
@@ -107,6 +110,11 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
     fork,
     hasHashes,
   };
+}
+
+function listBlamed(evidence: Evidence, { facts }: Explanation): number[] {
+  const counted = facts.some(({ kind }) => kind === 'votes') ? evidence.votes.flatMap((each) => each?.sent ?? []) : [];
+  return [...listBlamedSends(evidence), ...counted].map((row) => evidence.history.trace.link[row] as number);
 }
 
 /** Whether two nodes may disagree on a collection or record, so that a trace with whole values may explain more. */

@@ -52,7 +52,13 @@ export function watchSpreads(kernel: Kernel): () => [string, Estimate][] {
 
 /** Starts to log what only the explanation of a spread needs. */
 export function logSpreadCauses(kernel: Kernel): void {
-  for (const host of kernel.hosts) for (const { kind, name } of host.program.shows) if (kind === 'spread') watchItems(host, name);
+  for (const host of kernel.hosts) {
+    for (const { name } of host.program.shows.filter(({ kind }) => kind === 'spread')) {
+      watchItems(host, name);
+      // Only then does the summary tell of it.
+      if (kernel.scenario.expectations.length === 0) kernel.hops ??= new HopLog(kernel);
+    }
+  }
   for (const metric of listAskedMetrics(kernel.scenario)) {
     if (metric.kind === 'time_to_reach') kernel.hops ??= new HopLog(kernel);
     if (metric.kind === 'reach') watchFirstEmissions(kernel.hosts[metric.deployment] as DeploymentHost, metric.event);
@@ -65,8 +71,14 @@ export function followReach(host: DeploymentHost, event: string): Arrivals {
   return listArrivals(host, reach, null, 1);
 }
 
+export interface FollowedItem {
+  readonly arrivals: Arrivals;
+  /** Where its time went. */
+  explain(): Fact[];
+}
+
 /** The item of a `show spread` line that misses most working members, although it has had time. Undefined if there is none. */
-export function followLeastSpread(host: DeploymentHost, event: string): Arrivals | undefined {
+export function followLeastSpread(host: DeploymentHost, event: string): FollowedItem | undefined {
   const { members, kernel } = host;
   const items = [...watchItems(host, event).values.values()];
   const longest = items.reduce((most, { times }) => Math.max(most, times.at(-1)! - times[0]!), 0);
@@ -74,7 +86,12 @@ export function followLeastSpread(host: DeploymentHost, event: string): Arrivals
   const finished = items.filter(({ times }) => items.length === 1 || times[0]! + 1.5 * longest <= kernel.end);
   const counted = finished.map((item) => ({ item, missed: working.filter((node) => !item.reached.has(node)).length }));
   const [least] = counted.sort((a, b) => b.missed - a.missed);
-  return least && listArrivals(host, least.item, null, items.length);
+  if (!least) return undefined;
+  const { item } = least;
+  return {
+    arrivals: listArrivals(host, item, null, items.length),
+    explain: () => explainSpread(host, item, item.nodes, item.nodes.length, items.length),
+  };
 }
 
 /** Their first field tells them apart. */

@@ -14,17 +14,20 @@ export interface ObservedRun extends Observations {
 export interface Blame {
   readonly faults: readonly InjectedFault[];
   readonly causes: readonly Fact[];
+  /** Set if the causes don't tell which faults do the harm, for example because each does a part of it. */
+  readonly needsNames?: boolean;
 }
 
 const maxLabelledFaults = 3;
 
 /** @param course what else was observed. Its first fact stands in for a cause that isn't known. */
 export function explainHarm(run: ObservedRun, subject: Subject, outcome: Outcome, blame: Blame, course: readonly Fact[] = []): Explanation {
-  const { faults, causes } = blame;
+  const { faults, causes, needsNames } = blame;
+  const isLastDecisive = !needsNames && causes.some(({ kind }) => kind === 'too-few' || kind === 'split');
   const trigger = {
     faults: faults.map(({ fault }) => fault),
     model: null,
-    run: { scenario: run.scenario, isLastDecisive: causes.some(({ kind }) => kind === 'too-few' || kind === 'split') },
+    run: { scenario: run.scenario, isLastDecisive, ...(needsNames && { needsNames }) },
   };
   // The label of a single fault says what it does.
   const effect = findFact(causes, 'wrong-side') ?? causes.at(-1);

@@ -21,6 +21,11 @@ const hindrances: readonly FaultKind[] = ['slow', 'drift', 'messages'];
 const tellingShare = 0.25;
 /** Calls must also fare badly this many times as often with the fault as without it. */
 const tellingFactor: number = 2;
+/** Beside the main cause, a fault is named if it harms this share of the calls, and at least so many. */
+const furtherShare = 0.1;
+const minFurtherCalls = 3;
+/** No headline could name more, and each takes a pass over all calls. */
+const maxComparedFaults = 8;
 
 /** The faults with which a period began. Calls that were in flight when a fault began start slightly before it. */
 export function listFaultsAtStart(faults: readonly InjectedFault[], { from, to }: Period): InjectedFault[] {
@@ -95,6 +100,47 @@ export function blameWait(run: ObservedRun, { deployment, longestWait, stranding
 
 /** Why these calls failed or were slow. */
 export function blameCalls(run: ObservedRun, operation: ObservedOperation, calls: Rows): Blame {
+  const main = blameMostCalls(run, operation, calls);
+  const further = listFurtherFaults(run, operation, calls, main.faults);
+  const faults = further.length === 0 ? main.faults : run.faults.filter((fault) => [...main.faults, ...further].includes(fault));
+  const causes = main.causes.length === 0 && faults.length > 1 ? explainLargestPart(run, operation, calls) : main.causes;
+  return { faults, causes, needsNames: further.length > 0 || causes.length > main.causes.length };
+}
+
+/** The other faults that harm enough calls by themselves: through their targets, through an outage, or while no blamed fault can. */
+function listFurtherFaults(run: ObservedRun, operation: ObservedOperation, calls: Rows, blamed: readonly InjectedFault[]): InjectedFault[] {
+  const { record, ended, deployment, faults, findLastTarget } = operation;
+  if (blamed.length === 0) return [];
+  const isEnough = ({ length }: Rows): boolean => length >= Math.max(minFurtherCalls, furtherShare * calls.length);
+  const harmed = new Set(calls);
+  const measureHarm = (some: Rows): number => some.filter((row) => harmed.has(row)).length / Math.max(1, some.length);
+  const outages = listOutagesOf(run, deployment).filter((outage) => isEnough(calls.filter(beginsIn(record, outage))));
+  const ofOutages = outages.flatMap((outage) => blameOutage(run, outage).faults);
+  const isWorse = (isChosen: RowFilter, others: Rows): boolean =>
+    isEnough(calls.filter(isChosen)) && measureHarm(ended.filter(isChosen)) > tellingFactor * measureHarm(others);
+  const calm = ended.filter((row) => !faults.some((fault) => overlaps(record, fault)(row)));
+  const doesHarm = (fault: InjectedFault): boolean => {
+    const isDuring = overlaps(record, fault);
+    const hit = new Set(fault.nodes);
+    const isToVictim: RowFilter = (row) => isDuring(row) && hit.has(findLastTarget(row));
+    const toOthers = ended.filter((row) => isDuring(row) && !isToVictim(row));
+    // A harm can outlast its fault.
+    const rivals = blamed.filter(({ to }) => to > fault.from).map(({ from }) => overlaps(record, { from, to: Infinity }));
+    const isAlone: RowFilter = (row) => isDuring(row) && !rivals.some((isAfter) => isAfter(row));
+    return ofOutages.includes(fault) || isWorse(isToVictim, toOthers) || (calm.length > 0 && isWorse(isAlone, calm));
+  };
+  return faults.length > maxComparedFaults ? [] : faults.filter((fault) => !blamed.includes(fault) && doesHarm(fault));
+}
+
+/** The outage or the split in which most of these calls began, if they are many. */
+function explainLargestPart(run: ObservedRun, { deployment, stranding, record }: ObservedOperation, calls: Rows): readonly Fact[] {
+  const periods = [...listOutagesOf(run, deployment), ...(stranding ? [stranding] : [])];
+  const parts = periods.map((period) => ({ facts: period.facts, count: calls.filter(beginsIn(record, period)).length }));
+  const [largest] = parts.filter(({ count }) => count >= tellingShare * calls.length).sort((a, b) => b.count - a.count);
+  return largest?.facts ?? [];
+}
+
+function blameMostCalls(run: ObservedRun, operation: ObservedOperation, calls: Rows): Blame {
   const { deployment, stranding, faults, record } = operation;
   const hasMost = (period: Period): boolean => 2 * calls.filter(beginsIn(record, period)).length > calls.length;
   const outage = listOutagesOf(run, deployment).find(hasMost);

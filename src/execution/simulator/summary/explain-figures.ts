@@ -8,6 +8,7 @@ import { metricText } from '../../../language/model/text/metric-text.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { type Blame, explainHarm, explainHarmless, type ObservedRun } from './account.ts';
 import { blameAt, blameOutage, listFaultsBehindSpread, listOutagesOf } from './blame.ts';
+import { blameHoldUp } from './held-up.ts';
 import type { ObservedSpread } from './observe.ts';
 
 /** The only metric of an expectation, with its value. */
@@ -22,7 +23,7 @@ export function explainFigure(run: ObservedRun, figure: Figure, isMet: boolean):
   const arrivals = followSpread(run, figure.metric);
   const isPartial = outcome.kind === 'connected' && outcome.share < 1;
   if (isMet && !isPartial) return addArrivals(explainHarmless(run, subject, outcome), arrivals, figure.limit, isMet);
-  const { faults, causes: facts } = blameFigure(run, figure);
+  const { faults, causes: facts } = blameFigure(run, figure, arrivals);
   const victims = facts.filter(({ kind }) => kind === 'carried');
   const unreached = arrivals && figure.value === Infinity ? [tellUnreached(run, arrivals.missed, arrivals)] : [];
   const causes = facts.filter((fact) => !victims.includes(fact));
@@ -54,14 +55,27 @@ export function explainShownSpread(run: ObservedRun): Explanation | null {
   const spread = run.spreads.find(({ followLeast, members, reached }) => followLeast && members > 1 && reached > 0);
   const least = spread?.followLeast?.();
   if (!spread || !least) return null;
-  const arrivals = findAway(run, least);
+  const arrivals = findAway(run, least.arrivals);
   const { nodes, times, missed, down, byzantine, away = [], values } = arrivals;
   const excused = new Set([...down, ...byzantine, ...away]);
   if (values > 1 && missed.every((node) => excused.has(node))) return null;
+  if (missed.length === 0) return explainWholeSpread(run, spread.event, arrivals, least.explain());
   const explainUnreached = values > 1 ? () => [] : spread.explainUnreached;
   const own = { ...spread, reached: nodes.length, reachedAt: times.at(-1) ?? 0, unreached: missed, explainUnreached };
   const metric: Metric = { kind: 'reach', deployment: spread.deployment, event: spread.event };
   return { ...explainReached(run, metric, own, arrivals), arrivals };
+}
+
+/** It counts from when the item sets out, as a `time_to_reach` does. */
+function explainWholeSpread(run: ObservedRun, event: string, arrivals: Arrivals, causes: readonly Fact[]): Explanation {
+  const { nodes, times } = arrivals;
+  const [from = 0, by = 0] = [times[0], times.at(-1)];
+  const subject: Subject = { kind: 'event', name: event };
+  const outcome: Outcome = { kind: 'reaches', count: nodes.length, total: nodes.length, by, from };
+  const holdUp = blameHoldUp(run, causes, arrivals);
+  if (holdUp) return { ...explainHarm(run, subject, outcome, holdUp), arrivals };
+  const earlier = run.faults.filter((fault) => fault.from <= by);
+  return { ...explainHarmless({ ...run, faults: earlier }, subject, outcome), facts: causes, arrivals };
 }
 
 function followSpread(run: ObservedRun, metric: Metric): Arrivals | undefined {
@@ -129,10 +143,11 @@ function interpret({ system }: ObservedRun, { metric, value, limit }: Figure): [
   }
 }
 
-function blameFigure(run: ObservedRun, { metric, value, limit }: Figure): Blame {
+function blameFigure(run: ObservedRun, { metric, value, limit }: Figure, arrivals: Arrivals | undefined): Blame {
   const causes = run.explainMetric(metric);
   if (isNetworkMetric(metric)) return blameAt(run, causes, run.faults, causes[0]?.at ?? 0);
-  if (metric.kind === 'time_to_reach') return { faults: value === Infinity ? listFaultsBehindSpread(run, metric, []) : [], causes };
+  if (metric.kind === 'time_to_reach')
+    return (arrivals && blameHoldUp(run, causes, arrivals)) ?? { faults: listFaultsBehindSpread(run, metric, []), causes };
   const lacksWork = (metric.kind === 'count' || metric.kind === 'throughput') && value <= limit.value && limit.operator !== '<';
   if (!lacksWork || !('deployment' in metric)) return { faults: [], causes };
   const [outage] = listOutagesOf(run, metric.deployment);

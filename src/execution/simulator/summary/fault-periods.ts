@@ -18,6 +18,8 @@ export interface InjectedFault extends FaultPeriod {
   readonly span: Span;
   /** The nodes that it takes down or cuts off. */
   readonly nodes: readonly number[];
+  /** Of a partition. The nodes in none of them form one more side. */
+  readonly sides?: readonly (readonly number[])[];
   /** Whether it takes down a whole failure domain. */
   readonly isOutage?: boolean;
   /** Whether its nodes count as failed, but may still do their work. */
@@ -91,11 +93,12 @@ function describeAction(system: System, action: PlainAction, left: number): Effe
       return { ...hit(zone?.nodes ?? [], 'outage', 'down', { noun: zoneNoun(zone), names: [zone?.name ?? ''] }), isOutage: true };
     }
     case 'isolate':
-      return hit(action.nodes, 'isolation', 'cut off');
+      return { ...hit(action.nodes, 'isolation', 'cut off'), sides: action.nodes.map((node) => [node]) };
     case 'partition': {
       const [side = [], ...rest] = action.sides;
-      if (rest.length === 0) return hit(side, 'isolation', 'cut off', findZone(system, side));
-      return other('the network is split', describePartition(system, action.sides));
+      const { sides } = action;
+      if (rest.length === 0) return { ...hit(side, 'isolation', 'cut off', findZone(system, side)), sides };
+      return { ...other('the network is split', describePartition(system, sides)), sides };
     }
     case 'cut': {
       const names = nameCutLinks(system, action);

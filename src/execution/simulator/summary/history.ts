@@ -80,6 +80,23 @@ export function explainConflict(
   return { explanation: blameResult(second, rival), picture: marking(...rivals) };
 }
 
+/** Who is hurt by a conflict: two rivals, or else the call whose result can't be explained. */
+export function listWrongAnswers(conflict: Conflict): Fact[] {
+  const { culprit, omitted } = explainConflict(conflict, []).picture;
+  const positions = conflict.rivals ?? (culprit < 0 ? [] : [culprit + omitted]);
+  const roles = conflict.rivals ? (['first', 'second'] as const) : (['alone'] as const);
+  return positions
+    .flatMap((position) => conflict.calls[position] ?? [])
+    .map(({ client, call, value = '', invokedAt }, at) => ({
+      kind: 'wrong-answer',
+      client,
+      call,
+      value,
+      as: roles[at] ?? 'alone',
+      at: invokedAt,
+    }));
+}
+
 function explainCall(count: number, culprit: HistoryBar | undefined, other: HistoryBar | undefined, isRegister: boolean): Explanation {
   if (!culprit) return blameClient('', { kind: 'no-order', count }, count === 1 ? [] : [{ kind: 'no-culprit' }]);
   if (!other) return blameResult(culprit, { kind: 'conflicting-calls', count: count - 1 });

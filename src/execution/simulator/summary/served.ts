@@ -1,6 +1,15 @@
 /* How the callers of each zone were served over time. It is plain data of a bounded size, so a picture needs no trace. Times are in ns. */
 
-import { addSteps, countSteps, createSteps, findStep, type Served, type ServedRow, type Step } from '../../../base/served-rows.ts';
+import {
+  addOpenSteps,
+  addSteps,
+  countSteps,
+  createSteps,
+  findStep,
+  type Served,
+  type ServedRow,
+  type Step,
+} from '../../../base/served-rows.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import { type Callers, callersText, isAmong } from '../../../language/model/callers.ts';
 import type { System } from '../../../language/model/system.ts';
@@ -31,7 +40,10 @@ interface Part {
   readonly sources: readonly CallSource[];
   readonly goal: CallLine['goal'];
   readonly steps: Step[];
-  open: number;
+  /** By the step in which they began. */
+  readonly openSteps: number[];
+  /** Whether an open call has waited longer than answers usually take. */
+  isOverdue: boolean;
   /** The sum of the latencies. */
   waited: number;
 }
@@ -40,6 +52,8 @@ interface Part {
 const maxRows: number = 16;
 const maxCalled: number = 12;
 const maxCallers: number = 24;
+/** An open call is overdue after this many times the mean latency, or after the longest. */
+const overdueFactor: number = 3;
 
 /**
  * Counts the calls that the verdicts count. The rows keep the order of the file.
@@ -61,14 +75,17 @@ export function countServed(system: System, all: readonly Called[], duration: nu
 function countParts(system: System, called: Called, duration: number, now: number): Part[] {
   const { record } = called;
   const parts = listParts(system, called);
+  if (parts.length === 0) return [];
   const partOf = new Map(parts.flatMap((part) => part.sources.map((source) => [source, part] as const)));
+  let [slowest, oldest] = [0, Infinity];
   for (let row = 0; row < record.length; row++) {
     if (!record.isMeasured(row) || record.startOf(row) > now) continue;
     const source = record.sourceOf(row);
     const part = partOf.get(source) as Part;
     const size = record.sizeOf(row);
     if (!record.hasEnded(row) || record.endOf(row) > now) {
-      part.open += size;
+      part.openSteps[findStep(record.startOf(row), duration)]! += size;
+      oldest = Math.min(oldest, record.startOf(row));
       continue;
     }
     const step = part.steps[findStep(record.startOf(row), duration)] as Step;
@@ -79,8 +96,17 @@ function countParts(system: System, called: Called, duration: number, now: numbe
     }
     step[wait > (part.goal?.limit ?? source.timeout ?? Infinity) ? 1 : 0] += size;
     part.waited += wait * size;
+    slowest = Math.max(slowest, wait);
   }
-  return parts.filter(({ steps, open }) => open + countSteps(steps).total > 0);
+  const { steps, waited } = join(parts, {});
+  const { good, late } = countSteps(steps);
+  const usual = Math.min(slowest, (overdueFactor * waited) / Math.max(1, good + late));
+  for (const part of parts) part.isOverdue = now === Infinity && duration - oldest > usual;
+  return parts.filter((part) => countOpen(part) + countSteps(part.steps).total > 0);
+}
+
+function countOpen({ openSteps }: Part): number {
+  return openSteps.reduce((sum, count) => sum + count, 0);
 }
 
 /** By zone, or else by workload. The callers that a line chooses stay apart from the others, so that its figures can be found. */
@@ -99,7 +125,8 @@ function listParts({ nodes, zones }: System, called: Called): Part[] {
     const zone = zones[index]?.name;
     return groups.map(([group, members]): Part => {
       const label = { ...(zone !== undefined && { zone }), ...(groups.length > 1 && group !== '' && { group }) };
-      return { called, label, sources: members, goal: findShared(members.map(findGoal)), steps: createSteps(), open: 0, waited: 0 };
+      const counts = { steps: createSteps(), openSteps: createSteps().map(() => 0), isOverdue: false, waited: 0 };
+      return { called, label, sources: members, goal: findShared(members.map(findGoal)), ...counts };
     });
   });
 }
@@ -141,7 +168,8 @@ function join(parts: readonly Part[], label: Label): Part {
     sources: parts.flatMap(({ sources }) => sources),
     goal: findShared(parts.map(({ goal }) => goal)),
     steps: addSteps(parts.map(({ steps }) => steps)),
-    open: parts.reduce((sum, { open }) => sum + open, 0),
+    openSteps: [...(addOpenSteps(parts).openSteps ?? [])],
+    isOverdue: parts.some(({ isOverdue }) => isOverdue),
     waited: parts.reduce((sum, { waited }) => sum + waited, 0),
   };
 }
@@ -160,7 +188,9 @@ function toRows(parts: readonly Part[], now: number): ServedRow[] {
   });
 }
 
-function toRow({ called, label, sources, steps, open }: Part): ServedRow {
+function toRow(part: Part): ServedRow {
+  const { called, label, sources, steps, openSteps, isOverdue } = part;
+  const open = { open: countOpen(part), ...(isOverdue && countOpen(part) > 0 && { openSteps }) };
   const callers = [...new Set(sources.map(({ caller }) => caller))].filter((caller) => caller >= 0).sort((a, b) => a - b);
-  return { name: called.name, ...label, callers: callers.slice(0, maxCallers), callerCount: callers.length, steps, open, p99: null };
+  return { name: called.name, ...label, callers: callers.slice(0, maxCallers), callerCount: callers.length, steps, ...open, p99: null };
 }

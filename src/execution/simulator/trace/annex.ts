@@ -138,7 +138,7 @@ export interface HopTable {
 /** Something that a deployment's protocol shows of each member. */
 export interface ShownLine {
   readonly deployment: number;
-  readonly kind: 'label' | 'leader' | 'decided' | 'spread';
+  readonly kind: 'label' | 'leader' | 'decided' | 'spread' | 'keeps';
   /** A label's name, or what is decided or spreads. */
   readonly name: string;
   /** Set if a label's value is a node, or a list whose first item is one. */
@@ -153,6 +153,7 @@ export interface ShownLine {
  * | `label` | 0 | the new value |
  * | `leader` | 1 while it leads, else 0 | -1 |
  * | `decided` | a position, from 0; the decisions from there on are replaced | the decision, or -1 if they end there |
+ * | `keeps` | 1 if it has got the key, and 0 if it has dropped it | the key |
  * | `spread` | 0 | the item that it has heard of for the first time |
  */
 export interface ShownTable {

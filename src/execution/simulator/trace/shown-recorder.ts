@@ -47,6 +47,7 @@ export class ShownRecorder {
       if (show.kind === 'spread' || isCurrent || !show.isShownBy(node)) continue;
       try {
         if (show.kind === 'decided') this.updateDecisions(line, host, node);
+        else if (show.kind === 'keeps') this.updateKeys(line, host, node);
         else this.updateValue(line, host, node);
       } catch (failure) {
         // A mistake in a picture must not end the run.
@@ -99,6 +100,14 @@ export class ShownRecorder {
     const value = line.show.read(instances, members, node, 0);
     if (line.show.kind === 'leader') this.setValue(line, node, Number(value === 'true'), -1);
     else this.setValue(line, node, 0, this.trees.indexOf(value));
+  }
+
+  private updateKeys(line: Line, { instances, members }: DeploymentHost, node: number): void {
+    const { items } = line.show.read(instances, members, node, 0) as ValueBranch;
+    const [before, now] = [new Set(line.known.get(node)), new Set(items.map((item) => this.trees.indexOf(item)))];
+    line.known.set(node, [...now]);
+    for (const key of now.difference(before)) this.add(line, node, 1, key);
+    for (const key of before.difference(now)) this.add(line, node, 0, key);
   }
 
   private setValue(line: Line, node: number, index: number, value: number): void {

@@ -80,7 +80,10 @@ function elaborateItem(item: Argument, role: string | null, scope: Scope, enviro
     return null;
   }
   if (name === 'leader') return { kind: 'leader', name, role, value: elaborateExpression(value, BOOL, scope, context), span };
-  return { kind: name === 'decided' ? 'decided' : 'label', name, role, value: elaborateValue(value, null, scope, context), span };
+  const shown = elaborateValue(value, null, scope, context);
+  if (name === 'keeps' && (shown.type.kind === 'Set' || shown.type.kind === 'List'))
+    return { kind: 'keeps', name, role, value: shown, span };
+  return { kind: name === 'decided' ? 'decided' : 'label', name, role, value: shown, span };
 }
 
 function hasRoom(code: ShowCode, earlier: readonly ShowCode[], context: Elaboration): boolean {

@@ -89,8 +89,8 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
     await showSystem('sre', reported('sre'));
     await page.getByRole('button', { name: 'What if' }).click();
     const told = await steps();
-    expect(told[0]).toMatch(/^0:00 zone east fails; .*Checkout.* are down/);
-    expect(told).toContain('15:00 orders_dr takes over, without the last 2 min of writes; Checkout is back');
+    expect(told[0]).toMatch(/^0s zone east fails; .*Checkout.* are down/);
+    expect(told).toContain('15min orders_dr takes over, without the last 2 min of writes; Checkout is back');
     expect(told).toContain('✗ Checkout loses 2 min of writes, and misses its goal of 1 min by 1 min');
     expect(await page.locator('.card.origin').textContent()).toMatch(/^orders Postgres.*in east/);
     expect(await box('orders_dr').locator('..').textContent()).toMatch(/in west.*2\smin behind/);
@@ -139,7 +139,7 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
   test('a chain shows its stake by operator, in the prediction and in the run', async () => {
     await showSystem('web3', reported('web3'));
     await page.getByRole('button', { name: 'What if' }).click();
-    expect((await steps())[0]).toMatch(/^0:00 operator foundation turns Byzantine/);
+    expect((await steps())[0]).toMatch(/^0s operator foundation turns Byzantine/);
     await page.getByRole('button', { name: 'Members', exact: true }).click();
     await box('foundation, a domain: Byzantine').waitFor();
     await expectTidy();

@@ -39,9 +39,9 @@ describe.runIf(hasBrowser)('the first picture of', () => {
     await play('sides', partition);
     expect(await read('.heading')).toEqual(['3 of 5, needs 3', '2 of 5, needs 3']);
     const [, counts] = /(\d+ of \d+) Submit calls fail/.exec(await panel.page.locator('h1').innerText())!;
-    expect(await read('.caller.bad .line')).toEqual(['app', `${counts} calls fail`]);
     expect((await read('.tile.leader')).join()).toMatch(/server\[[012]\]leads/);
     await slider().press('End');
+    expect(await read('.caller.bad .line')).toEqual(['app', `${counts} calls fail`]);
     expect(await read('.heading')).toEqual(['5 of 5 are up, needs 3']);
   });
 

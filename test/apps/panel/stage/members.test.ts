@@ -14,7 +14,7 @@ const crowds = fc.record({
   width: fc.constantFrom(400, 628, 900),
 });
 
-test('each member has one tile, whose area is its share of its column', async () => {
+test('each member has one tile, whose area follows its weight, and equal members have equal tiles', async () => {
   await fc.assert(
     fc.property(crowds, ({ count, skew, groups, sides, width }) => {
       const members = Array.from({ length: count }, (_, node) => ({
@@ -31,14 +31,23 @@ test('each member has one tile, whose area is its share of its column', async ()
       const misfits = tiles.filter(({ tile, column }) => {
         const isInside =
           tile.x >= column.x - 1e-3 && tile.x + tile.width <= column.x + column.width + 1e-3 && tile.y + tile.height <= 300.001;
-        return !isInside || Math.abs((tile.width * tile.height) / (column.width * 300) - tile.weight / column.weight) > 1e-6;
+        // Equal tiles may leave a part of their column empty.
+        const filled = skew === 0 ? column.tiles.reduce((sum, each) => sum + each.width * each.height, 0) : column.width * 300;
+        return !isInside || Math.abs((tile.width * tile.height) / filled - tile.weight / column.weight) > 1e-6;
       });
+      if (skew === 0 && count <= 30) expect(new Set(tiles.map(({ tile }) => `${tile.width} ${tile.height}`)).size).toBe(1);
       expect(misfits).toEqual([]);
       const scales = columns.filter((column) => column.width > 40.001).map((column) => column.width / column.weight);
       expect(scales.every((scale) => Math.abs(scale / scales[0]! - 1) < 1e-6)).toBe(true);
     }),
     casesOf(60),
   );
+});
+
+test('a group keeps its name when one of its members fails', () => {
+  const members = Array.from({ length: 12 }, (_, node) => ({ node, weight: 1, group: `g${node % 4}`, side: 0, rank: node === 0 ? 4 : 1 }));
+  const columns = layOutColumns(members, { width: 480, height: 200, named: new Set(), measureTitle: () => 90 });
+  expect(columns.map(({ group }) => group).sort()).toEqual(['g0', 'g0', 'g1', 'g2', 'g3']);
 });
 
 describe.runIf(hasBrowser)('the picture of members', () => {

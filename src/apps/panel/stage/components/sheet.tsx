@@ -1,13 +1,15 @@
-// A drawing that keeps the size of its texts, and scrolls if the panel is too small for it.
+// A drawing that shrinks a little or scrolls if the panel is too small for it.
 
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Box, Size } from '../geometry.ts';
+import { findScale } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
 
 interface SheetProps extends Pick<PictureProps, 'view'> {
   readonly label: string;
   readonly content: Size;
+  readonly room: Size;
   /** What must be in view whenever it has moved. */
   readonly focus: Box | undefined;
   readonly children: ComponentChildren;
@@ -15,7 +17,8 @@ interface SheetProps extends Pick<PictureProps, 'view'> {
 
 const margin = 4;
 
-export function Sheet({ label, content: { width, height }, focus, view, children }: SheetProps): VNode {
+export function Sheet({ label, content: { width, height }, room, focus, view, children }: SheetProps): VNode {
+  const scale = view.k * findScale({ width, height }, room);
   const self = useRef<HTMLDivElement>(null);
   const before = useRef(view);
   useLayoutEffect(() => {
@@ -26,13 +29,13 @@ export function Sheet({ label, content: { width, height }, focus, view, children
   useLayoutEffect(() => {
     const sheet = self.current as HTMLDivElement;
     if (!focus) return;
-    sheet.scrollLeft = reveal(sheet.scrollLeft, sheet.clientWidth, focus.x * view.k, focus.width * view.k);
-    sheet.scrollTop = reveal(sheet.scrollTop, sheet.clientHeight, focus.y * view.k, focus.height * view.k);
-  }, [focus?.x, focus?.y, view.k]);
+    sheet.scrollLeft = reveal(sheet.scrollLeft, sheet.clientWidth, focus.x * scale, focus.width * scale);
+    sheet.scrollTop = reveal(sheet.scrollTop, sheet.clientHeight, focus.y * scale, focus.height * scale);
+  }, [focus?.x, focus?.y, scale]);
   return (
     <div class="sheet" ref={self}>
       <div>
-        <svg width={width * view.k} height={height * view.k} viewBox={`0 0 ${width} ${height}`} role="group" aria-label={label}>
+        <svg width={width * scale} height={height * scale} viewBox={`0 0 ${width} ${height}`} role="group" aria-label={label}>
           {children}
         </svg>
       </div>

@@ -33,6 +33,12 @@ export interface Branch {
 const maxShared = 2;
 const maxOwn = 3;
 
+/** When these members give up their side of the fork, if they do. */
+export function findLoss({ account }: Film, members: readonly number[]): { readonly timeMs: number; readonly number: number } | undefined {
+  const { fact, nodes = [], number = 0 } = account.facts.find((each) => each.fact.kind === 'undone') ?? {};
+  return fact?.kind === 'undone' && members.some((node) => nodes.includes(node)) ? { timeMs: fact.time / 1e6, number } : undefined;
+}
+
 export function listBranches(film: Film): Branch[] {
   const { fork, run, account } = film;
   if (!fork) return [];

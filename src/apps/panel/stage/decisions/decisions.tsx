@@ -2,6 +2,7 @@
 
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { momentText } from '../../shared/moment-text.ts';
 import { FactMarks, ofFacts } from '../fact-mark.tsx';
 import { bandsAt } from '../faults.ts';
 import { Arrow, bend, Figure, findMiddle, fonts, Line, Slab } from '../figure/figure.tsx';
@@ -10,7 +11,7 @@ import type { Film } from '../film.ts';
 import { type Box, type Point, type Size, translate } from '../geometry.ts';
 import { classes, measure } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
-import { type Branch, type Decision, listBranches } from './branches.ts';
+import { type Branch, type Decision, findLoss, listBranches } from './branches.ts';
 
 interface ForkProps extends PictureProps {
   readonly branches: readonly Branch[];
@@ -50,7 +51,7 @@ export function Decisions(props: PictureProps): VNode {
     return [drawTrunk(all), ...branches.map((branch, at) => drawBranch(all, branch, at)), drawMiddle(all)];
   };
   return useMemo(
-    () => <Figure {...{ size, view, draw }} least={{ width: 560, height: 290 }} label={`The fork of ${film.topology.system}`} />,
+    () => <Figure {...{ size, view, draw }} least={{ width: 470, height: 280 }} label={`The fork of ${film.topology.system}`} />,
     [moment, size, view, selected, choose],
   );
 }
@@ -58,7 +59,9 @@ export function Decisions(props: PictureProps): VNode {
 function listMiddle({ run, violationMs, account }: Film, [one, other]: readonly Branch[]): number[] {
   if (!one || !other) return [];
   const liars = bandsAt(run, violationMs ?? 0).flatMap(({ kind, nodes }) => (kind === 'byzantine' ? nodes : []));
-  const blamed = [...new Set([...account.named, ...liars])].filter((node) => !one.nodes.includes(node) && !other.nodes.includes(node));
+  const losers = account.facts.flatMap(({ fact, nodes }) => (fact.kind === 'undone' ? nodes : []));
+  const placed = [...one.nodes, ...other.nodes, ...losers];
+  const blamed = [...new Set([...account.named, ...liars])].filter((node) => !placed.includes(node));
   const nodes = one.voters.length > 0 ? one.voters.filter((node) => other.voters.includes(node)) : blamed;
   return nodes.sort((a, b) => Number(account.named.has(b)) - Number(account.named.has(a)) || a - b);
 }
@@ -104,14 +107,28 @@ function drawBranch(props: ForkProps, { hue, own, field, nodes }: Branch, at: nu
   const hash = own[0].text.length < 8 && own[0].text !== field ? `${own[0].text} ` : '';
   const others = nodes.length > 1 ? ` +${nodes.length - 1}` : '';
   const room = 2 * Math.min(firstX, middleBox.x - firstX) - 8;
+  const loss = findLoss(film, nodes);
+  const title = loss ? `loses at ${momentText(loss.timeMs)}` : `decided ${own[0].name}`;
   return (
     <g class="branch" {...ofFacts(numbers)}>
       <Slab {...slab} ink={hue} />
-      <Line text={`decided ${own[0].name}`} x={findMiddle(slab).x} y={at * height - 16 * outward} font="strong" ink={hue} />
+      <g {...ofFacts(loss ? [loss.number] : [])}>
+        <Line text={title} x={findMiddle(slab).x + (loss ? 10 : 0)} y={at * height - 16 * outward} font="strong" ink={hue} />
+        <FactMarks
+          numbers={loss ? [loss.number] : []}
+          x={findMiddle(slab).x - measure(title, fonts.strong) / 2 - 3}
+          y={at * height - 16 * outward}
+        />
+      </g>
       <path class={`thread chain ${hue}`} d={`${bend({ x: rootX, y: height / 2 }, { x: firstX - block / 2, y })}H${lastX}`} />
       <path class={`thread is-dotted ${hue}`} d={`M${lastX} ${y}H${slab.x}`} />
       {drawn.map((decision, index) =>
-        drawDecision(props, decision, { x: firstX + index * (block + blockGap), y }, classes(hue, index === 0 && 'is-first')),
+        drawDecision(
+          props,
+          decision,
+          { x: firstX + index * (block + blockGap), y },
+          classes(hue, index === 0 && 'is-first', loss && 'is-undone'),
+        ),
       )}
       <Line text={field} x={firstX} y={y + 32 * outward} room={room} font="strong" />
       <Line text={`${hash}on ${nameNode(film, nodes[0] as number)}${others}`} x={firstX} y={y + 49 * outward} room={room} />
@@ -126,7 +143,7 @@ function drawMiddle(props: ForkProps): VNode {
   const { x, y, width, height } = middleBox;
   const hasVoted = middle.length > 0 && Boolean(branches[0]?.voters.length);
   const seating = { x: x + 10, y: y + 4, width: width - 20, height: height - (hasVoted ? 26 : 8) };
-  const numbers = film.account.facts.filter(({ fact }) => fact.kind !== 'difference').map(({ number }) => number);
+  const numbers = film.account.facts.filter(({ fact }) => fact.kind !== 'difference' && fact.kind !== 'undone').map(({ number }) => number);
   return (
     <g class="between" {...ofFacts(numbers)}>
       {drawBlame(props, numbers)}

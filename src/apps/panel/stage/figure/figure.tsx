@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, VNode } from 'preact';
 import { along, type Box, type Curve, coordinates, distance, type Point, pathOf, type Size, translate } from '../geometry.ts';
-import { classes, measure } from '../page.ts';
+import { classes, findScale, measure } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
 
 export const fonts = { plain: '12px', strong: '600 13px', heading: '600 15px' } as const;
@@ -11,27 +11,37 @@ const maxSize: Size = { width: 900, height: 500 };
 
 interface FigureProps extends Pick<PictureProps, 'size' | 'view'> {
   readonly label: string;
-  /** In a smaller frame, it scrolls. */
+  /** In a smaller frame, it shrinks or scrolls. */
   readonly least: Size;
   readonly draw: (room: Size) => ComponentChildren;
 }
 
 /** The size in which a figure draws. */
 export function findRoom({ size, view, least }: Omit<FigureProps, 'label' | 'draw'>): Size {
-  return {
-    width: view.k * Math.min(maxSize.width, Math.max(least.width, size.width) - 2),
-    height: view.k * Math.min(maxSize.height, Math.max(least.height, size.height) - 2),
-  };
+  const { width, height } = fitCanvas(size, least);
+  return { width: view.k * Math.min(maxSize.width, width - 2), height: view.k * Math.min(maxSize.height, height - 2) };
+}
+
+/** The size is that before it is scaled. */
+function fitCanvas(frame: Size, least: Size): Size & { readonly scale: number } {
+  const scale = findScale(least, frame);
+  return { scale, width: Math.max(least.width, frame.width / scale), height: Math.max(least.height, frame.height / scale) };
 }
 
 export function Figure({ size, view, label, least, draw }: FigureProps): VNode {
-  const width = Math.max(least.width, size.width);
-  const height = Math.max(least.height, size.height);
+  const { width, height, scale } = fitCanvas(size, least);
   const room = findRoom({ size, view, least });
-  const corner = { x: view.x + (view.k * width - room.width) / 2, y: view.y + (view.k * height - room.height) / 2 };
+  const corner = { x: view.x / scale + (view.k * width - room.width) / 2, y: view.y / scale + (view.k * height - room.height) / 2 };
   return (
     <div class="figure">
-      <svg class="picture" width={width} height={height} role="group" aria-label={label}>
+      <svg
+        class="picture"
+        width={Math.floor(scale * width + 1e-6)}
+        height={Math.floor(scale * height + 1e-6)}
+        viewBox={scale < 1 ? `0 0 ${width} ${height}` : undefined}
+        role="group"
+        aria-label={label}
+      >
         <g transform={translate(corner)}>{draw(room)}</g>
       </svg>
     </div>

@@ -2,9 +2,11 @@
 
 import { findFact } from '../../../../base/explanation/explanation.ts';
 import { nodeLabel } from '../../../../base/node-label.ts';
-import { countSteps, type ServedRow } from '../../../../base/served-rows.ts';
+import { countSteps, findStep, type ServedRow, stepCount } from '../../../../base/served-rows.ts';
 import { counted, formatCount } from '../../../../base/units.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
+import { listWrongAnswers } from '../account.ts';
+import { bandsAt } from '../faults.ts';
 import type { Film } from '../film.ts';
 
 export interface Caller {
@@ -33,15 +35,21 @@ const maxCallers = 3;
 const minHurtShare = 0.1;
 const unknown: Fate = { fates: [], look: 'plain' };
 
-/** One for each zone, the hurt ones first. */
-export function listCallers(film: Film): Caller[] {
-  const parties = listParties(film).map((party) => ({ party, caller: describeCaller(film, party) }));
-  const weigh = ({ party, caller }: (typeof parties)[number]): number =>
-    Number(caller.look === 'bad') + countSteps(party.rows.flatMap(({ steps }) => steps)).failed;
+/** The steps whose calls have begun by this time. During a fault, the current one counts too, or a short harm would never show. */
+export function countElapsedSteps({ run }: Film, timeMs: number): number {
+  const steps = (stepCount * timeMs * 1e6) / (run.summary?.served?.duration ?? Infinity);
+  return Math.min(stepCount, bandsAt(run, timeMs).length > 0 ? Math.ceil(steps - 1e-9) : Math.floor(steps + 1e-9));
+}
+
+/** One for each zone, with its calls of the first steps. Those that the whole run hurts come first, so that the order stays. */
+export function listCallers(film: Film, elapsed: number): Caller[] {
+  const parties = listParties(film).map((party) => ({ party, caller: describeCaller(film, party, elapsed) }));
+  const weigh = ({ party }: (typeof parties)[number]): number =>
+    Number(describeCaller(film, party, stepCount).look === 'bad') + countSteps(party.rows.flatMap(({ steps }) => steps)).failed;
   parties.sort((a, b) => weigh(b) - weigh(a));
   if (parties.length <= maxCallers) return parties.map(({ caller }) => caller);
   const rest = parties.splice(maxCallers - 1).map(({ party }) => party);
-  const others = describeCaller(film, { nodes: rest.flatMap(({ nodes }) => nodes), rows: rest.flatMap(({ rows }) => rows) });
+  const others = describeCaller(film, { nodes: rest.flatMap(({ nodes }) => nodes), rows: rest.flatMap(({ rows }) => rows) }, elapsed);
   return [...parties.map(({ caller }) => caller), { ...others, name: 'others' }];
 }
 
@@ -58,7 +66,7 @@ function listParties({ topology: { nodes }, account, run: { summary } }: Film): 
   return Array.from(groups.values(), (own) => ({ nodes: own, rows: [] }));
 }
 
-function describeCaller(film: Film, party: Party): Caller {
+function describeCaller(film: Film, party: Party, elapsed: number): Caller {
   const { topology, account } = film;
   const { nodes, rows } = party;
   const listNames = (node: number): string[] => [topology.nodes[node]?.name ?? '', topology.nodes[node]?.group ?? ''];
@@ -71,7 +79,7 @@ function describeCaller(film: Film, party: Party): Caller {
     nodes,
     zone: otherZones.length === 0 ? zone : -1,
     targets: [...topology.nodes.keys()].filter((node) => listNames(node).some((name) => targets.includes(name))),
-    ...(rows.length > 0 ? countCalls(film, rows) : predictFate(film, names)),
+    ...(rows.length > 0 ? countCalls(film, party, elapsed) : predictFate(film, names)),
   };
 }
 
@@ -85,20 +93,26 @@ function nameCallers(topology: TopologyView, { nodes, rows: [row] }: Party): str
   return `${groups.size === 1 ? first.group : 'callers'}${zone === undefined ? '' : ` in ${zone}`}`;
 }
 
-/** Over the whole run. */
-function countCalls({ run: { summary } }: Film, rows: readonly ServedRow[]): Fate {
-  const { late, failed, total } = countSteps(rows.flatMap(({ steps }) => steps));
+function countCalls(film: Film, { nodes, rows }: Party, elapsed: number): Fate {
+  const { summary } = film.run;
+  const { late, failed, total } = countSteps(rows.flatMap(({ steps }) => steps.slice(0, elapsed)));
   if (total === 0) return unknown;
+  const isWhole = total === countSteps(rows.flatMap(({ steps }) => steps)).total;
+  const until = isWhole ? '' : ' so far';
   const ofAll = (count: number, words: string): string[] => [
-    `${formatCount(count)} of ${counted(total, 'call')} ${words}`,
-    `${formatCount(count)} of ${formatCount(total)} ${words}`,
+    `${formatCount(count)} of ${counted(total, 'call')} ${words}${until}`,
+    `${formatCount(count)} of ${formatCount(total)} ${words}${until}`,
+    `${formatCount(count)} ${words}${until}`,
     `${formatCount(count)} ${words}`,
   ];
+  const wrong = listWrongAnswers(film).filter(({ node }) => nodes.includes(node));
+  if (wrong.some(({ at }) => findStep(at, summary?.served?.duration ?? 0) < elapsed))
+    return { fates: ['gets a conflicting answer', 'conflicting answer', 'conflict'], look: 'bad' };
   if (failed > 0) return { fates: ofAll(failed, failed === 1 ? 'fails' : 'fail'), look: failed < minHurtShare * total ? 'warn' : 'bad' };
   if (late > 0) return { fates: ofAll(late, 'late'), look: 'warn' };
   const empty = findFact([...(summary?.explanation?.facts ?? []), ...(summary?.explanation?.asides ?? [])], 'empty-answers');
   const isOnlyCaller = summary?.served?.rows.every((row) => row.name !== empty?.name || rows.includes(row));
-  if (empty && isOnlyCaller && rows.some(({ name }) => name === empty.name))
+  if (empty && isWhole && isOnlyCaller && rows.some(({ name }) => name === empty.name))
     return { fates: [`${formatCount(empty.count)} of ${counted(empty.total, 'answer')} to ${empty.name}: ${empty.reply}`], look: 'warn' };
   // An answer doesn't help if the run fails for what it contains.
   const failsElsewhere = summary?.served?.rows.some(({ steps }) => countSteps(steps).failed > 0);

@@ -2,6 +2,8 @@
 
 import type { VNode } from 'preact';
 import { shortenHashes } from '../../../../base/value-tree.ts';
+import { momentText } from '../../shared/moment-text.ts';
+import { findLoss } from '../decisions/branches.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import { Arrow, fonts, Line, shorten } from '../figure/figure.tsx';
 import { listShared } from '../figure/members.tsx';
@@ -26,15 +28,19 @@ export function drawChains(scene: Scene): VNode[] {
   const { sides, columns, marks, moment } = scene;
   return sides.map((side, at) => {
     const { x, width } = findSpan(columns.filter((column) => column.side === at));
-    const numbers = at === 0 ? (marks.get('chains') ?? []) : [];
-    const indent = 2 + numbers.length * (markSize + 4);
     const member = findFurthest(scene, side);
+    const loss = member !== undefined && moment.camps.has(member) ? findLoss(scene.film, [member]) : undefined;
+    const numbers = [...(at === 0 ? (marks.get('chains') ?? []) : []), ...(loss ? [loss.number] : [])];
+    const indent = 2 + numbers.length * (markSize + 4);
     const labels = member === undefined ? [] : [...nameDecision(scene, member), ...listShared({ moment }, [member])];
+    if (loss) labels.unshift(`loses at ${momentText(loss.timeMs)}`);
+    const texts = labels.map((_, dropped) => labels.slice(0, labels.length - dropped).join(', '));
+    const text = texts.find((each) => measure(each) <= width - indent) ?? labels[0] ?? '';
     return (
-      <g class="chain" transform={`translate(${x})`} {...ofFacts(marks.get('chains') ?? [])}>
-        {member !== undefined && drawDecisions(scene, member, width)}
+      <g class={classes('chain', loss && 'loses')} transform={`translate(${x})`} {...ofFacts([...(marks.get('chains') ?? []), ...numbers])}>
+        {member !== undefined && drawDecisions(scene, member, width, loss !== undefined)}
         <FactMarks numbers={numbers} x={11} y={60} />
-        <Line text={labels.join(', ')} x={indent} y={60} room={width - indent} anchor="start" />
+        <Line text={text} x={indent} y={60} room={width - indent} anchor="start" ink={loss && 'bad'} />
       </g>
     );
   });
@@ -53,7 +59,7 @@ function findFurthest({ film, moment, roster }: Scene, { nodes, parts }: Side): 
   return members.sort((a, b) => count(b) - count(a))[0];
 }
 
-function drawDecisions({ film, moment }: Scene, member: number, room: number): VNode[] {
+function drawDecisions({ film, moment }: Scene, member: number, room: number, loses: boolean): VNode[] {
   const count = moment.shown.countDecisions(film.fork?.line ?? -1, member);
   const camp = moment.camps.get(member);
   const forked = moment.fork && camp !== undefined ? moment.fork.position : count;
@@ -62,7 +68,10 @@ function drawDecisions({ film, moment }: Scene, member: number, room: number): V
   const positions = Array.from({ length: Math.min(count - first, Math.floor((room + 7) / (width + 9))) }, (_, at) => first + at);
   const { hue, letter } = lookOfCamp(camp ?? 0);
   return positions.map((position, at) => (
-    <g class={classes('decision', position < forked ? 'plain' : hue)} transform={translate({ x: 2 + at * (width + 9), y: 14 })}>
+    <g
+      class={classes('decision', position < forked ? 'plain' : hue, loses && position >= forked && 'is-undone')}
+      transform={translate({ x: 2 + at * (width + 9), y: 14 })}
+    >
       {at > 0 && <path class="thread" d="M-9 14H0" />}
       <rect width={width} height="28" rx="5" />
       <Line text={`${position < forked ? '' : letter}${position + 1}`} x={width / 2} y={14} font="strong" />
@@ -104,7 +113,8 @@ function fitPill(scene: Scene, told: Caller, room: number, whole: number): Pill 
   const marks = (scene.marks.get(`caller ${caller.name}`)?.length ?? 0) * markSize;
   const inner = room - marks - 28;
   const leastName = Math.min(90, measure(caller.name, fonts.strong));
-  const fate = caller.fates.find((text) => leastName + measure(text) <= inner) ?? '';
+  const findFate = (taken: number): string | undefined => caller.fates.find((text) => taken + measure(text) <= inner);
+  const fate = findFate(measure(caller.name, fonts.strong)) ?? findFate(leastName) ?? '';
   const name = shorten(caller.name, inner - measure(fate), fonts.strong);
   const span = columns.length > 0 ? findSpan(columns) : { x: 0, width: whole };
   return { caller, columns, name, fate, width: marks + 28 + measure(name, fonts.strong) + measure(fate), x: span.x + span.width / 2 };

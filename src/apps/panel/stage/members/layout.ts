@@ -44,6 +44,8 @@ export interface ColumnOptions extends Size {
 export const sideGap = 36;
 const columnGap = 8;
 const minTileArea = 150;
+/** Names are wider than tall. */
+const tileAspect = 1.5;
 /** More columns wouldn't have room for their names. */
 const maxNamedColumns = 5;
 
@@ -55,11 +57,48 @@ export function layOutColumns(members: readonly Member[], options: ColumnOptions
   const least = stacks.map((stack) => Math.min(measureTitle(stack), free / stacks.length));
   const widths = shareOut(stacks, least, free);
   let right = 0;
-  return stacks.map((stack, at) => {
-    const box = { x: right + (gaps[at] as number), y: 0, width: widths[at] as number, height };
-    right = box.x + box.width;
-    return { ...stack, x: box.x, width: box.width, tiles: layOutTiles(stack, box) };
+  const placed = stacks.map((stack, at) => {
+    const x = right + (gaps[at] as number);
+    right = x + (widths[at] as number);
+    return { ...stack, x, width: right - x };
   });
+  const cells = new Map([...Map.groupBy(placed, findEqualWeight)].map(([weight, alike]) => [weight, weight && fitCell(alike, height)]));
+  return placed.map((column) => {
+    const cell = cells.get(findEqualWeight(column));
+    return { ...column, tiles: cell ? layOutGrid(column, cell) : layOutTiles(column, { x: column.x, y: 0, width: column.width, height }) };
+  });
+}
+
+type Placed = Omit<Column, 'tiles'>;
+
+/** The weight that each member has, or 0 if they differ. */
+function findEqualWeight({ members }: Stack): number {
+  const { weight } = members[0] as Member;
+  return members.every((member) => member.weight === weight) ? weight : 0;
+}
+
+/** The one size for the equal members of all these columns. Null if that would be too small. */
+function fitCell(columns: readonly Placed[], height: number): Size | null {
+  const most = Math.max(...columns.map(({ members }) => members.length));
+  const cells = Array.from({ length: Math.min(most, Math.floor(height / 4)) }, (_, at) => ({
+    width: Math.min(...columns.map(({ width, members }) => width / Math.ceil(members.length / (at + 1)))),
+    height: height / (at + 1),
+  }));
+  const rate = (cell: Size): number => Math.min(cell.width / tileAspect, cell.height) * (cell.width * cell.height) ** 2;
+  const [best] = cells.sort((a, b) => rate(b) - rate(a));
+  return best && best.width * best.height >= minTileArea ? best : null;
+}
+
+function layOutGrid({ members, x, width }: Placed, cell: Size): Tile[] {
+  const across = Math.min(members.length, Math.floor(width / cell.width + 1e-9));
+  const left = x + (width - across * cell.width) / 2;
+  return members.map((member, at) => ({
+    ...cell,
+    x: left + (at % across) * cell.width,
+    y: Math.floor(at / across) * cell.height,
+    members: [member],
+    weight: member.weight,
+  }));
 }
 
 function listStacks(members: readonly Member[], { named, width, measureTitle }: ColumnOptions): Stack[] {
@@ -67,7 +106,12 @@ function listStacks(members: readonly Member[], { named, width, measureTitle }: 
   const whole = Array.from(Map.groupBy(members, ({ side, rank, group }) => `${side} ${rank} ${group}`).values(), toStack);
   const kept = whole.filter(({ group }) => named.has(group ?? '')).sort((a, b) => b.weight - a.weight);
   const isWide = (stack: Stack): boolean => stack.group !== null && (stack.weight / total) * width >= measureTitle(stack) + columnGap;
-  const own = new Set([...kept.slice(0, maxNamedColumns), ...whole.filter(isWide)]);
+  // A group keeps its name when a fault divides it.
+  const wideGroups = Array.from(Map.groupBy(members, ({ group }) => group).values(), toStack).filter(isWide);
+  const divided = whole.filter((stack) => !isWide(stack) && wideGroups.some(({ group }) => group === stack.group));
+  const own = new Set(
+    [...new Set([...kept, ...divided.sort((a, b) => b.weight - a.weight)])].slice(0, maxNamedColumns).concat(whole.filter(isWide)),
+  );
   const narrow = whole.flatMap((stack) => (own.has(stack) ? [] : stack.members));
   const merged = Array.from(Map.groupBy(narrow, ({ side, rank }) => `${side} ${rank}`).values(), toStack);
   return [...own, ...merged].sort(

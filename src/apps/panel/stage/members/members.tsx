@@ -12,9 +12,9 @@ import type { Film } from '../film.ts';
 import type { Size } from '../geometry.ts';
 import { measure } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
-import { drawSubjectKey } from '../subject-keys.tsx';
+import { drawSplitKey, drawSubjectKey } from '../subject-keys.tsx';
 import { drawBars, drawQuorums } from './bars.tsx';
-import { listCallers } from './callers.ts';
+import { countElapsedSteps, listCallers } from './callers.ts';
 import { callerHeight, chainHeight, drawCallers, drawChains, drawCut } from './footer.tsx';
 import { type Column, layOutColumns, type Stack, sideGap } from './layout.ts';
 import { findRoster, type Roster } from './roster.ts';
@@ -23,7 +23,7 @@ import { agreesWithFacts, listMembers, listSides, ranks, type Side } from './sid
 import { drawTiles } from './tiles.tsx';
 
 const headHeight = 88;
-const minTileHeight = 90;
+const minTileHeight = 60;
 /** More groups that the bar doesn't count would take the room of those that it does. */
 const maxUncounted = 3;
 
@@ -31,7 +31,8 @@ export function Members(props: PictureProps): VNode {
   const { film, moment, timeMs, size, view, selected, choose } = props;
   const { faults } = moment;
   const roster = findRoster(film);
-  const callers = useMemo(() => listCallers(film), [film]);
+  const elapsed = countElapsedSteps(film, timeMs);
+  const callers = useMemo(() => listCallers(film, elapsed), [film, elapsed]);
   const agrees = useMemo(() => agreesWithFacts(film), [film]);
   const sides = useMemo(() => listSides(roster, faults), [roster, faults]);
   const hasChains = film.fork !== null && sides.length > 1;
@@ -43,7 +44,7 @@ export function Members(props: PictureProps): VNode {
     const measureTitle = (stack: Stack): number => measureStack(film, roster, stack);
     const members = listMembers(roster, sides, faults);
     const uncounted = members.flatMap(({ rank, group }) => (rank === ranks.uncounted && group) || []);
-    const named = new Set([...roster.named, ...(new Set(uncounted).size <= maxUncounted ? uncounted : [])]);
+    const named = new Set([...roster.kept, ...(new Set(uncounted).size <= maxUncounted ? uncounted : [])]);
     return layOutColumns(members, { width: room.width, height, named, measureTitle });
   }, [sides, room.width, height]);
   const needed = agrees && isCountDecisive(props, roster, sides) ? roster.needed : undefined;
@@ -54,10 +55,13 @@ export function Members(props: PictureProps): VNode {
     return (
       <>
         <Figure {...{ size, view, least, draw }} label={`The members of ${film.topology.system}`} />
-        <div class="stage-legend">{drawSubjectKey(film)}</div>
+        <div class="stage-legend">
+          {drawSubjectKey(film)}
+          {drawSplitKey(film)}
+        </div>
       </>
     );
-  }, [moment, columns, size, view, selected, choose]);
+  }, [moment, columns, callers, size, view, selected, choose]);
 }
 
 /** The width for its title, and for the names of its tiles if the words name them all. */

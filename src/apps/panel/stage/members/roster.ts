@@ -27,6 +27,8 @@ export interface Roster {
   readonly groups: ReadonlyMap<number, Group | undefined>;
   /** The names in the headline and the facts. */
   readonly named: ReadonlySet<string>;
+  /** These, and the groups that keep their columns although the user has chosen another failure. */
+  readonly kept: ReadonlySet<string>;
   /** The members that a step of a change keeps from working. */
   readonly absent: ReadonlySet<number>;
   /** Two that share too few members, or none. */
@@ -58,6 +60,8 @@ function buildRoster(film: Footage): Roster {
     ...account.facts.flatMap(({ names }) => names),
     ...film.run.bands.flatMap(({ domain }) => domain ?? []),
   ]);
+  // A click drops the words, but must not regroup the members.
+  const kept = new Set([...named, ...(film.system?.overview.headline.explanation?.trigger.faults.flatMap(({ names }) => names) ?? [])]);
   return {
     nodes: [...new Set([...nodes, ...voters])],
     counted,
@@ -65,8 +69,9 @@ function buildRoster(film: Footage): Roster {
     needed: votes?.needed,
     noun: isWeighted ? (topology.weightName ?? 'weight') : null,
     box,
-    groups: groupNodes(topology, counted, named, Boolean(account.explanation?.trigger.phase)),
+    groups: groupNodes(topology, counted, kept, Boolean(account.explanation?.trigger.phase)),
     named,
+    kept,
     absent: new Set(all.filter((node) => absent.includes(topology.nodes[node]?.name ?? ''))),
     quorums,
   };

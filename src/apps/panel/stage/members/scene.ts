@@ -14,7 +14,7 @@ import type { Column, Stack, Tile } from './layout.ts';
 import type { Roster } from './roster.ts';
 import type { Side } from './sides.ts';
 
-/** `node 3`, `column 1`, `caller app`, `side 0` or `chains`. */
+/** `node 3`, `column 1`, `caller app`, `side 0`, `chains` or `loss`. */
 type Place = string;
 
 export interface Scene extends Pick<PictureProps, 'film' | 'moment' | 'timeMs' | 'selected' | 'choose'> {
@@ -65,6 +65,8 @@ function listSpots(scene: Omit<Scene, 'marks'>, { fact, names, nodes }: Numbered
   const { film, roster, sides, columns, callers, moment } = scene;
   const only = (place: Place): Spot[] => [{ place, room: Infinity }];
   if (fact.kind === 'difference' && moment.fork && sides.length > 1) return only('chains');
+  // The chain of the losing side draws this one.
+  if (fact.kind === 'undone' && moment.fork && sides.length > 1) return only('loss');
   if (fact.kind === 'too-few') {
     const side = sides.findLastIndex(({ weight }) => Math.abs(weight / roster.total - fact.left / fact.total) < 1e-6);
     return only(`side ${Math.max(0, side)}`);

@@ -68,12 +68,20 @@ function works({ absent }: Roster, faults: Faults, node: number): boolean {
 
 /** False if the words count other members than the faults leave, for example because some lack what they need. */
 export function agreesWithFacts(film: Footage): boolean {
+  return findCountedTime(film) !== undefined;
+}
+
+/** The first start of a fault from which a side has what the words count. */
+export function findCountedTime(film: Footage): number | undefined {
+  const times = [...new Set([...film.run.bands.map(({ fromMs }) => fromMs), 0])].slice(0, maxMoments);
+  return times.find((timeMs) => isCountedAt(film, timeMs));
+}
+
+/** True if the words count nothing. */
+export function isCountedAt(film: Footage, timeMs: number): boolean {
   const lack = findFact(film.account.explanation?.facts ?? [], 'too-few');
   if (!lack) return true;
   const roster = findRoster(film);
   const isSame = (weight: number): boolean => Math.abs(weight / roster.total - lack.left / lack.total) < 1e-6;
-  const times = [...new Set([...film.run.bands.map(({ fromMs }) => fromMs), 0])].slice(0, maxMoments);
-  return times.some((timeMs) =>
-    listSides(roster, new Faults(bandsAt(film.run, timeMs), film.topology)).some(({ weight }) => isSame(weight)),
-  );
+  return listSides(roster, new Faults(bandsAt(film.run, timeMs), film.topology)).some(({ weight }) => isSame(weight));
 }

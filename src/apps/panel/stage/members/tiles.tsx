@@ -7,6 +7,7 @@ import { findMiddle, shorten } from '../figure/figure.tsx';
 import { nameNode } from '../figure/members.tsx';
 import { type Box, translate } from '../geometry.ts';
 import { icons, lookOfCamp } from '../icons.tsx';
+import { listLostAt } from '../keys/losses.ts';
 import { conditionIcons, describeNode, maxTabStops, type NodeState } from '../network/nodes.tsx';
 import { classes, measure } from '../page.ts';
 import { asButton, asOverlay } from '../picture.ts';
@@ -83,6 +84,7 @@ function drawTile(scene: Scene, tile: Tile, isNamed: boolean, isTabStop: boolean
         'stage-node tile',
         look,
         isTarget && 'is-target',
+        scene.moment.culprits.includes(node) && 'culprit',
         misses.length > 0 && 'misses-turns',
         roster.absent.has(node) && 'pause',
         weight === undefined && 'is-uncounted',
@@ -134,13 +136,15 @@ function listRows(scene: Scene, tile: Tile, state: NodeState, isNamed: boolean, 
   return [...sign, title, ...details.map((text) => writeRow(text, text === share ? 'dim' : ''))];
 }
 
-function listDetails({ film, roster, sides, needed }: Scene, node: number, { leads, condition, labels }: NodeState): string[] {
+function listDetails({ film, roster, sides, needed, timeMs }: Scene, node: number, { leads, condition, labels }: NodeState): string[] {
+  const lost = film.keys ? listLostAt(film.keys, timeMs).filter(({ holders }) => holders.includes(node)).length : 0;
   const { role, group } = film.topology.nodes[node] ?? {};
   const own = sides.find(({ nodes }) => nodes.has(node));
   const isInMinority = sides.length > 1 && (own?.weight ?? 0) < (needed ?? 0);
   const isShared = roster.quorums.length > 0 && roster.quorums.every((quorum) => quorum.has(node));
   return [
     role !== undefined && role !== roster.groups.get(node)?.name && role !== group ? role : '',
+    lost > 0 ? `${counted(lost, 'key')} lost` : '',
     leads ? `${isInMinority ? 'still ' : ''}leads` : '',
     isShared ? `${condition === 'byzantine' ? 'can vote ' : ''}in both` : '',
     ...(roster.noun ? [] : labels.map(({ name, text }) => `${name} ${text}`)),

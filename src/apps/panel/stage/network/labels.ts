@@ -1,7 +1,7 @@
 // Places the texts of a network: first the nodes that the words name, then tallies and the numbers of facts, then the rest.
 
 import { nodeLabel } from '../../../../base/node-label.ts';
-import type { LinkView, TopologyView } from '../../../../output/editor-api/view-model.ts';
+import type { BlamedMessage, LinkView, TopologyView } from '../../../../output/editor-api/view-model.ts';
 import type { NumberedFact } from '../account.ts';
 import { type Caption, type CaptionRequest, CaptionRoom, type Disc } from '../captions.ts';
 import { markSize } from '../fact-mark.tsx';
@@ -24,6 +24,7 @@ const maxLinkLabels = 60;
 const maxMapLabels = 12;
 const maxShunnedLinks = 80;
 const maxNamedFaulty = 5;
+const maxContentLength = 28;
 /** Fewer nodes show their own values. */
 const minSharing = 3;
 
@@ -55,6 +56,7 @@ export class NetworkLabels {
   /** The label that most links have, and those of the others. */
   readonly usualLabel: string;
   readonly ofLinks: readonly PlacedText[];
+  readonly ofBlamed: ReadonlyMap<BlamedMessage, PlacedText>;
   readonly plates: readonly Plate[];
   readonly marks: readonly (Point & { readonly numbers: readonly number[] })[];
   private readonly nodesOfFacts: ReadonlyMap<number, ReadonlySet<number>>;
@@ -76,8 +78,11 @@ export class NetworkLabels {
     const crosses = cut.map(({ from, to }) => ({ ...along(layout.curveOf(from, to), 0.47), radius: 9 }));
     this.room = new CaptionRoom([...nodes.map((node) => this.discOf(node, 3)), ...crosses], room);
     this.lines = captionAreas.filter((area) => area * nodes.length <= room.width * room.height).length;
-    this.named = new Set([...film.account.named, ...(faulty.length <= maxNamedFaulty ? faulty : [])]);
+    const { messages: blamed = [], error } = film.run.breach ?? {};
+    const ofError = error && error.node >= 0 ? [error.node, ...blamed.map(({ from }) => from)] : [];
+    this.named = new Set([...film.account.named, ...ofError, ...(faulty.length <= maxNamedFaulty ? faulty : [])]);
     for (const node of this.named) this.placeNode(node, faults);
+    this.ofBlamed = new Map(blamed.flatMap((message) => this.placeBlamed(message).map((text) => [message, text])));
     this.ofZones = layout.arcs.flatMap(({ zone, nodes: members }) => this.placeZone(zone, members));
 
     const counting = new Map(standings.flatMap(({ facts, part }) => facts.map((number) => [number, part])));
@@ -190,6 +195,18 @@ export class NetworkLabels {
       const radius = isThick ? layout.radius + 14 : 6;
       return Array.from({ length: steps + 1 }, (_, step) => ({ ...along(curve, step / steps), radius }));
     });
+  }
+
+  private placeBlamed({ from, to, name, content }: BlamedMessage): PlacedText[] {
+    if (from === to) return [];
+    const { center } = this.layout;
+    const curve = this.layout.curveOf(from, to);
+    const texts = content && content.length <= maxContentLength ? [`${name}(${content})`, name] : [name];
+    const sizes = texts.map((text) => ({ width: measure(text) + 2, height: lineHeight }));
+    const middle = along(curve, 0.5);
+    const [outward] = [along(curve, 0.5, 1), along(curve, 0.5, -1)].sort((a, b) => distance(b, center) - distance(a, center));
+    const caption = this.room.place({ beside: { ...middle, radius: 1 }, direction: angleOf(middle, outward as Point), sizes });
+    return caption ? [{ text: texts[caption.version] as string, caption }] : [];
   }
 
   private placeLink({ from, to, label }: LinkView): PlacedText[] {

@@ -14,6 +14,7 @@ import { listToldStandings } from '../standings.ts';
 import { drawSubjectKey, listFaultKeys } from '../subject-keys.tsx';
 import { drawArrows, listArrowKeys } from './arrows.tsx';
 import { drawBacking } from './backing.tsx';
+import { drawBlamed, drawBlamedKey, listBlamed } from './blamed.tsx';
 import { drawConnections, withConnections } from './connections.tsx';
 import { listEvidence } from './evidence.tsx';
 import { NetworkLabels } from './labels.ts';
@@ -79,7 +80,9 @@ export function Network(props: PictureProps): VNode {
   );
   // Nodes and zones have captions.
   const ofDomains = faults.bands.filter(({ domain }) => topology.domains?.some(({ name }) => name === domain));
+  const blamed = listBlamed(film, timeMs);
   const keys = [
+    drawBlamedKey(blamed, film),
     drawSubjectKey(film, labels.listUnplacedFacts()),
     ...listFaultKeys(film, ofDomains),
     ...[...connections, ...evidence].map(({ key }) => key),
@@ -95,7 +98,7 @@ export function Network(props: PictureProps): VNode {
     backing.length > 0 && <Key path={icons.arrow} text="led to this decision" />,
   ];
   const isStill = prefersStillness();
-  const flying = mergeFlights(flights.at(timeMs), isStill);
+  const flying = blamed.length > 0 ? [] : mergeFlights(flights.at(timeMs), isStill);
   return (
     <>
       <svg class="picture" {...size} role="group" aria-label={`The network of ${topology.system}`}>
@@ -106,6 +109,7 @@ export function Network(props: PictureProps): VNode {
           <g>{backing}</g>
           <g>{arrows}</g>
           <g>{drawMessages(flying, flights.types, layout, isStill)}</g>
+          <g>{drawBlamed(blamed, layout, labels)}</g>
           <g>{nodes}</g>
         </g>
       </svg>

@@ -1,4 +1,4 @@
-// One row of calls. Answered calls stand on a line, and failed ones hang from it. The timeline's lane is the same.
+// One row of calls. Answered calls stand on a line, and failed and open ones hang from it. The timeline's lane is the same.
 
 import type { VNode } from 'preact';
 import type { ServedRow } from '../../../../output/editor-api/call-counts.ts';
@@ -34,6 +34,11 @@ export function fitBars(all: readonly Steps[], height: number, before?: Before, 
   return { unit, base: Math.min(height - below, (height + (up - down) * unit + leastBar) / 2) };
 }
 
+/** For `fitBars`: open calls take the room of failed ones. */
+export function withOpen({ steps, openSteps }: Pick<ServedRow, 'steps' | 'openSteps'>): Steps {
+  return openSteps ? steps.map(([good, late, failed], at) => [good, late, failed + (openSteps[at] ?? 0)]) : steps;
+}
+
 /** The steps of a longer run hold more calls at the same rate. */
 function rescale({ steps, length }: Before): Steps {
   return steps.map(([good, late, failed]) => [good / length, late / length, failed / length]);
@@ -41,23 +46,28 @@ function rescale({ steps, length }: Before): Steps {
 
 interface BarsProps extends Scale {
   readonly steps: Steps;
+  readonly openSteps?: ServedRow['openSteps'];
+  /** The steps with an answer that is wrong. */
+  readonly wrongSteps?: readonly number[];
   readonly width: number;
   readonly before?: Before | undefined;
 }
 
-export function Bars({ steps, width, base, unit, before }: BarsProps): VNode {
+export function Bars({ steps, openSteps, wrongSteps = [], width, base, unit, before }: BarsProps): VNode {
   const pitch = width / steps.length;
   const gap = Math.min(2, pitch / 5);
   const sizeOf = (count: number): number => (count > 0 ? Math.max(leastBar, count * unit) : 0);
-  const draw = (kind: 0 | 1 | 2): string => {
+  const trace = (at: number, top: number, size: number): string =>
+    size === 0 ? '' : `M${round(at * pitch + gap / 2)} ${round(top)}h${round(pitch - gap)}v${round(size)}h${-round(pitch - gap)}z`;
+  const draw = (kind: 0 | 1 | 2, isWrong: boolean = false): string => {
     const bars = steps.map((step, at) => {
-      if (step[kind] === 0) return '';
+      if (kind < 2 && wrongSteps.includes(at) !== isWrong) return '';
       const size = sizeOf(step[kind]);
-      const top = kind === 2 ? base + 0.5 : base - 0.5 - size - (kind === 1 ? sizeOf(step[0]) : 0);
-      return `M${round(at * pitch + gap / 2)} ${round(top)}h${round(pitch - gap)}v${round(size)}h${-round(pitch - gap)}z`;
+      return trace(at, kind === 2 ? base + 0.5 : base - 0.5 - size - (kind === 1 ? sizeOf(step[0]) : 0), size);
     });
     return bars.join('');
   };
+  const open = openSteps?.map((count, at) => trace(at, base + 0.5 + sizeOf(steps[at]?.[2] ?? 0), sizeOf(count)));
   return (
     <>
       <path class="base" d={`M0 ${round(base)}H${width}`} />
@@ -65,6 +75,8 @@ export function Bars({ steps, width, base, unit, before }: BarsProps): VNode {
       <path class="calls good" d={draw(0)} />
       <path class="calls warn" d={draw(1)} />
       <path class="calls bad" d={draw(2)} />
+      {wrongSteps.length > 0 && <path class="calls byzantine" d={draw(0, true) + draw(1, true)} />}
+      {open && <path class="calls is-open" d={open.join('')} />}
     </>
   );
 }

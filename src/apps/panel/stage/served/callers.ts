@@ -1,7 +1,7 @@
 // Names and orders the callers of one run or several.
 
 import { counted } from '../../../../base/units.ts';
-import { addSteps, countSteps, type Served, type ServedRow } from '../../../../output/editor-api/call-counts.ts';
+import { addOpenSteps, addSteps, countSteps, type Served, type ServedRow } from '../../../../output/editor-api/call-counts.ts';
 
 export interface ServedRun {
   /** The protocol, in a comparison. */
@@ -71,6 +71,7 @@ function mergeRows(rows: readonly ServedRow[]): ServedRow {
     callerCount: add(({ callerCount }) => callerCount),
     steps: addSteps(rows.map(({ steps }) => steps)),
     open: add(({ open }) => open),
+    ...addOpenSteps(rows),
     p99: null,
     ...(first.goal && { goal: { ...first.goal, measured: null } }),
   };

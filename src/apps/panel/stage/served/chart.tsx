@@ -2,12 +2,12 @@
 
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { formatTime } from '../../../../base/units.ts';
+import { formatInstant, formatTime } from '../../../../base/units.ts';
 import { countSteps, type ServedRow } from '../../../../output/editor-api/call-counts.ts';
 import { Line } from '../figure/figure.tsx';
 import type { Size } from '../geometry.ts';
 import { classes, measure } from '../page.ts';
-import { axisHeight, drawControls, gutter, listTicks, writeTime } from '../timeline/axis.tsx';
+import { axisHeight, drawControls, gutter, listTicks } from '../timeline/axis.tsx';
 import type { Player } from '../timeline/player.ts';
 import { type Caller, listCallers, type ServedRun, sortByHarm } from './callers.ts';
 import { type Course, drawBands, drawHead, placeHead } from './head.tsx';
@@ -47,7 +47,7 @@ export function ServedChart({ scene, size, zoom = 1, cursor }: ChartProps): VNod
   const { columns, durationMs, xOf, height, room, head, body, ticks, goal, keys } = still;
   const { left, plot, right } = columns;
   const timeMs = cursor?.timeMs ?? (scene.now === undefined ? undefined : scene.now / 1e6);
-  const clock = timeMs === undefined ? '' : writeTime(timeMs, cursor ? 1 : 10 ** Math.floor(Math.log10(durationMs / 100)), durationMs);
+  const clock = timeMs === undefined ? '' : formatInstant(timeMs * 1e6);
   const half = measure(clock, '600 12px') / 2 + 8;
   const clockX = Math.max(half, Math.min(plot - half, xOf(timeMs ?? 0)));
   const drag = (event: PointerEvent): void => {
@@ -195,7 +195,7 @@ function drawGoal(rows: readonly ServedRow[], { left, plot, gauge, gaugeLength, 
 }
 
 function listKeys(
-  { runs, findBefore, callee }: ServedScene,
+  { runs, findBefore, callee, listWrongSteps }: ServedScene,
   rows: readonly ServedRow[],
 ): { readonly text: string; readonly look: string }[] {
   const counts = countSteps(rows.flatMap(({ steps }) => steps));
@@ -209,6 +209,8 @@ function listKeys(
     counts.good > 0 && { look: 'good', text: limit === undefined ? 'answered' : `within ${formatTime(limit)}` },
     counts.late > 0 && { look: 'warn', text: limit === undefined ? [...causes].join(' or ') : 'later' },
     counts.failed > 0 && { look: 'bad', text: 'failed' },
+    rows.some((row) => listWrongSteps?.(row).length) && { look: 'byzantine', text: 'with a conflicting answer' },
+    rows.some(({ openSteps }) => openSteps) && { look: 'is-open', text: 'still open' },
     olds.some(({ late, failed }) => late + failed > 0) && { look: 'is-before', text: 'previous run' },
     rows.length > 0 && { look: 'is-note', text: `${callee ? `calls to ${callee}, ` : ''}counted at their start${since}` },
   ];

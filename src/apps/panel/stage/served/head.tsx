@@ -76,7 +76,7 @@ export function drawHead(course: Course, { marks, top, height }: Head, left: num
   );
 }
 
-function drawSpan({ texts, button }: Span, kind: SpanLane['kind'], from: number, to: number): VNode {
+export function drawSpan({ texts, button }: Span, kind: SpanLane['kind'], from: number, to: number): VNode {
   const text = texts.find((each) => measure(each) + 14 <= to - from);
   return (
     <g class={kind} {...button}>

@@ -5,7 +5,7 @@ import { formatCount } from '../../../../base/units.ts';
 import { countSteps, type ServedRow } from '../../../../output/editor-api/call-counts.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import { Line } from '../figure/figure.tsx';
-import { Bars, type Before, fitBars } from './bars.tsx';
+import { Bars, type Before, fitBars, withOpen } from './bars.tsx';
 import { type Caller, readLatency } from './callers.ts';
 import { type Columns, type Rows, writeHarm, writeLatency, writeTotal } from './layout.ts';
 
@@ -16,8 +16,8 @@ export interface RowExtras {
   readonly findBefore?: (row: ServedRow) => Before | undefined;
   /** The attributes that make the name of a row a button. */
   readonly asButton?: (row: ServedRow, run: number) => Record<string, unknown> | undefined;
-  /** Whether calls that are still open at the end are worth a word. */
-  readonly showsOpen?: boolean;
+  /** The step of each answer that is wrong. */
+  readonly listWrongSteps?: (row: ServedRow) => readonly number[];
 }
 
 interface CallerProps {
@@ -31,7 +31,7 @@ interface CallerProps {
 export function CallerRows({ caller, runs, columns, rows: { pitch, lead }, extras }: CallerProps): VNode {
   const isCompared = runs.length > 1;
   const before = isCompared || !caller.rows[0] ? undefined : extras.findBefore?.(caller.rows[0]);
-  const all = caller.rows.map((row) => row?.steps ?? []);
+  const all = caller.rows.map((row) => (row ? withOpen(row) : []));
   const scale = fitBars(all, pitch, before);
   const title = [caller.title, caller.note].filter(Boolean).join(': ');
   const drawRow = (row: ServedRow | undefined, run: number): VNode | undefined => {
@@ -57,7 +57,14 @@ export function CallerRows({ caller, runs, columns, rows: { pitch, lead }, extra
         </g>
         <g transform={`translate(${columns.left} 0)`}>
           <title>{`${title}${protocol && `, ${protocol}`}: ${describeRow(row)}`}</title>
-          <Bars steps={row.steps} width={share * columns.plot} before={before} {...scale} />
+          <Bars
+            steps={row.steps}
+            openSteps={row.openSteps}
+            wrongSteps={extras.listWrongSteps?.(row)}
+            width={share * columns.plot}
+            before={before}
+            {...scale}
+          />
         </g>
         {drawFigures(row, columns, pitch, facts, listNotes(row, before, extras))}
       </g>
@@ -72,9 +79,9 @@ export function CallerRows({ caller, runs, columns, rows: { pitch, lead }, extra
   );
 }
 
-function describeRow({ steps }: ServedRow): string {
+function describeRow({ steps, open }: ServedRow): string {
   const { good, late, failed } = countSteps(steps);
-  return `${formatCount(good)} good, ${formatCount(late)} late, ${formatCount(failed)} failed`;
+  return `${formatCount(good)} good, ${formatCount(late)} late, ${formatCount(failed)} failed${open > 0 ? `, ${formatCount(open)} open` : ''}`;
 }
 
 interface Note {
@@ -82,11 +89,13 @@ interface Note {
   readonly ink?: string;
 }
 
-function listNotes(row: ServedRow, before: Before | undefined, { showsOpen }: RowExtras): Note[] {
+function listNotes(row: ServedRow, before: Before | undefined, { listWrongSteps }: RowExtras): Note[] {
+  const isWrong = Boolean(listWrongSteps?.(row).length);
   const failed = before ? countSteps(before.steps).failed : 0;
   const notes = [
     { text: writeHarm(row), ink: 'bad harm' },
-    { text: showsOpen && row.open > 0 ? `${formatCount(row.open)} still open` : '', ink: 'warn' },
+    { text: isWrong ? 'conflict' : '', ink: 'byzantine' },
+    { text: row.openSteps ? `${formatCount(row.open)} still open` : '' },
     { text: before && failed !== countSteps(row.steps).failed ? `before: ${formatCount(failed)} failed` : '' },
   ];
   return notes.filter(({ text }) => text !== '');

@@ -3,13 +3,15 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { nodeLabel } from '../../../../base/node-label.ts';
+import { findStep } from '../../../../base/served-rows.ts';
 import { describePeriod, groupBands } from '../../../../output/editor-api/band-words.ts';
 import type { FaultPeriod, ServedRow, Served as Summary } from '../../../../output/editor-api/call-counts.ts';
 import type { BandView } from '../../../../output/editor-api/view-model.ts';
-import type { NumberedFact } from '../account.ts';
+import { listWrongAnswers, type NumberedFact } from '../account.ts';
 import type { Target } from '../fault-lines.ts';
 import { findSubjectBox } from '../figure/footage.ts';
 import type { Film } from '../film.ts';
+import { listKeyLanes } from '../keys/words.ts';
 import { asButton, type PictureProps } from '../picture.ts';
 import { listLeaders } from '../timeline/lanes.ts';
 import { listMarks } from '../timeline/marks.ts';
@@ -45,14 +47,13 @@ function buildScene(film: Film, choose: Choose): ServedScene {
       const [label, target] = findTarget(film, row, served) ?? [];
       return label && target ? asButton(label, target, choose) : undefined;
     },
-    showsOpen: film.account.explanation?.outcome.kind === 'calls-overdue' || served.rows.some(endsInFailure),
+    listWrongSteps: (row) => listWrongSteps(film, row, served),
   };
 }
 
-/** Its bars then end early, although nothing has recovered. */
-function endsInFailure({ steps, open }: ServedRow): boolean {
-  const [good = 0, late = 0, failed = 0] = steps.findLast((step) => step.some(Boolean)) ?? [];
-  return open > 0 && failed > good + late;
+function listWrongSteps(film: Film, { callers, steps }: ServedRow, { duration }: Summary): number[] {
+  const own = listWrongAnswers(film).filter(({ node }) => callers.includes(node));
+  return own.map(({ at }) => findStep(at, duration)).filter((step) => steps[step]?.slice(0, 2).some(Boolean));
 }
 
 /** A stall of writes has their deployment as its subject, and is the longest wait of any of its operations. */
@@ -95,7 +96,7 @@ function tellCourse(film: Film, subject: string | undefined, choose: Choose): Co
         return { from: 1e6 * fromMs, to: 1e6 * toMs, label: describePeriod(same, film.run) };
       }),
     marks: listMarks(film).filter((mark) => mark.kind !== 'event' && mark.untilMs === undefined),
-    lanes: [...listReignLanes(film, choose), ...outages],
+    lanes: [...listReignLanes(film, choose), ...outages, ...listKeyLanes(film)],
   };
 }
 

@@ -11,7 +11,7 @@ import { CardView, toneLooks } from '../components/card.tsx';
 import type { Playback, Situation } from '../components/playback.ts';
 import { Sheet } from '../components/sheet.tsx';
 import { Icon } from '../icons.tsx';
-import { classes } from '../page.ts';
+import { classes, isCramped } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
 import { listFaultKeys } from '../subject-keys.tsx';
 import { foldDiagram } from './folding.ts';
@@ -20,6 +20,8 @@ import { type ServicesLayout, useServicesLayout } from './layout.ts';
 /** How many boxes are shown whole at first. */
 const maxWhole = { narrow: 10, wide: 45 } as const;
 const maxTabs = 12;
+/** What a tab usually takes at most. */
+const tabWidth = 155;
 const minWideWidth = 900;
 /** As in the style sheet. */
 const tabsHeight = 46;
@@ -72,16 +74,16 @@ export function Services({ film, timeMs, moment, size, view, choose, seek }: Pic
   };
   const focus = layout?.cards.find(({ box }) => box === (root ?? cause?.box));
   const isLarge = whole.boxes.length > maxWhole.narrow;
+  const tabs = causes.slice(0, isLarge || causes.length > 1 ? countTabs(causes.length, size.width) : 0);
+  const room = { width: size.width - 2, height: size.height - 2 - (tabs.length > 0 ? tabsHeight : 0) };
   return (
     <>
       <div class="causes" role="group" aria-label="Causes" aria-busy={!layout}>
-        {causes
-          .slice(0, isLarge || causes.length > 1 ? maxTabs : 0)
-          .map((each) => drawTab(each, each === cause && !root, whole, () => open(each)))}
-        {causes.length > maxTabs && <span class="key">{`and ${causes.length - maxTabs} more`}</span>}
+        {tabs.map((each) => drawTab(each, each === cause && !root, whole, () => open(each)))}
+        {tabs.length > 0 && causes.length > tabs.length && <span class="key">{`and ${causes.length - tabs.length} more`}</span>}
       </div>
       {layout && (
-        <Sheet label={`The services of ${film.topology.system}`} content={layout} focus={focus} view={view}>
+        <Sheet label={`The services of ${film.topology.system}`} content={layout} room={room} focus={focus} view={view}>
           {drawing}
         </Sheet>
       )}
@@ -98,6 +100,12 @@ export function Services({ film, timeMs, moment, size, view, choose, seek }: Pic
       </div>
     </>
   );
+}
+
+/** A cramped panel has only those that need no scrolling. */
+function countTabs(causes: number, width: number): number {
+  if (!isCramped()) return maxTabs;
+  return causes * tabWidth <= width ? causes : Math.max(1, Math.floor((width - 70) / tabWidth));
 }
 
 interface Drawing extends Pick<PictureProps, 'choose'> {

@@ -45,7 +45,7 @@ export interface Plot extends Curve, Pick<Arrivals, 'limit' | 'isMet' | 'estimat
   /** The largest first. */
   readonly bands: readonly Band[];
   readonly startMs: number;
-  /** The time that the axis calls 0. Like the headline, it counts a `time_to_reach` from the origin, and all else as the run does. */
+  /** The time that the axis calls 0. Like the headline, it counts the time of one item from the origin, and all else as the run does. */
   readonly zeroMs: number;
   /** The share whose time is measured. */
   readonly share: number | null;
@@ -74,7 +74,9 @@ export function readPlot(film: Footage): Plot | null {
   const { share = null, limit, isMet, estimate, values = 1, uplinks = [] } = arrivals ?? {};
   const members = listMembers(film, wave);
   const startMs = (members[0] as Member).timeMs;
-  const zeroMs = share === null || estimate ? 0 : startMs;
+  const { outcome } = account.explanation ?? {};
+  const isTimed = share !== null || (outcome?.kind === 'reaches' && outcome.from !== undefined);
+  const zeroMs = isTimed && !estimate ? startMs : 0;
   const goalMs = share !== null && limit ? zeroMs + limit.value / 1e6 : null;
   const measuredMs = share === null ? undefined : timesMs[Math.max(1, Math.ceil(share * audience - 1e-9)) - 1];
   const { last } = findFact(account.explanation?.facts ?? [], 'last-reached') ?? {};
@@ -88,7 +90,7 @@ export function readPlot(film: Footage): Plot | null {
     previous: previous?.wave ? moveCurve(previous.wave, startMs) : null,
     facts: {
       last: account.numbersOf('last-reached'),
-      way: account.numbersOf('way-time', 'uplink-time'),
+      way: account.numbersOf('held-up', 'way-time', 'uplink-time'),
       // The facts of a broken property or a split say why some never hear.
       never: last || estimate || rankSpread(film) !== 'leads' ? [] : account.facts.map(({ number }) => number),
       margin: account.numbersOf('spread-margin'),
@@ -145,9 +147,10 @@ function followHops(hops: readonly Hop[], startMs: number): Way {
   const stretches: Way['stretches'][number][] = [];
   let timeMs = startMs;
   for (const hop of hops) {
-    for (const part of hopParts.filter((each) => hop[each] > 0)) {
-      stretches.push({ part, fromMs: timeMs, toMs: timeMs + hop[part] / 1e6 });
-      timeMs += hop[part] / 1e6;
+    for (const part of hopParts) {
+      const lengthMs = (hop[part] ?? 0) / 1e6;
+      if (lengthMs > 0) stretches.push({ part, fromMs: timeMs, toMs: timeMs + lengthMs });
+      timeMs += lengthMs;
     }
     stops.push({ name: nodeLabel(hop.to), timeMs });
   }

@@ -1,7 +1,6 @@
 // The parts of a time axis: its ticks, marks and controls.
 
 import type { VNode } from 'preact';
-import { clockText } from '../../../../output/diagram/story.ts';
 import { momentText } from '../../shared/moment-text.ts';
 import { translate } from '../geometry.ts';
 import { Icon, icons } from '../icons.tsx';
@@ -63,11 +62,6 @@ export function drawMark({ kind, text, x, textX }: PlacedMark): VNode {
   );
 }
 
-/** Minutes and hours read best as on a clock. */
-export function writeTime(timeMs: number, stepMs: number, durationMs: number): string {
-  return durationMs > 120_000 ? clockText(timeMs * 1e6) : momentText(timeMs, stepMs);
-}
-
 export function listTicks(
   zeroMs: number,
   fromMs: number,
@@ -79,7 +73,7 @@ export function listTicks(
   const step = tickSteps.find((each) => each * scale > room) ?? toMs;
   const first = Math.ceil(fromMs / step);
   const ticks = Array.from({ length: Math.floor((toMs - zeroMs) / step + 1e-9) + 1 - first }, (_, at) => {
-    const text = writeTime((first + at) * step, Math.min(step, 1000), toMs - fromMs);
+    const text = momentText((first + at) * step, step);
     const half = measure(text) / 2;
     return { text, half, x: Math.max(half, Math.min(width - half, (zeroMs + (first + at) * step - fromMs) * scale)) };
   });

@@ -9,9 +9,10 @@ import { Line } from '../figure/figure.tsx';
 import { nameNode } from '../figure/members.tsx';
 import type { Film } from '../film.ts';
 import type { Size } from '../geometry.ts';
-import { classes, measure } from '../page.ts';
-import { Bars, fitBars } from '../served/bars.tsx';
-import { fullShare, type Pool } from '../workers/pool.ts';
+import { classes, isCompact, measure } from '../page.ts';
+import { Bars, fitBars, withOpen } from '../served/bars.tsx';
+import { drawSpan } from '../served/head.tsx';
+import { fullShare, type Pool, sum } from '../workers/pool.ts';
 import { findPrevious, type Lane, type LaneOf } from './lanes.ts';
 
 export interface Track extends Size {
@@ -24,7 +25,8 @@ const noteHeight = 15;
 
 export function measureLane(lane: Lane, isAlone: boolean): number {
   if (lane.kind === 'leaders') return lane.rows.length * rowHeight;
-  if (lane.kind === 'branch' || lane.kind === 'stale') return 24;
+  if (lane.kind === 'branch' || lane.kind === 'stale' || lane.kind === 'keys') return 24;
+  if (isCompact()) return 34;
   if (lane.kind === 'count') return isAlone ? 72 : 56;
   return isAlone && lane.kind !== 'outages' ? 48 : 34;
 }
@@ -49,6 +51,8 @@ export function drawLane(lane: Lane, track: Track): VNode | VNode[] {
       return drawBranch(lane, track);
     case 'stale':
       return drawStale(lane, track);
+    case 'keys':
+      return lane.spans.map((span) => drawSpan(span, 'outage', track.xOf(span.from / 1e6), track.xOf(span.to / 1e6)));
     case 'messages':
       return drawMessages(track);
   }
@@ -59,17 +63,22 @@ function drawCalls(lane: LaneOf<'calls'>, track: Track): VNode {
   const old = findPrevious(film, lane);
   const oldWidth = measurePrevious(track);
   const before = old?.steps.length === lane.steps.length ? { steps: old.steps, length: oldWidth / width } : undefined;
-  const note = lane.failures > 0 ? counted(lane.failures, 'fails', 'fail') : '';
+  const open = sum(lane.openSteps ?? []);
+  const note = [lane.failures > 0 && counted(lane.failures, 'fails', 'fail'), open > 0 && `${formatCount(open)} open`]
+    .filter(Boolean)
+    .join(', ');
   const oldNote = old?.failures ? `previous run: ${counted(old.failures, 'fails', 'fail')}` : '';
-  const taken = [...findExtent(lane.failed, width), ...findExtent(old?.failed ?? [], oldWidth)];
+  const taken = [...findExtent(lane.failed, width), ...findExtent(lane.openSteps ?? [], width), ...findExtent(old?.failed ?? [], oldWidth)];
   const both = [note, oldNote].filter(Boolean).join(', ');
   const text = placeBeside(taken, measure(both), width) === null ? note || oldNote : both;
   const x = placeBeside(taken, measure(text), width);
-  const scale = fitBars([lane.steps], height, before, text === '' ? 0 : noteHeight);
+  const scale = fitBars([withOpen(lane)], height, before, text === '' ? 0 : noteHeight);
   return (
     <>
-      <Bars steps={lane.steps} width={width} before={before} {...scale} />
-      {text && <Line text={text} x={x ?? width} y={x === null ? 7 : height - 7} room={width} anchor="end" ink={note && 'bad'} />}
+      <Bars steps={lane.steps} openSteps={lane.openSteps} width={width} before={before} {...scale} />
+      {text && (
+        <Line text={text} x={x ?? width} y={x === null ? 7 : height - 7} room={width} anchor="end" ink={lane.failures > 0 && 'bad'} />
+      )}
     </>
   );
 }

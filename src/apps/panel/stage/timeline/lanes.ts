@@ -4,20 +4,22 @@ import { uniqueBy } from '../../../../base/unique-by.ts';
 import { formatCount, formatTime } from '../../../../base/units.ts';
 import { isOut } from '../../../../output/diagram/story.ts';
 import type { CallCounts, Strip } from '../../../../output/editor-api/call-counts.ts';
-import { addSteps, countSteps, type ServedRow, type Step } from '../../../../output/editor-api/call-counts.ts';
+import { addOpenSteps, addSteps, countSteps, type ServedRow, type Step } from '../../../../output/editor-api/call-counts.ts';
 import type { CountedEvent } from '../../../../output/editor-api/scene.ts';
 import type { Playback } from '../components/playback.ts';
 import { type Branch, listBranches } from '../decisions/branches.ts';
 import { nameNode } from '../figure/members.tsx';
 import type { Film } from '../film.ts';
+import { listKeyLanes } from '../keys/words.ts';
 import { countStale } from '../pointers.ts';
+import type { SpanLane } from '../served/head.tsx';
 import { minCalls } from '../served/rank.ts';
 import type { Reign } from '../shown.ts';
 import type { Wave } from '../wave.ts';
 import { findPool, type Pool, sum } from '../workers/pool.ts';
 
 export type Lane = { readonly name: string } & (
-  | ({ readonly kind: 'calls'; readonly failures: number } & CallCounts & Pick<ServedRow, 'steps'>)
+  | ({ readonly kind: 'calls'; readonly failures: number } & CallCounts & Pick<ServedRow, 'steps' | 'openSteps'>)
   | ({ readonly kind: 'latency' } & Pick<Strip, 'slowest' | 'latencyLimit' | 'fails'>)
   | ({ readonly kind: 'count' } & CountedEvent)
   | { readonly kind: 'leaders'; readonly rows: readonly (readonly Reign[])[] }
@@ -26,6 +28,7 @@ export type Lane = { readonly name: string } & (
   | { readonly kind: 'outages'; readonly playback: Playback }
   | { readonly kind: 'branch'; readonly branch: Branch }
   | { readonly kind: 'stale'; readonly counts: readonly number[] }
+  | ({ readonly kind: 'keys' } & Pick<SpanLane, 'spans'>)
   | { readonly kind: 'messages' }
 );
 
@@ -115,6 +118,7 @@ function listCandidates(film: Film): Lane[] {
   return [
     ...listLeaders(film),
     ...listStale(film),
+    ...listKeyLanes(film).map((lane): Lane => ({ ...lane, kind: 'keys' })),
     ...(pool ? [{ kind: 'workers', name: 'workers', pool } as const] : []),
     ...(film.run.scene.events ?? []).map((event): Lane => ({ kind: 'count', ...event })),
     ...listDecided(film),
@@ -133,6 +137,7 @@ function showsHarm(film: Film, lane: Lane): boolean {
     case 'count':
       return lane.fails;
     case 'workers':
+    case 'keys':
       return true;
     case 'outages':
       return listCalls(film).every(({ failures }) => failures === 0) && !listDecided(film)[0]?.fails;
@@ -153,18 +158,19 @@ export function listCalls(film: Film): LaneOf<'calls'>[] {
   const summed = [...Map.groupBy(rows, ({ name }) => name)].map(([name, own]) => ({
     name,
     steps: addSteps(own.map(({ steps }) => steps)),
+    ...addOpenSteps(own),
   }));
   const others = [...scene.requests, ...listStrips(film).filter(({ shows }) => shows === 'calls')].map(({ name, answered, failed }) => ({
     name,
     steps: answered.map((count, at): Step => [count, 0, failed[at] ?? 0]),
   }));
-  return uniqueBy([...summed, ...others], ({ name }) => name).flatMap(({ name, steps }): LaneOf<'calls'> | [] => {
+  return uniqueBy([...summed, ...others], ({ name }) => name).flatMap((calls): LaneOf<'calls'> | [] => {
+    const { name, steps } = calls;
     const { failed: failures, total } = countSteps(steps);
     if (name === '' || (failures === 0 && total < minCalls)) return [];
     return {
       kind: 'calls',
-      name,
-      steps,
+      ...calls,
       answered: steps.map(([good, late]) => good + late),
       failed: steps.map((step) => step[2]),
       failures,

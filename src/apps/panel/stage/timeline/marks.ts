@@ -1,6 +1,7 @@
 // The moments of a run that the timeline names.
 
 import { uniqueBy } from '../../../../base/unique-by.ts';
+import { formatInstant } from '../../../../base/units.ts';
 import { isOut } from '../../../../output/diagram/story.ts';
 import { describePeriod, groupBands } from '../../../../output/editor-api/band-words.ts';
 import type { Film } from '../film.ts';
@@ -11,6 +12,8 @@ export interface Mark {
   readonly kind: 'violation' | 'fault' | 'event';
   /** Empty if a lane shows it, so that it is only a stop for the keys. */
   readonly text: string;
+  /** For the left of its sign, where `text` would seem to name an earlier fault. */
+  readonly textBefore?: string | undefined;
   /** The end of a fault. */
   readonly untilMs?: number | undefined;
 }
@@ -22,7 +25,7 @@ const maxReserved = 4;
 
 /** The most important first. */
 export function listMarks(film: Film): Mark[] {
-  const { verdicts, bands, durationMs } = film.run;
+  const { verdicts, bands, durationMs, breach } = film.run;
   const groups = groupBands(bands).slice(0, maxMarks);
   const violations = verdicts.flatMap(({ timeMs, broken }): Mark | [] =>
     timeMs === null ? [] : { timeMs, kind: 'violation', text: `${broken} broken` },
@@ -40,6 +43,7 @@ export function listMarks(film: Film): Mark[] {
   );
   return [
     ...violations.sort((a, b) => a.timeMs - b.timeMs),
+    ...(breach?.error ? [{ timeMs: breach.timeMs, kind: 'violation', text: 'error' } as const] : []),
     ...onsets,
     ...listRivals(film),
     ...listAftermath(film),
@@ -108,11 +112,19 @@ export interface PlacedMark extends Mark {
 }
 
 /** The faults keep the first row. The other marks, and faults without room for their text, get a second one if that tells more. */
-export function placeInRows(marks: readonly Mark[], xOf: (timeMs: number) => number, width: number): PlacedMark[][] {
+export function placeInRows(given: readonly Mark[], xOf: (timeMs: number) => number, width: number): PlacedMark[][] {
+  const firstMs = Math.min(...given.flatMap(({ timeMs, untilMs }) => (untilMs === undefined ? [] : timeMs)));
+  const marks = given.map((mark) =>
+    mark.untilMs !== undefined && mark.timeMs > firstMs
+      ? { ...mark, textBefore: `from ${formatInstant(mark.timeMs * 1e6)}, ${mark.text}` }
+      : mark,
+  );
   const together = placeMarks(marks, xOf, width);
   const bands = marks.filter(({ untilMs }) => untilMs !== undefined);
   const first = placeMarks(bands, xOf, width).filter(({ textX }) => textX !== null);
-  const rest = marks.filter((mark) => !first.some(({ text, timeMs }) => text === mark.text && timeMs === mark.timeMs));
+  const rest = marks.filter(
+    (mark) => !first.some(({ text, timeMs }) => [mark.text, mark.textBefore].includes(text) && timeMs === mark.timeMs),
+  );
   const apart = [first, placeMarks(rest, xOf, width)];
   return rateMarks(apart.flat()) > rateMarks(together) ? apart : [together];
 }
@@ -139,10 +151,17 @@ function placeMarks(marks: readonly Mark[], xOf: (timeMs: number) => number, wid
   return marks.flatMap((mark) => {
     const x = findX(mark);
     if (!reserved.has(mark) && !takeSign(mark)) return [];
-    const length = measure(mark.text, mark.kind === 'violation' ? '600 12px' : '12px') + 6;
-    // A sign may reach into the margin, but a text may not.
-    const offsets = [11, -5 - length].filter((offset) => x + offset >= 0 && x + offset + length <= width);
-    const textX = offsets.find((offset) => take(x + offset - 3, x + offset + length - 3)) ?? null;
-    return textX === null && mark.kind === 'event' ? [] : { ...mark, x, textX };
+    const measureText = (text: string): number => measure(text, mark.kind === 'violation' ? '600 12px' : '12px') + 6;
+    const before = mark.textBefore ?? mark.text;
+    const versions = [
+      { text: mark.text, textX: 11 },
+      { text: before, textX: -5 - measureText(before) },
+    ];
+    const placed = versions.find(({ text, textX }) => {
+      const [from, to] = [x + textX, x + textX + measureText(text)];
+      // A sign may reach into the margin, but a text may not.
+      return from >= 0 && to <= width && take(from - 3, to - 3);
+    });
+    return !placed && mark.kind === 'event' ? [] : { ...mark, x, textX: null, ...placed };
   });
 }

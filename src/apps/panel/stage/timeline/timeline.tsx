@@ -2,10 +2,11 @@
 
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
+import { formatInstant } from '../../../../base/units.ts';
 import { groupBands } from '../../../../output/editor-api/band-words.ts';
 import type { Film } from '../film.ts';
 import { countUpTo } from '../sorted.ts';
-import { axisHeight, drawControls, drawMark, gutter, listTicks, markHeight, writeTime } from './axis.tsx';
+import { axisHeight, drawControls, drawMark, gutter, listTicks, markHeight } from './axis.tsx';
 import { drawLane, measureLane, type Track } from './draw-lane.tsx';
 import { type Lane, listLanes } from './lanes.ts';
 import { type Mark, placeInRows } from './marks.ts';
@@ -72,7 +73,7 @@ export function Timeline({ film, marks, timeMs, width: whole, player }: Timeline
     const share = (event.clientX - slider.getBoundingClientRect().left) / width;
     player.seek(Math.min(toMs, fromMs + Math.max(0, share) * (toMs - fromMs)));
   };
-  const clock = timeMs < film.zeroMs ? 'before' : writeTime(timeMs - film.zeroMs, 1, durationMs);
+  const clock = timeMs < film.zeroMs ? 'before' : formatInstant((timeMs - film.zeroMs) * 1e6);
   const half = 4 * clock.length + 8;
   const clockX = Math.max(half, Math.min(width - half, xOf(timeMs)));
   return (

@@ -53,7 +53,7 @@ export function Workers(props: PictureProps): VNode {
     ];
   };
   return useMemo(
-    () => <Figure {...{ size, view, draw }} least={{ width: 560, height: 290 }} label={`The workers of ${pool.name}`} />,
+    () => <Figure {...{ size, view, draw }} least={{ width: 520, height: 290 }} label={`The workers of ${pool.name}`} />,
     [moment, bin, size, view, choose],
   );
 }

@@ -1,0 +1,109 @@
+// Systems whose words or pictures are easy to get wrong.
+
+/** `lines` come after the partition. */
+export const store = (lines: string = ''): string => `import Raft from "dsys/consensus/raft"
+system Store {
+  zone east, west
+  node server[5] in [east, east, east, west, west]
+  node app[2] in [east, west]
+  channel east -- west with (latency: 30ms)
+  timing partially_synchronous(delay: 50ms, gst: 0s)
+  run Raft on server
+  workload writers on app { call Submit(command: unique) to any(server) with (rate: 10/s, timeout: 1s, start: 2s) }
+  scenario Cut (duration: 30s, seeds: 1) { at 10s partition(east, west, for: 10s)  ${lines}  expect success(Submit) >= 90% }
+}`;
+
+/** Only `box[0]` ever has key 0. */
+export const shelves = `protocol Shelf {
+  durable kept: Set<Int> = {}
+  operation Put(key: Int)
+  operation Get()
+  message Copy(key: Int)
+  on op: Put { kept += op.key  if op.key > 0 { broadcast Copy(op.key) }  reply }
+  on m: Copy { kept += m.key }
+  on op: Get { reply }
+  show keeps: kept
+}
+system Shelves {
+  zone a, b
+  node box[12] in [a, b, b]
+  node user in b
+  link nodes -- nodes with (latency: 10ms)
+  faults Zone { outage 1 of [a] }
+  run Shelf on box
+  workload reads on user { call Get() to any(box) with (rate: 10/s, timeout: 3s) }
+  scenario Gone (duration: 12s, seeds: 1) {
+    at 1s call Put(key: 0) from user to box[0]
+    at 2s call Put(key: 1) from user to box[0]
+    at 4s outage(a)
+    expect success(Get) >= 95%
+  }
+}`;
+
+export const coin = `import ProofOfWork, Coins from "dsys/ledger/proof_of_work"
+system Coin {
+  zone north, south
+  node miner[10] in [north, north, north, south, south]
+  node shop[2] in [north, south]
+  link nodes -- nodes with (latency: 1s)
+  timing partially_synchronous(delay: 10s, gst: 0s)
+  run ProofOfWork(confirmations: 3) on miner
+  scenario Fork (duration: 8h, seeds: 1) {
+    at 1h partition(north, south, for: 4h)
+    at 70min call Spend(coin: 1, payee: 1) from shop[0] to miner[0]
+    at 70min call Spend(coin: 1, payee: 2) from shop[1] to miner[3]
+    expect linearizable(Coins)
+  }
+}`;
+
+export const gossip = (lines: string): string => `import GossipSub from "dsys/broadcast/gossipsub"
+system Blocks {
+  zone europe, asia
+  node peer[45] in [europe, europe, asia]
+  link random(peer, degree: 12) with (latency: 10ms)
+  run GossipSub(d: 6, d_low: 4, heartbeat: 700ms, flood_publish: false) on peer
+  scenario Block (duration: 10s, seeds: 1) { at 3s call Publish(payload(2KB)) from peer[0] to peer[0]  ${lines} }
+}`;
+
+/** A member votes twice in a term. */
+export const election = `protocol Election {
+  quorum Majority = majority(members)
+  message Ask(term: Int)
+  message Vote(term: Int)
+  message Beat(term: Int)
+  timer quiet every random(150ms..300ms)
+  timer beat every 50ms
+  var term = 0
+  var votes: Set<Node> = {}
+  var leads = false
+  on timeout quiet { if not leads { term += 1  votes = {self}  broadcast Ask(term) } }
+  on m: Ask from p { if m.term >= term { term = m.term  leads = false  set quiet  send Vote(term) to p } }
+  on m: Vote from p { if m.term == term { votes += p  leads = Majority.met(votes) } }
+  on timeout beat { if leads { broadcast Beat(term) } }
+  on m: Beat { if m.term > term { term = m.term  leads = false }  if m.term == term { set quiet } }
+  invariant OneLeader { forall a, b in members: a.leads and b.leads and a.term == b.term implies a == b }
+}
+system Cluster {
+  node server[5]
+  link mesh(server) with (latency: 20ms)
+  run Election on server
+  scenario Calm (duration: 1s, seeds: 1, seed: 3) { }
+}`;
+
+export const missingKey = `protocol Lock {
+  message Want(n: Int)
+  message Grant(n: Int)
+  timer tick every random(100ms..400ms)
+  var seen: Map<Int, Int> = {}
+  var n = 0
+  on timeout tick { n += 1  broadcast Want(n) }
+  on m: Want from p { seen[m.n] = 1  send Grant(m.n + 1) to p }
+  on m: Grant {
+    n = n + seen[m.n]
+  }
+}
+system Locks {
+  node box[3]
+  run Lock on box
+  scenario Go (duration: 3s, seeds: 1) { }
+}`;
