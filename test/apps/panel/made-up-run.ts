@@ -1,5 +1,5 @@
 // A run that no simulator made: leader changes among replicas in zones, a crash, a partition, lost messages. For the
-// tests of the panel and for looking at it (`dev-page.ts`).
+// tests of the panel.
 
 import { type Span, spanNear } from '../../../src/base/source.ts';
 import type { ScenarioResult, Verdict } from '../../../src/execution/simulator/result.ts';
