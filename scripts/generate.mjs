@@ -21,7 +21,7 @@ if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== digest) {
 const codes = readdirSync(new URL('../docs/checks', import.meta.url))
   .filter((name) => /^DS\d{4}\.md$/.test(name))
   .map((name) => `  | '${name.slice(0, -3)}'`);
-const codesFile = new URL('../src/base/generated/finding-codes.ts', import.meta.url);
+const codesFile = new URL('../src/findings/generated/finding-codes.ts', import.meta.url);
 mkdirSync(new URL('.', codesFile), { recursive: true });
 writeFileSync(codesFile, `// Generated from docs/checks. DO NOT EDIT.\nexport type FindingCode =\n${codes.sort().join('\n')};\n`);
 

@@ -6,7 +6,7 @@ const file = new URL('../syntaxes/dsys.tmLanguage.json', import.meta.url);
 /** Puts the words that src/language/model declares into the editor's grammar: a rule with `words` lists those of that table. */
 export async function highlightWords() {
   const tables = await importSource(`
-    export { outcomes } from './src/base/outcomes.ts';
+    export { outcomes } from './src/findings/outcomes.ts';
     export { criteria } from './src/language/model/builtins/criteria.ts';
     export { faultActions } from './src/language/model/builtins/fault-actions.ts';
     export { faultVerbs as faultBudgets } from './src/language/model/builtins/faults.ts';

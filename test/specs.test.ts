@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import type { Finding } from '../src/base/finding.ts';
+import type { Finding } from '../src/findings/finding.ts';
 import { nodeLibrary } from '../src/language/frontend/node-library.ts';
 import { Workspace } from '../src/language/frontend/workspace.ts';
 import { differences, type FindingsOf, readFixtures, updateFixtures } from './support/fixture.ts';

@@ -32,7 +32,7 @@ const below = (parent: string, names: string) => names.split(' ').map((name) => 
 /** A file may import from its own layer and from earlier ones. */
 const layers: readonly (readonly string[])[] = [
   ['src/base'],
-  ['src/words'],
+  ['src/findings'],
   // The defaults of settings can read a derived Δ, so expansion asks `theory` for the slowest routes.
   ['src/language/model', 'src/theory'],
   ['src/compiler'],
@@ -51,7 +51,11 @@ const layers: readonly (readonly string[])[] = [
 
 /** What an order can't say: the files on the left import none of those on the right. */
 const keptApart: readonly (readonly [RegExp, RegExp, reason: string])[] = [
-  [/^src.(language|theory|compiler|analysis.(facts|services|needs|engine))/, /^src.words/, 'data has no sentences'],
+  [
+    /^src.(findings.(?!words)|language|theory|compiler|analysis.(facts|services|needs|engine))/,
+    /^src.findings.words/,
+    'data has no sentences',
+  ],
   [/^src.language/, /^src.(compiler|analysis|execution|platforms|theory.(?!delays))/, 'the language needs no engine'],
   [/^src.execution/, /^src.analysis.(harms|replay|goals|scorecard|fixes|checks|views|design)/, 'runs judge without the checks'],
   [/^src.stored/, /^src.pipeline/, 'reading a file runs nothing'],
@@ -62,7 +66,9 @@ const product = ['src', 'language-server'].flatMap(sources);
 
 /** These compute, and know nothing of their surroundings. */
 const core = [
-  ...below('src', 'base language/model theory analysis compiler execution/simulator execution/history platforms/import').flatMap(sources),
+  ...below('src', 'base findings language/model theory analysis compiler execution/simulator execution/history platforms/import').flatMap(
+    sources,
+  ),
   ...below('src/tools', 'explorer prover')
     .flatMap(sources)
     .filter((file) => !/^src.tools.\w+.(cli|editor|workers|checkpoint)\b/.test(file)),

@@ -1,6 +1,6 @@
 import { type CompletionItem, CompletionItemKind, InsertTextFormat, type Range } from 'vscode-languageserver';
-import { outcomeNames, outcomes } from '../../src/base/outcomes.ts';
 import { contains } from '../../src/base/source.ts';
+import { outcomeNames, outcomes } from '../../src/findings/outcomes.ts';
 import type { CheckedFile } from '../../src/language/frontend/check-file.ts';
 import { type Declaration, type DeclarationKind, wordDeclaration } from '../../src/language/frontend/elaborate/context.ts';
 import { endpointFields } from '../../src/language/frontend/elaborate/lemmas.ts';

@@ -1,4 +1,4 @@
-import { outcomeNames } from '../../src/base/outcomes.ts';
+import { outcomeNames } from '../../src/findings/outcomes.ts';
 import { faultActionWords } from '../../src/language/model/builtins/fault-actions.ts';
 import { faultWords } from '../../src/language/model/builtins/faults.ts';
 import { metrics, yearlyMetrics } from '../../src/language/model/builtins/metrics.ts';

@@ -1,7 +1,7 @@
 import { acceptLines } from '../../src/analysis/harms/accept-lines.ts';
 import { findCopy, foldNames } from '../../src/base/copy-names.ts';
-import type { Finding, TextEdit } from '../../src/base/finding.ts';
 import { type LineIndex, spanNear, writtenSpan } from '../../src/base/source.ts';
+import type { Finding, TextEdit } from '../../src/findings/finding.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 
 type Problem = Pick<Finding, 'service' | 'caller' | 'deployment' | 'outcomes' | 'faultModel'>;

@@ -1,10 +1,10 @@
 import type { CodeLens, Command, Range } from 'vscode-languageserver';
-import type { Finding } from '../../src/base/finding.ts';
-import type { Mark } from '../../src/base/mark.ts';
-import type { OutcomeName } from '../../src/base/outcomes.ts';
 import type { LineIndex } from '../../src/base/source.ts';
-import type { Statement } from '../../src/base/statement.ts';
 import { counted } from '../../src/base/units.ts';
+import type { Finding } from '../../src/findings/finding.ts';
+import type { Mark } from '../../src/findings/mark.ts';
+import type { OutcomeName } from '../../src/findings/outcomes.ts';
+import type { Statement } from '../../src/findings/statement.ts';
 import type { Alternative } from '../../src/language/model/alternative.ts';
 import type { Declared } from '../../src/language/model/declared.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';

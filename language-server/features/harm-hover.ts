@@ -1,7 +1,7 @@
-import type { Finding } from '../../src/base/finding.ts';
+import type { Finding } from '../../src/findings/finding.ts';
+import { findExtraHelp, headlineOf, listReasons, listRemarks, rankFixes } from '../../src/findings/words/findings.ts';
 import { forEditor } from '../../src/output/report/brief-findings.ts';
 import { markdownText } from '../../src/output/report/markdown.ts';
-import { findExtraHelp, headlineOf, listReasons, listRemarks, rankFixes } from '../../src/words/findings.ts';
 import { touches } from '../host/convert.ts';
 import type { Session } from '../runs/session.ts';
 

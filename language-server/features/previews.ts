@@ -1,15 +1,15 @@
 import { diffLines } from 'diff';
-import { withEdits } from '../../src/base/edits.ts';
-import type { Finding, Fix, TextEdit } from '../../src/base/finding.ts';
-import { diffFix } from '../../src/base/fix-diff.ts';
-import type { Repair } from '../../src/base/repair.ts';
 import { counted } from '../../src/base/units.ts';
+import { withEdits } from '../../src/findings/edits.ts';
+import type { Finding, Fix, TextEdit } from '../../src/findings/finding.ts';
+import { diffFix } from '../../src/findings/fix-diff.ts';
+import type { Repair } from '../../src/findings/repair.ts';
+import { rankFixes } from '../../src/findings/words/findings.ts';
+import { uncapitalised } from '../../src/findings/words/grammar.ts';
 import { type Change, type Preview, rangeIn } from '../../src/output/editor-api/system-view.ts';
 import { forEditor } from '../../src/output/report/brief-findings.ts';
 import { repairLines, sizeText } from '../../src/output/report/repair-words.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
-import { rankFixes } from '../../src/words/findings.ts';
-import { uncapitalised } from '../../src/words/grammar.ts';
 import type { Session } from '../runs/session.ts';
 
 export function previewFix(session: Session, uri: string, fix: Fix): Preview {

@@ -1,6 +1,6 @@
 import type { CodeAction, Range } from 'vscode-languageserver';
 import { host } from '#host';
-import type { Fix } from '../../src/base/finding.ts';
+import type { Fix } from '../../src/findings/finding.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { AnalysisClient } from '../../src/pipeline/workers/analysis-client.ts';
 import type { Session } from '../runs/session.ts';

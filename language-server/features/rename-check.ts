@@ -1,8 +1,8 @@
 // Whether a rename keeps the meaning of all files. It checks a copy with the new name, and compares what each name refers to.
 
-import { withEdits } from '../../src/base/edits.ts';
-import type { Finding, TextEdit } from '../../src/base/finding.ts';
 import type { Span } from '../../src/base/source.ts';
+import { withEdits } from '../../src/findings/edits.ts';
+import type { Finding, TextEdit } from '../../src/findings/finding.ts';
 import type { CheckedFile } from '../../src/language/frontend/check-file.ts';
 import { type Declaration, withArticle } from '../../src/language/frontend/elaborate/context.ts';
 import type { Workspace } from '../../src/language/frontend/workspace.ts';

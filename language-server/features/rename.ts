@@ -1,7 +1,7 @@
 import type { Range, WorkspaceEdit } from 'vscode-languageserver';
-import type { TextEdit } from '../../src/base/finding.ts';
 import { uniqueBy } from '../../src/base/unique-by.ts';
 import { pluralOf } from '../../src/base/units.ts';
+import type { TextEdit } from '../../src/findings/finding.ts';
 import type { Declaration } from '../../src/language/frontend/elaborate/context.ts';
 import { isLibraryUri } from '../../src/language/frontend/library.ts';
 import { reservedWords } from '../../src/language/frontend/syntax/tokens.ts';

@@ -1,7 +1,7 @@
 import { draftLink, hasWrittenLinks } from '../../src/analysis/fixes/new-links.ts';
 import type { SystemOverview } from '../../src/analysis/views/overview/system-overview.ts';
-import { diffFix } from '../../src/base/fix-diff.ts';
 import type { LineIndex } from '../../src/base/source.ts';
+import { diffFix } from '../../src/findings/fix-diff.ts';
 import type { System } from '../../src/language/model/system.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { groupLinksByLine, listDeclarations, type SourceView } from '../../src/output/editor-api/source-view.ts';

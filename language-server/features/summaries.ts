@@ -1,5 +1,5 @@
-import type { Statement } from '../../src/base/statement.ts';
 import { counted } from '../../src/base/units.ts';
+import type { Statement } from '../../src/findings/statement.ts';
 import { addWaysOut } from '../../src/output/report/gap-advice.ts';
 import { summaryBlocks } from '../../src/output/report/report-markdown.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';

@@ -1,10 +1,10 @@
 import type { Diagnostic, Location, Range, TextEdit } from 'vscode-languageserver';
-import type { Finding, TextEdit as FixEdit, Label, Severity } from '../../src/base/finding.ts';
 import type { LineIndex, Span } from '../../src/base/source.ts';
+import type { Finding, TextEdit as FixEdit, Label, Severity } from '../../src/findings/finding.ts';
+import { headlineOf, listNotes, mentionTwins, writeWhy } from '../../src/findings/words/findings.ts';
+import { toPlainText } from '../../src/findings/words/grammar.ts';
 import { isLibraryUri } from '../../src/language/frontend/library.ts';
 import type { Pages } from '../../src/language/frontend/pages.ts';
-import { headlineOf, listNotes, mentionTwins, writeWhy } from '../../src/words/findings.ts';
-import { toPlainText } from '../../src/words/grammar.ts';
 
 /** Looks up a file's line index. Returns undefined if the file is unavailable. */
 export type LinesOf = (uri: string) => LineIndex | undefined;

@@ -7,8 +7,8 @@ import {
   ShowMessageNotification,
   WorkDoneProgressCreateRequest,
 } from 'vscode-languageserver';
-import type { Mark } from '../../src/base/mark.ts';
 import { counted, listed } from '../../src/base/units.ts';
+import type { Mark } from '../../src/findings/mark.ts';
 import type { ComparisonView } from '../../src/output/editor-api/comparison-view.ts';
 import type { CompareParams } from '../../src/output/editor-api/messages.ts';
 import { lensCommands, type RunParams, type RunResult, type TopologyResult } from '../../src/output/editor-api/messages.ts';

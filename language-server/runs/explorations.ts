@@ -1,10 +1,10 @@
 import type { InlayHint, Range } from 'vscode-languageserver';
 import type { Span } from '../../src/base/source.ts';
 import { contains } from '../../src/base/source.ts';
+import { toPlainText } from '../../src/findings/words/grammar.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { markdownText } from '../../src/output/report/markdown.ts';
 import { caveatsOf, type ExplorationOutcome, outcomesIn } from '../../src/pipeline/exploration-outcome.ts';
-import { toPlainText } from '../../src/words/grammar.ts';
 import { chooseFitting, limits } from '../host/limits.ts';
 import type { BackgroundAnalysis } from '../state/background-analysis.ts';
 import type { Session } from './session.ts';

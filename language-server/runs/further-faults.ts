@@ -1,4 +1,4 @@
-import type { Replay } from '../../src/base/replay.ts';
+import type { Replay } from '../../src/findings/replay.ts';
 import { zoneNoun } from '../../src/language/model/domains.ts';
 import type { System } from '../../src/language/model/system.ts';
 import type { BandView, FurtherFaults } from '../../src/output/editor-api/view-model.ts';

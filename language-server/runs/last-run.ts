@@ -1,8 +1,8 @@
-import type { Finding } from '../../src/base/finding.ts';
-import { type Mark, markOf } from '../../src/base/mark.ts';
 import type { RunSummary } from '../../src/execution/simulator/summary/summary.ts';
 import { sweepSummary } from '../../src/execution/simulator/summary/sweep.ts';
 import { notCheckedIn } from '../../src/execution/simulator/verdicts/not-checked.ts';
+import type { Finding } from '../../src/findings/finding.ts';
+import { type Mark, markOf } from '../../src/findings/mark.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import { markOfScenario } from '../../src/output/report/scenario-mark.ts';
 import type { RunReport } from '../../src/pipeline/api.ts';

@@ -1,7 +1,7 @@
 import type { Diagnostic } from 'vscode-languageserver';
-import type { Finding, Severities } from '../../src/base/finding.ts';
 import { LineIndex, type Span } from '../../src/base/source.ts';
 import type { Steps } from '../../src/base/steps.ts';
+import type { Finding, Severities } from '../../src/findings/finding.ts';
 import type { CheckedFile } from '../../src/language/frontend/check-file.ts';
 import type { Declaration } from '../../src/language/frontend/elaborate/context.ts';
 import type { Pages } from '../../src/language/frontend/pages.ts';

@@ -1,6 +1,6 @@
 import type { CancellationToken, Diagnostic, PublishDiagnosticsParams } from 'vscode-languageserver';
-import type { Finding } from '../../src/base/finding.ts';
 import { once } from '../../src/base/once.ts';
+import type { Finding } from '../../src/findings/finding.ts';
 import { type PendingDiagnostics, updatingSource } from '../../src/output/editor-api/messages.ts';
 import { forEditor } from '../../src/output/report/brief-findings.ts';
 import { openRisks } from '../features/risks.ts';

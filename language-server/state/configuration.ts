@@ -1,7 +1,7 @@
 import { type Connection, DiagnosticSeverity } from 'vscode-languageserver';
 import { host } from '#host';
-import type { Severities } from '../../src/base/finding.ts';
 import { LineIndex } from '../../src/base/source.ts';
+import type { Severities } from '../../src/findings/finding.ts';
 import { type Config, ConfigError, Configs, configName } from '../../src/language/project/config.ts';
 import { toRange } from '../host/convert.ts';
 

@@ -1,7 +1,7 @@
 import type { Diagnostic } from 'vscode-languageserver';
-import { type Finding, movedFinding } from '../../src/base/finding.ts';
 import { sameEnds } from '../../src/base/same-ends.ts';
 import type { Span } from '../../src/base/source.ts';
+import { type Finding, movedFinding } from '../../src/findings/finding.ts';
 import { spanKey } from '../../src/language/model/span-key.ts';
 import { type CheckStep, languageFindings } from '../../src/pipeline/check.ts';
 import { showFindings } from '../../src/pipeline/copies/shown-findings.ts';

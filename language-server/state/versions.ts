@@ -1,5 +1,5 @@
-import type { Severities } from '../../src/base/finding.ts';
 import { isLibraryUri } from '../../src/base/source.ts';
+import type { Severities } from '../../src/findings/finding.ts';
 import type { Workspace } from '../../src/language/frontend/workspace.ts';
 import { fingerprintOf } from '../../src/language/model/fingerprint.ts';
 import type { Basis, FileVersion } from '../../src/output/editor-api/basis.ts';

@@ -1,7 +1,7 @@
+import type { Unread } from '../findings/unread.ts';
 import { type DecimalMark, isBlank, numberWith, type Row } from './csv.ts';
 import { getOrInsert } from './get-or-insert.ts';
 import { isHarmless } from './headings.ts';
-import type { Unread } from './unread.ts';
 
 /*
  * Finds the data in a table that people wrote: below its titles and headings, without totals, and with either decimal mark. The readers

@@ -1,10 +1,10 @@
 import { isPlaceholderReason } from '../analysis/harms/accept-lines.ts';
 import type { Gap } from '../analysis/views/summary/gap.ts';
-import type { Finding } from '../base/finding.ts';
-import { checkGapNames, runGapNames } from '../base/gap-names.ts';
 import { joinName, listAccepted, matchedBy, nameIn, writeName } from '../base/item-names.ts';
 import { nearest } from '../base/nearest.ts';
 import { stringLiteral } from '../base/source-text.ts';
+import type { Finding } from '../findings/finding.ts';
+import { checkGapNames, runGapNames } from '../findings/gap-names.ts';
 import type { AcceptedGap } from '../language/model/system-code.ts';
 import { readSentence } from '../stored/text/item-sentences.ts';
 import type { CheckedSystem } from './api.ts';

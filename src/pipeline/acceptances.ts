@@ -3,12 +3,12 @@ import { acceptsOutagesOf, externalFailures } from '../analysis/needs/external-f
 import { serviceGraphOf } from '../analysis/needs/service-graph.ts';
 import { acceptanceOfFinding } from '../analysis/rules/accept.ts';
 import { acceptanceOfRisk, risksOf } from '../analysis/views/summary/risks.ts';
-import type { Finding } from '../base/finding.ts';
-import { amendFinding, withAsides } from '../base/finding.ts';
-import { alwaysPhrase, isLoss, outcomes } from '../base/outcomes.ts';
-import type { RecoveryRow } from '../base/recovery-row.ts';
 import { listed } from '../base/units.ts';
 import { ifDecided } from '../base/work.ts';
+import type { Finding } from '../findings/finding.ts';
+import { amendFinding, withAsides } from '../findings/finding.ts';
+import { alwaysPhrase, isLoss, outcomes } from '../findings/outcomes.ts';
+import type { RecoveryRow } from '../findings/recovery-row.ts';
 import type { System } from '../language/model/system.ts';
 import type { Acceptance, SystemCode } from '../language/model/system-code.ts';
 

@@ -1,7 +1,7 @@
-import type { Finding } from '../base/finding.ts';
 import { sameSpan } from '../base/source.ts';
+import type { Finding } from '../findings/finding.ts';
+import { nameAlternative } from '../findings/words/findings.ts';
 import { spanKey } from '../language/model/span-key.ts';
-import { nameAlternative } from '../words/findings.ts';
 import type { CheckedSystem, CheckReport } from './api.ts';
 import { aboutUselessLines, assignFindings, isOfOtherSystem } from './copies/owners.ts';
 import { keyOf } from './summary.ts';

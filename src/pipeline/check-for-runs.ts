@@ -1,7 +1,7 @@
 /* A command that only plays scenarios shows the errors of the check, but neither its warnings nor what it leaves open. */
 
-import type { Finding } from '../base/finding.ts';
 import { once } from '../base/once.ts';
+import type { Finding } from '../findings/finding.ts';
 import { expectedInComments } from '../language/frontend/expected-in-comments.ts';
 import type { Workspace } from '../language/frontend/workspace.ts';
 import { expand } from '../language/model/expand/expand.ts';

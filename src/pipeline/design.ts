@@ -1,7 +1,7 @@
 import { betterQuorums, type DesignResult, designQuorums } from '../analysis/design/design.ts';
 import { type Design, DesignError, type DesignRequest } from '../analysis/design/request.ts';
-import type { Finding, Fix, TextEdit } from '../base/finding.ts';
 import { formatNumber, roundTo } from '../base/units.ts';
+import type { Finding, Fix, TextEdit } from '../findings/finding.ts';
 import { expand } from '../language/model/expand/expand.ts';
 import type { System } from '../language/model/system.ts';
 import type { SystemCode } from '../language/model/system-code.ts';

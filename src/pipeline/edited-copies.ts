@@ -1,6 +1,6 @@
 import type { ExpandEdited } from '../analysis/fixes/fixes.ts';
-import type { Finding, TextEdit } from '../base/finding.ts';
 import { once } from '../base/once.ts';
+import type { Finding, TextEdit } from '../findings/finding.ts';
 import { type ElaboratedFile, soundSystems } from '../language/frontend/check-file.ts';
 import { allowances, editTexts, FixGate, type Texts } from '../language/frontend/try-fixes.ts';
 import { Workspace, type WorkspaceSnapshot } from '../language/frontend/workspace.ts';

@@ -1,11 +1,11 @@
 import { acceptLines } from '../analysis/harms/accept-lines.ts';
-import type { Finding, Severities } from '../base/finding.ts';
-import { predicateOf } from '../base/outcomes.ts';
 import { contains, type Span } from '../base/source.ts';
 import { counted } from '../base/units.ts';
+import type { Finding, Severities } from '../findings/finding.ts';
+import { predicateOf } from '../findings/outcomes.ts';
+import { joined } from '../findings/words/grammar.ts';
 import { expectedInComments } from '../language/frontend/expected-in-comments.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
-import { joined } from '../words/grammar.ts';
 
 interface Expectation {
   readonly code: string;

@@ -1,6 +1,6 @@
-import { type Finding, movedFinding } from '../base/finding.ts';
 import { Memo, WeakMemo } from '../base/memo.ts';
 import { isLibraryUri, isSpan, type Span, sameSpan } from '../base/source.ts';
+import { type Finding, movedFinding } from '../findings/finding.ts';
 import { fingerprintOf } from '../language/model/fingerprint.ts';
 
 /** `Memo` limits the total length of its keys, and this is the length of a fingerprint. */

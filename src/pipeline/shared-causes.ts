@@ -1,6 +1,6 @@
-import type { Finding, Label } from '../base/finding.ts';
-import { withAsides } from '../base/finding.ts';
 import { getOrInsert } from '../base/get-or-insert.ts';
+import type { Finding, Label } from '../findings/finding.ts';
+import { withAsides } from '../findings/finding.ts';
 import { spanKey } from '../language/model/span-key.ts';
 
 /**

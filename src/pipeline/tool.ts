@@ -1,7 +1,7 @@
-import type { Finding } from '../base/finding.ts';
 import type { Program } from '../compiler/program.ts';
 import type { ForeignProgram } from '../execution/simulator/foreign-program.ts';
 import type { UserProgram } from '../execution/simulator/user-program.ts';
+import type { Finding } from '../findings/finding.ts';
 import type { System } from '../language/model/system.ts';
 
 /** What a tool adds to the check of a system. It runs at every keystroke. */

@@ -1,5 +1,5 @@
-import type { Finding } from '../base/finding.ts';
 import { sameSpan } from '../base/source.ts';
+import type { Finding } from '../findings/finding.ts';
 import type { Workspace } from '../language/frontend/workspace.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
 import { expansionOf, soundSystems } from './check.ts';

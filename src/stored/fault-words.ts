@@ -1,5 +1,5 @@
-import type { Replay, ReplayFault, StoredFault, StoredReplay } from '../base/replay.ts';
 import type { CoverageData } from '../execution/simulator/verdicts/coverage.ts';
+import type { Replay, ReplayFault, StoredFault, StoredReplay } from '../findings/replay.ts';
 import type { SystemCode } from '../language/model/system-code.ts';
 
 /** What trace files and JSON reports call three fault actions. */

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
-import type { Finding } from '../../src/base/finding.ts';
+import type { Finding } from '../../src/findings/finding.ts';
 import { ManifestError, resourcesOf } from '../../src/tools/audit/kubernetes/documents.ts';
 import { InputError } from '../../src/tools/audit/reader.ts';
 import { audited, findingsIn, imported } from '../platforms/audit/manifests.ts';

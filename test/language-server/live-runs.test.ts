@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { CancellationTokenSource } from 'vscode-jsonrpc/node';
-import { countSteps } from '../../src/base/served-rows.ts';
+import { countSteps } from '../../src/findings/served-rows.ts';
 import { type RunProgressParams, requests, runKey, runProgressNotification } from '../../src/output/editor-api/messages.ts';
 import { addDetails, type DetailLevel, type RunDetails } from '../../src/output/editor-api/run-details.ts';
 import type { LiveProgress } from '../../src/output/editor-api/running-view.ts';

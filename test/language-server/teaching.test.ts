@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { withoutStops } from '../../language-server/completion/snippets.ts';
 import { listExamples } from '../../src/apps/extension/starters.ts';
-import { withEdits } from '../../src/base/edits.ts';
+import { withEdits } from '../../src/findings/edits.ts';
 import { checkedFile } from '../support/library.ts';
 import { scenarioProblems } from '../support/scenario-problems.ts';
 import { offered, uri, workspace } from './typing.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fateOf } from '../../src/base/gap-fates.ts';
+import { fateOf } from '../../src/findings/gap-fates.ts';
 import { summaryOf } from '../../src/pipeline/summary.ts';
 import { checkedFile } from '../support/library.ts';
 

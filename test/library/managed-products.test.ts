@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Engine } from '../../src/analysis/engine/engine.ts';
 import { staysUp } from '../../src/analysis/goals/staying-up/cases.ts';
 import { productGaps } from '../../src/analysis/views/summary/product-gaps.ts';
-import { outcomesOf } from '../../src/base/outcomes.ts';
+import { outcomesOf } from '../../src/findings/outcomes.ts';
 import { check } from '../analysis/engine/commands.ts';
 import { prepared } from '../analysis/services/runs.ts';
 import { runScenario } from '../support/run-scenarios.ts';

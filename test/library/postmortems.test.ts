@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { risksOf } from '../../src/analysis/views/summary/risks.ts';
-import { failsStrict } from '../../src/base/statement.ts';
+import { failsStrict } from '../../src/findings/statement.ts';
 import { summaryOf } from '../../src/pipeline/summary.ts';
 import { checkedFile } from '../support/library.ts';
 

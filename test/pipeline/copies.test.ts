@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { listShownRows } from '../../src/analysis/views/overview/promise-words.ts';
 import { foldNames } from '../../src/base/copy-names.ts';
-import { withEdits } from '../../src/base/edits.ts';
-import type { Finding } from '../../src/base/finding.ts';
-import { isOpenPromise } from '../../src/base/mark.ts';
+import { withEdits } from '../../src/findings/edits.ts';
+import type { Finding } from '../../src/findings/finding.ts';
+import { isOpenPromise } from '../../src/findings/mark.ts';
 import { nodeLibrary } from '../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import { expand } from '../../src/language/model/expand/expand.ts';

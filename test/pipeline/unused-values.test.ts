@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nameValue } from '../../src/base/ignored-value.ts';
+import { nameValue } from '../../src/findings/ignored-value.ts';
 import { listWrittenValues } from '../../src/language/model/written-values.ts';
 import { thorough } from '../../src/pipeline/api.ts';
 import { reportOf } from '../../src/pipeline/check.ts';

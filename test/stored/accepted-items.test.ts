@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withEdits } from '../../src/base/edits.ts';
+import { withEdits } from '../../src/findings/edits.ts';
 import { parseText } from '../../src/language/frontend/parser.ts';
 import { nameAcceptedItems } from '../../src/stored/text/accepted-items.ts';
 

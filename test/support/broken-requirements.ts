@@ -1,7 +1,7 @@
 import { Facts } from '../../src/analysis/facts/facts.ts';
 import { requirementReplay } from '../../src/analysis/replay/replays.ts';
 import { evaluateRequirement } from '../../src/analysis/rules/evaluate.ts';
-import type { Replay } from '../../src/base/replay.ts';
+import type { Replay } from '../../src/findings/replay.ts';
 import type { ProtocolCode, Requirement } from '../../src/language/model/code.ts';
 import type { System } from '../../src/language/model/system.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import type { FindingCode } from '../../src/base/finding.ts';
+import type { FindingCode } from '../../src/findings/finding.ts';
 
 const folder = new URL('../../docs/checks/', import.meta.url);
 

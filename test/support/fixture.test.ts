@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Finding } from '../../src/base/finding.ts';
+import type { Finding } from '../../src/findings/finding.ts';
 import { type FindingsOf, updateFixtures } from './fixture.ts';
 
 it('carets mark a finding from the third column on', () => {

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { Finding } from '../../src/base/finding.ts';
 import { LineIndex } from '../../src/base/source.ts';
+import type { Finding } from '../../src/findings/finding.ts';
 import { told } from './told.ts';
 
 /**

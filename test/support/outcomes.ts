@@ -1,6 +1,6 @@
-import type { Finding } from '../../src/base/finding.ts';
-import { outcomeNames, outcomes } from '../../src/base/outcomes.ts';
 import { contains } from '../../src/base/source.ts';
+import type { Finding } from '../../src/findings/finding.ts';
+import { outcomeNames, outcomes } from '../../src/findings/outcomes.ts';
 import { applyAcceptances } from '../../src/pipeline/acceptances.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { told } from './told.ts';

@@ -1,5 +1,5 @@
 /* Both judges on one text, in the calling thread. */
-import { fateOf } from '../../src/base/gap-fates.ts';
+import { fateOf } from '../../src/findings/gap-fates.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { RunRequest } from '../../src/pipeline/api.ts';
 import { checkFile } from '../../src/pipeline/check.ts';

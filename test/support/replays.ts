@@ -1,10 +1,11 @@
 /* Replays findings in the calling thread, by the parts that `dsys run --findings` uses. */
 
-import type { MeasuredOutage } from '../../src/base/explanation/measured-outage.ts';
-import type { ReplayEvent } from '../../src/base/explanation/replay-events.ts';
-import type { Finding } from '../../src/base/finding.ts';
-import type { Replay } from '../../src/base/replay.ts';
 import { isOpen } from '../../src/execution/simulator/result.ts';
+import type { MeasuredOutage } from '../../src/findings/explanation/measured-outage.ts';
+import type { ReplayEvent } from '../../src/findings/explanation/replay-events.ts';
+import type { Finding } from '../../src/findings/finding.ts';
+import type { Replay } from '../../src/findings/replay.ts';
+import { measurementText, obstacleText } from '../../src/findings/words/replays.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { System } from '../../src/language/model/system.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
@@ -15,7 +16,6 @@ import { judgeReplay, limitEvents, replayable, scenarioOfReplay } from '../../sr
 import { withScenario } from '../../src/pipeline/replay/scenario-text.ts';
 import { searchHarm, type Tried } from '../../src/pipeline/replay/search.ts';
 import { listEvents } from '../../src/pipeline/replay/timeline.ts';
-import { measurementText, obstacleText } from '../../src/words/replays.ts';
 import { library } from './library.ts';
 import { readMap } from './map-files.ts';
 import { runScenarios } from './run-scenarios.ts';

@@ -1,10 +1,10 @@
-import type { Finding } from '../../src/base/finding.ts';
 import type { ScenarioResult } from '../../src/execution/simulator/result.ts';
 import { concludeScenario, SeedRunner } from '../../src/execution/simulator/scenario.ts';
 import type { ScenarioSetup, SeedOutcome } from '../../src/execution/simulator/scenario-setup.ts';
 import type { ShrinkOptions } from '../../src/execution/simulator/shrink/shrink-result.ts';
 import { addCoverage, type CoverageData } from '../../src/execution/simulator/verdicts/coverage.ts';
 import { judgedSeed, reachedLimit } from '../../src/execution/simulator/verdicts/judged-seed.ts';
+import type { Finding } from '../../src/findings/finding.ts';
 import type { SystemCode } from '../../src/language/model/system-code.ts';
 import type { RunProgress, RunReport, RunRequest } from '../../src/pipeline/api.ts';
 import { withContradictedSpreads } from '../../src/pipeline/contradicted-spreads.ts';

@@ -18,7 +18,7 @@ export const sampledFiles: Readonly<Record<string, number>> = {
   'test/library/pauses.test.ts': 5,
   'test/library/planted/planted.test.ts': 3,
   'test/library/wrong-holds.test.ts': 5,
-  'test/words/shape.test.ts': 5,
+  'test/findings/words/shape.test.ts': 5,
   'test/pipeline/incremental.property.test.ts': 3,
   'test/pipeline/repair/ordinary.test.ts': 3,
   'test/pipeline/repair/repair.test.ts': 3,

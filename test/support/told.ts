@@ -1,6 +1,6 @@
-import type { Fact, FactOf } from '../../src/base/explanation/explanation.ts';
-import type { Finding } from '../../src/base/finding.ts';
-import { headlineOf, listReasons, listRemarks } from '../../src/words/findings.ts';
+import type { Fact, FactOf } from '../../src/findings/explanation/explanation.ts';
+import type { Finding } from '../../src/findings/finding.ts';
+import { headlineOf, listReasons, listRemarks } from '../../src/findings/words/findings.ts';
 
 /** The facts and asides of one kind, also those of further harms. */
 export function factsOf<Kind extends Fact['kind']>(finding: Finding | undefined, kind: Kind): FactOf<Kind>[] {

@@ -1,6 +1,7 @@
 /* Runs the scenarios of a system whose lines measure turns. */
-import type { Fact, FactOf } from '../../src/base/explanation/explanation.ts';
+
 import { isOpen, type Verdict } from '../../src/execution/simulator/result.ts';
+import type { Fact, FactOf } from '../../src/findings/explanation/explanation.ts';
 import { defaultLimits } from '../../src/pipeline/api.ts';
 import { fileWith } from './replays.ts';
 import { runScenarios } from './run-scenarios.ts';

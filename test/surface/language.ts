@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { outcomeNames } from '../../src/base/outcomes.ts';
+import { outcomeNames } from '../../src/findings/outcomes.ts';
 import { keywords } from '../../src/language/frontend/syntax/tokens.ts';
 import * as attributes from '../../src/language/model/builtins/attributes.ts';
 import { behaviors } from '../../src/language/model/builtins/behaviors.ts';

@@ -1,5 +1,5 @@
 /* Compares what `check` says about a design with the reference. */
-import type { RecoveryFigure } from '../../src/base/recovery-row.ts';
+import type { RecoveryFigure } from '../../src/findings/recovery-row.ts';
 import { allEdges, type Design, type Model, named, reachable, type Service, targetsOf } from './design.ts';
 import { keyOf, long } from './reference/disasters.ts';
 import { doubtsOf, hasRestartWaits } from './reference/doubts.ts';

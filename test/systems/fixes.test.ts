@@ -1,7 +1,7 @@
 // Applies each offered fix to the text, and compares what the two reports say. It doesn't use the comparison that accepted the fix.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withEdits } from '../../src/base/edits.ts';
+import { withEdits } from '../../src/findings/edits.ts';
 import { nodeLibrary } from '../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';

@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Engine } from '../../src/analysis/engine/index.ts';
 import { leavesOf as listLeaves } from '../../src/analysis/services/graph.ts';
-import type { RecoveryFigure } from '../../src/base/recovery-row.ts';
+import type { RecoveryFigure } from '../../src/findings/recovery-row.ts';
 import { check } from '../analysis/engine/commands.ts';
 import { casesOf, isSoak } from '../support/tries.ts';
 import {

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findDemand } from '../../src/analysis/goals/staying-up/cases.ts';
-import { predictsHarm } from '../../src/base/replay.ts';
+import { predictsHarm } from '../../src/findings/replay.ts';
 import { worstCases } from '../../src/pipeline/replay/replays.ts';
 import { analyze, check } from '../analysis/engine/commands.ts';
 import { casesOf } from '../support/tries.ts';

@@ -2,9 +2,9 @@
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withEdits } from '../../src/base/edits.ts';
-import type { Finding } from '../../src/base/finding.ts';
 import { isSpan } from '../../src/base/source.ts';
+import { withEdits } from '../../src/findings/edits.ts';
+import type { Finding } from '../../src/findings/finding.ts';
 import { soundSystems } from '../../src/language/frontend/check-file.ts';
 import { nodeLibrary } from '../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';

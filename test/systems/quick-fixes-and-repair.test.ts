@@ -1,7 +1,7 @@
 // Whatever one quick fix repairs, `--fix` repairs too, or proposes a repair that needs consent.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withEdits } from '../../src/base/edits.ts';
+import { withEdits } from '../../src/findings/edits.ts';
 import { errorsOf, repairFile, reportOn } from '../pipeline/repair/support.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
 import { packedTextOf } from './print-parts.ts';

@@ -2,10 +2,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RunSummary } from '../../src/execution/simulator/summary/summary.ts';
+import { phraseFact } from '../../src/findings/words/facts.ts';
+import { measure } from '../../src/findings/words/grammar.ts';
+import { writeHeadline } from '../../src/findings/words/headline.ts';
 import { defaultLimits } from '../../src/pipeline/api.ts';
-import { phraseFact } from '../../src/words/facts.ts';
-import { measure } from '../../src/words/grammar.ts';
-import { writeHeadline } from '../../src/words/headline.ts';
 import { uncheckedSystems } from '../support/library.ts';
 import { runScenarios } from '../support/run-scenarios.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';

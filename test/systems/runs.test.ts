@@ -2,8 +2,8 @@
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Finding } from '../../src/base/finding.ts';
-import type { Replay } from '../../src/base/replay.ts';
+import type { Finding } from '../../src/findings/finding.ts';
+import type { Replay } from '../../src/findings/replay.ts';
 import { defaultLimits } from '../../src/pipeline/api.ts';
 import { fileWith, type ReplayRun, replaysOf } from '../support/replays.ts';
 import { casesOf, moreCasesThan, scaleToSample } from '../support/tries.ts';

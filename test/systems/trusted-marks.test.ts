@@ -1,7 +1,7 @@
 /* Can a ✓ be trusted, and does a healthy system get one? The third judge in `call-records.ts` decides what is healthy. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { fateOf } from '../../src/base/gap-fates.ts';
+import { fateOf } from '../../src/findings/gap-fates.ts';
 import { judge } from '../support/promises.ts';
 import { casesOf, isSample, isSoak } from '../support/tries.ts';
 import { judgeByCalls } from './call-records.ts';

@@ -1,5 +1,5 @@
 /* What `check` says about a design. */
-import type { RecoveryFigure } from '../../src/base/recovery-row.ts';
+import type { RecoveryFigure } from '../../src/findings/recovery-row.ts';
 import { check } from '../analysis/engine/commands.ts';
 import type { Design } from './design.ts';
 import { packedTextOf, unpackNames } from './print-parts.ts';

@@ -1,7 +1,7 @@
 /* Compares what dsys says about hosts, carriers and ducts with the reference. Each function lists its disagreements. */
 import type { Engine } from '../../src/analysis/engine/engine.ts';
 import { componentOf } from '../../src/analysis/needs/service-graph.ts';
-import { predictsHarm } from '../../src/base/replay.ts';
+import { predictsHarm } from '../../src/findings/replay.ts';
 import type { FaultModel } from '../../src/language/model/system.ts';
 import { worstCases } from '../../src/pipeline/replay/replays.ts';
 import { analyze } from '../analysis/engine/commands.ts';

@@ -1,9 +1,9 @@
 /* The worst cases of generated systems: they inject what their fault model allows, and predict no more than `check` does. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { predictsHarm } from '../../src/base/replay.ts';
+import { predictsHarm } from '../../src/findings/replay.ts';
+import { predictionText } from '../../src/findings/words/replays.ts';
 import { worstCases } from '../../src/pipeline/replay/replays.ts';
-import { predictionText } from '../../src/words/replays.ts';
 import { replaysOf } from '../support/replays.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
 import type { Design } from './design.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../base/finding.ts';
-import { gapId } from '../../base/gap-names.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { gapId } from '../../findings/gap-names.ts';
 import { hasUnknownByzantine } from '../rules/gaps/unknown-safety.ts';
 import { deploymentName } from '../wording/words.ts';
 import type { SystemCheck } from './system-check.ts';

@@ -1,6 +1,6 @@
-import type { Finding } from '../../base/finding.ts';
-import { gapId } from '../../base/gap-names.ts';
 import { Cancelled, OutOfWork } from '../../base/work.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { gapId } from '../../findings/gap-names.ts';
 import { unknownByzantine } from './byzantine-safety.ts';
 import { capacityFindings } from './capacity/index.ts';
 import { chosenNodes } from './chosen-nodes.ts';

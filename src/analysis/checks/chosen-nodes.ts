@@ -1,6 +1,6 @@
-import { gapId, qualify } from '../../base/gap-names.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { listed } from '../../base/units.ts';
+import { gapId, qualify } from '../../findings/gap-names.ts';
 import type { MethodName } from '../../language/model/builtins/methods.ts';
 import type { Expression, ProtocolCode } from '../../language/model/code.ts';
 import { deploymentEnvironment } from '../../language/model/environment.ts';

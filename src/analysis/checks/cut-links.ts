@@ -1,6 +1,6 @@
-import type { Finding } from '../../base/finding.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { tell } from '../../findings/words/findings.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
-import { tell } from '../../words/findings.ts';
 import { acceptHead, orAccept } from '../harms/accept-lines.ts';
 import { explainBreach } from '../harms/breach.ts';
 import { componentOf } from '../needs/service-graph.ts';

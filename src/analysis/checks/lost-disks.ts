@@ -1,6 +1,6 @@
-import type { Finding } from '../../base/finding.ts';
-import { gapId } from '../../base/gap-names.ts';
 import { listed } from '../../base/units.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { gapId } from '../../findings/gap-names.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import { budgetsThatLose } from '../facts/lost-disks.ts';
 import { hasUnknownLostDisks } from '../rules/gaps/unknown-safety.ts';

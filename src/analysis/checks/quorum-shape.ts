@@ -1,7 +1,7 @@
-import type { Finding, FindingCode, Label } from '../../base/finding.ts';
 import type { Span } from '../../base/source.ts';
 import { counted, formatNumber, listed } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
+import type { Finding, FindingCode, Label } from '../../findings/finding.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { isQuorum } from '../../language/model/value-operations.ts';

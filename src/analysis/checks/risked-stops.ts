@@ -1,9 +1,9 @@
-import type { Finding } from '../../base/finding.ts';
 import { formatDuration } from '../../base/units.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { tell } from '../../findings/words/findings.ts';
 import type { GoalOwner } from '../../language/model/service.ts';
 import { findDowntimeLimit } from '../../language/model/service-goal.ts';
 import type { Deployment, FaultModel } from '../../language/model/system.ts';
-import { tell } from '../../words/findings.ts';
 import { chanceOfRisk, type DeploymentRules, type Engine } from '../engine/index.ts';
 import { findDemand } from '../goals/staying-up/cases.ts';
 import { acceptHead } from '../harms/accept-lines.ts';

@@ -1,13 +1,13 @@
-import { certainStop } from '../../base/explanation/check-outcomes.ts';
-import { noTrigger } from '../../base/explanation/trigger.ts';
-import type { Finding } from '../../base/finding.ts';
-import { gapId } from '../../base/gap-names.ts';
 import { listed } from '../../base/units.ts';
 import { OutOfWork, Work } from '../../base/work.ts';
+import { certainStop } from '../../findings/explanation/check-outcomes.ts';
+import { noTrigger } from '../../findings/explanation/trigger.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { gapId } from '../../findings/gap-names.ts';
+import { tell } from '../../findings/words/findings.ts';
 import type { FaultModel, NamedQuorum, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { Availability } from '../../theory/quorums/availability.ts';
-import { tell } from '../../words/findings.ts';
 import { defaultLimit } from '../facts/facts.ts';
 import { mentioned } from '../facts/mentions.ts';
 import { listFaults, partitionFault } from '../facts/named-faults.ts';

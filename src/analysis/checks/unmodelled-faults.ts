@@ -1,6 +1,6 @@
-import { gapId } from '../../base/gap-names.ts';
 import { isLibraryUri } from '../../base/source.ts';
 import { listed } from '../../base/units.ts';
+import { gapId } from '../../findings/gap-names.ts';
 import type { ProtocolCode } from '../../language/model/code.ts';
 import { atomicWriteAssumption, usesSync } from '../../language/model/disk-writes.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';

@@ -1,7 +1,7 @@
-import { type OutcomeName, type Outcomes, worstOutcomesFirst } from '../../base/outcomes.ts';
 import type { LoadDoubt } from '../../base/traffic.ts';
-import type { Verdict } from '../../base/verdict.ts';
 import { ifDecided, OutOfWork } from '../../base/work.ts';
+import { type OutcomeName, type Outcomes, worstOutcomesFirst } from '../../findings/outcomes.ts';
+import type { Verdict } from '../../findings/verdict.ts';
 import type { Requirement, Risk } from '../../language/model/code.ts';
 import type { LinkId } from '../../language/model/network/link-id.ts';
 import type { RecoveryGoal } from '../../language/model/service.ts';

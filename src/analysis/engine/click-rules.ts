@@ -1,7 +1,7 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { type OutcomeName, outcomesOf } from '../../base/outcomes.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import { ifDecided } from '../../base/work.ts';
+import { type OutcomeName, outcomesOf } from '../../findings/outcomes.ts';
 import { isQuestion } from '../../language/model/builtins/questions.ts';
 import type { GivenName, ProtocolCode, Requirement } from '../../language/model/code.ts';
 import { conjuncts } from '../../language/model/conjuncts.ts';

@@ -1,5 +1,5 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { type OutcomeName, outcomesOf } from '../../base/outcomes.ts';
+import { type OutcomeName, outcomesOf } from '../../findings/outcomes.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import { modelOf, nodeBudget } from '../rules/fault-models.ts';

@@ -1,7 +1,7 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { once } from '../../base/once.ts';
-import { breaksWith, holdsOn, leaveOpen, type Verdict } from '../../base/verdict.ts';
 import { OutOfWork, orOutOfWork } from '../../base/work.ts';
+import { breaksWith, holdsOn, leaveOpen, type Verdict } from '../../findings/verdict.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { longestPartition } from '../facts/longest-partition.ts';
 import { unknownPauses } from '../facts/pause-times.ts';

@@ -1,4 +1,4 @@
-import { allOf, gapsOf, holdsOn } from '../../base/verdict.ts';
+import { allOf, gapsOf, holdsOn } from '../../findings/verdict.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import { overloadsUnder } from '../facts/overload.ts';
 import { deploymentAt } from '../needs/service-graph.ts';

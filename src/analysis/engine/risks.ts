@@ -1,5 +1,5 @@
-import { isLoss } from '../../base/outcomes.ts';
 import { ifDecided } from '../../base/work.ts';
+import { isLoss } from '../../findings/outcomes.ts';
 import type { ProtocolCode, Requirement, Risk } from '../../language/model/code.ts';
 import type { Facts } from '../facts/facts.ts';
 import { budgetsThatLose, membersWithDisk } from '../facts/lost-disks.ts';

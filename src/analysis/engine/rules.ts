@@ -1,7 +1,7 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { once } from '../../base/once.ts';
-import { breaksWith, type NonEmpty, type Verdict, verdictOn } from '../../base/verdict.ts';
 import { ifDecided, OutOfWork, orOutOfWork } from '../../base/work.ts';
+import { breaksWith, type NonEmpty, type Verdict, verdictOn } from '../../findings/verdict.ts';
 import type { Requirement } from '../../language/model/code.ts';
 import type { Acceptance } from '../../language/model/system-code.ts';
 import type { Facts } from '../facts/facts.ts';

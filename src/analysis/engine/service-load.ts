@@ -2,7 +2,7 @@ import { numbered } from '../../base/numbered.ts';
 import { once } from '../../base/once.ts';
 import { isClose, type Pool } from '../../base/traffic.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
-import { breaksWith, leaveOpen, type Verdict, verdictOn } from '../../base/verdict.ts';
+import { breaksWith, leaveOpen, type Verdict, verdictOn } from '../../findings/verdict.ts';
 import { isSlowdown } from '../../language/model/budget.ts';
 import type { Goal, LoadGoal } from '../../language/model/service-goal.ts';
 import { covers, isLatency, type LoadMetric } from '../../language/model/service-goal.ts';

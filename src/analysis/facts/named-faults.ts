@@ -1,4 +1,4 @@
-import type { Fault, FaultKind } from '../../base/explanation/trigger.ts';
+import type { Fault, FaultKind } from '../../findings/explanation/trigger.ts';
 import type { NodeFault } from '../../language/model/budget.ts';
 import { areHubs } from '../../language/model/degrees.ts';
 import { sharedNoun } from '../../language/model/domains.ts';

@@ -1,6 +1,7 @@
-import type { Fix, TextEdit } from '../../base/finding.ts';
 import { type Span, spanAfter, spanBefore } from '../../base/source.ts';
 import { counted, durationLiteral, roundTo } from '../../base/units.ts';
+import type { Fix, TextEdit } from '../../findings/finding.ts';
+import { uncapitalised } from '../../findings/words/grammar.ts';
 import type { Expression } from '../../language/model/code.ts';
 import { argumentKey, type Overrides } from '../../language/model/expand/expand.ts';
 import { NumberOrigins } from '../../language/model/number-origins.ts';
@@ -9,7 +10,6 @@ import type { Deployment, NodeGroup, System } from '../../language/model/system.
 import type { ConstantCode, SystemCode } from '../../language/model/system-code.ts';
 import type { Type } from '../../language/model/types.ts';
 import type { Value } from '../../language/model/values.ts';
-import { uncapitalised } from '../../words/grammar.ts';
 import { mentioned } from '../facts/mentions.ts';
 import { editConstant } from './copy-fixes.ts';
 import { goalsOf, isLeftAlone } from './goals.ts';

@@ -1,14 +1,14 @@
-import type { ArgumentChange } from '../../base/argument-slot.ts';
-import { placeOfArgument, writeArguments } from '../../base/copy-arguments.ts';
 import { findCopy, foldNames } from '../../base/copy-names.ts';
-import type { Finding, Fix, TextEdit } from '../../base/finding.ts';
 import { contains } from '../../base/source.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import { listed } from '../../base/units.ts';
+import type { ArgumentChange } from '../../findings/argument-slot.ts';
+import { placeOfArgument, writeArguments } from '../../findings/copy-arguments.ts';
+import type { Finding, Fix, TextEdit } from '../../findings/finding.ts';
+import { countAll } from '../../findings/words/grammar.ts';
 import type { PartCopy } from '../../language/model/parts.ts';
 import type { System } from '../../language/model/system.ts';
 import type { ConstantCode, SystemCode } from '../../language/model/system-code.ts';
-import { countAll } from '../../words/grammar.ts';
 
 /* The edits of fixes in systems with copies of parts. A line of a part changes all copies, and an argument only its own. */
 

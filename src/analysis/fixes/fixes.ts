@@ -1,13 +1,13 @@
 import { lastWhere } from '../../base/bisect.ts';
-import type { Finding, Fix, TextEdit } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { formatRatio } from '../../base/units.ts';
 import { Cancelled, ifDecided, OutOfWork, Work } from '../../base/work.ts';
+import type { Finding, Fix, TextEdit } from '../../findings/finding.ts';
+import { uncapitalised } from '../../findings/words/grammar.ts';
 import type { Sharding } from '../../language/model/shards/sharding.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { minPlottedNodes, percolateRoughly } from '../../theory/graphs/profile.ts';
-import { uncapitalised } from '../../words/grammar.ts';
 import { Facts } from '../facts/facts.ts';
 import { type Expand, type FixCandidate, systemWith } from './candidates.ts';
 import type { FixBudget } from './fix-budget.ts';

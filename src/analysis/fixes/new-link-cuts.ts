@@ -1,5 +1,5 @@
-import type { TextEdit } from '../../base/finding.ts';
 import { spanAfter } from '../../base/source.ts';
+import type { TextEdit } from '../../findings/finding.ts';
 import type { CutBudget } from '../../language/model/budget.ts';
 import { canCut } from '../../language/model/cut-links.ts';
 import { filterLinks, identifyLink } from '../../language/model/network/link-id.ts';

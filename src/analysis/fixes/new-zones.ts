@@ -1,5 +1,5 @@
-import type { TextEdit } from '../../base/finding.ts';
 import { contains, spanAfter } from '../../base/source.ts';
+import type { TextEdit } from '../../findings/finding.ts';
 import { listsTargets } from '../../language/model/budget.ts';
 import { formatDelay, mean } from '../../language/model/distributions.ts';
 import type { Overrides, ZoneChannel } from '../../language/model/expand/context.ts';

@@ -1,5 +1,5 @@
-import type { OutcomeName } from '../../base/outcomes.ts';
 import { ifDecided } from '../../base/work.ts';
+import type { OutcomeName } from '../../findings/outcomes.ts';
 import type { Requirement } from '../../language/model/code.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import type { DeploymentRules } from '../engine/index.ts';

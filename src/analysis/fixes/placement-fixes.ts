@@ -1,12 +1,12 @@
-import type { TextEdit } from '../../base/finding.ts';
 import { spanNear } from '../../base/source.ts';
 import { counted } from '../../base/units.ts';
+import type { TextEdit } from '../../findings/finding.ts';
+import { joined, uncapitalised } from '../../findings/words/grammar.ts';
 import { isDomain } from '../../language/model/domains.ts';
 import { spanKey } from '../../language/model/expand/expand.ts';
 import type { FaultModel, NodeGroup, System } from '../../language/model/system.ts';
 import type { ConstantCode, GroupCode, SystemCode } from '../../language/model/system-code.ts';
 import { declaredChance } from '../../theory/probability/uptimes.ts';
-import { joined, uncapitalised } from '../../words/grammar.ts';
 import { both, type FixCandidate, isOverridden, joinEdits, sizeFixes } from './candidates.ts';
 import { type NewZones, newZones } from './new-zones.ts';
 import { type OutageBudget, withPlacement, zoneBudgetOf, zonesAreNodeSets } from './placement.ts';

@@ -1,5 +1,6 @@
-import type { TextEdit } from '../../base/finding.ts';
 import { isSpan, spanAfter, spanNear } from '../../base/source.ts';
+import type { TextEdit } from '../../findings/finding.ts';
+import { uncapitalised } from '../../findings/words/grammar.ts';
 import type { Expression } from '../../language/model/code.ts';
 import { networkOf } from '../../language/model/network/carriers.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
@@ -7,7 +8,6 @@ import type { Deployment, FaultModel, NodeGroup, System } from '../../language/m
 import type { LinkCode, SystemCode } from '../../language/model/system-code.ts';
 import type { Link } from '../../theory/graphs/edge-connectivity.ts';
 import { graphOf } from '../../theory/graphs/graph.ts';
-import { uncapitalised } from '../../words/grammar.ts';
 import { nodesOfGroup } from '../wording/words.ts';
 import type { FixCandidate } from './candidates.ts';
 import { addingAnd, both, groupsOf, sizeFixes } from './candidates.ts';

@@ -1,12 +1,12 @@
 import { spanBefore } from '../../base/source.ts';
 import { formatDuration } from '../../base/units.ts';
 import { ifDecided, Work } from '../../base/work.ts';
+import { uncapitalised } from '../../findings/words/grammar.ts';
 import { roundedUp } from '../../language/model/expand/derived-timing.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import type { Deployment, System, Timing } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { lateShare } from '../../theory/delays/route-delays.ts';
-import { uncapitalised } from '../../words/grammar.ts';
 import { slowest } from '../facts/slowest.ts';
 import { argumentFixes, both, type FixCandidate } from './candidates.ts';
 

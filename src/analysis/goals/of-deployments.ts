@@ -1,5 +1,5 @@
-import { gapId } from '../../base/gap-names.ts';
 import { inBoth, sides } from '../../base/versions.ts';
+import { gapId } from '../../findings/gap-names.ts';
 import { zonesPhrase } from '../../language/model/domains.ts';
 import type { GoalOwner } from '../../language/model/service.ts';
 import type { Deployment } from '../../language/model/system.ts';

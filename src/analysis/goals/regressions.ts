@@ -1,5 +1,5 @@
-import { outcomesOf } from '../../base/outcomes.ts';
 import { inBoth, sides, type Versions } from '../../base/versions.ts';
+import { outcomesOf } from '../../findings/outcomes.ts';
 import { listOwnServices } from '../../language/model/service.ts';
 import type { Assessment, Engine } from '../engine/index.ts';
 import { HarmCheck } from '../fixes/harm.ts';

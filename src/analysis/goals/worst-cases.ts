@@ -1,4 +1,4 @@
-import { predictsHarm, type Replay, type ReplayFault } from '../../base/replay.ts';
+import { predictsHarm, type Replay, type ReplayFault } from '../../findings/replay.ts';
 import { listOwnServices } from '../../language/model/service.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import type { Engine } from '../engine/index.ts';

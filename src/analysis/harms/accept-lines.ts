@@ -1,10 +1,10 @@
-import type { Finding } from '../../base/finding.ts';
 import { stringLiteral } from '../../base/source-text.ts';
-import type { Statement } from '../../base/statement.ts';
 import { enumerated } from '../../base/units.ts';
+import type { Finding } from '../../findings/finding.ts';
+import type { Statement } from '../../findings/statement.ts';
+import { joined } from '../../findings/words/grammar.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import type { Acceptance, SystemCode } from '../../language/model/system-code.ts';
-import { joined } from '../../words/grammar.ts';
 import { acceptanceOf } from '../rules/accept.ts';
 
 /** The start of an `accept` line, without its reason. */

@@ -1,7 +1,7 @@
-import type { Explanation, Fact, Subject } from '../../base/explanation/explanation.ts';
-import { findFact } from '../../base/explanation/explanation.ts';
-import { noTrigger } from '../../base/explanation/trigger.ts';
 import { ifDecided } from '../../base/work.ts';
+import type { Explanation, Fact, Subject } from '../../findings/explanation/explanation.ts';
+import { findFact } from '../../findings/explanation/explanation.ts';
+import { noTrigger } from '../../findings/explanation/trigger.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import type { Breach, Engine, Violation } from '../engine/index.ts';
 import { deploymentAt, hasOtherPartitions } from '../needs/service-graph.ts';

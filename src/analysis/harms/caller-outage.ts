@@ -1,4 +1,4 @@
-import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
+import type { Explanation, Fact } from '../../findings/explanation/explanation.ts';
 import { listLinksIn } from '../../language/model/cut-links.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';

@@ -1,4 +1,4 @@
-import type { Fact, Subject } from '../../base/explanation/explanation.ts';
+import type { Fact, Subject } from '../../findings/explanation/explanation.ts';
 import type { System } from '../../language/model/system.ts';
 import { groupAndNodeNames } from '../wording/names.ts';
 

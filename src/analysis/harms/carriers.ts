@@ -1,4 +1,4 @@
-import type { Fact } from '../../base/explanation/explanation.ts';
+import type { Fact } from '../../findings/explanation/explanation.ts';
 import { listLinksIn } from '../../language/model/cut-links.ts';
 import { addCarriers } from '../../language/model/network/carriers.ts';
 import type { Carriers } from '../../language/model/network/network.ts';

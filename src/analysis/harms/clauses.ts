@@ -1,8 +1,8 @@
-import type { Fact } from '../../base/explanation/explanation.ts';
-import type { Comparator, NamedValue } from '../../base/explanation/quorum-facts.ts';
-import { faultFigures } from '../../base/explanation/quorum-facts.ts';
 import { isLibraryUri } from '../../base/source.ts';
 import { formatRatio } from '../../base/units.ts';
+import type { Fact } from '../../findings/explanation/explanation.ts';
+import type { Comparator, NamedValue } from '../../findings/explanation/quorum-facts.ts';
+import { faultFigures } from '../../findings/explanation/quorum-facts.ts';
 import type { GivenName } from '../../language/model/builtins/names.ts';
 import type { Expression, Sentence } from '../../language/model/code.ts';
 import { unconverted } from '../facts/expressions.ts';

@@ -1,4 +1,4 @@
-import type { Fact } from '../../base/explanation/explanation.ts';
+import type { Fact } from '../../findings/explanation/explanation.ts';
 import type { Source } from '../services/graph.ts';
 import { componentAt, leavesOf } from '../services/graph.ts';
 import { linesOf, reliedOnBy } from '../services/stores.ts';

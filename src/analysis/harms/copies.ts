@@ -1,6 +1,6 @@
-import type { Fact } from '../../base/explanation/explanation.ts';
-import type { CopyObstacle } from '../../base/explanation/recovery-facts.ts';
 import type { Span } from '../../base/source.ts';
+import type { Fact } from '../../findings/explanation/explanation.ts';
+import type { CopyObstacle } from '../../findings/explanation/recovery-facts.ts';
 import type { Standby, Store } from '../../language/model/service.ts';
 import type { System } from '../../language/model/system.ts';
 import type { Course } from '../engine/index.ts';

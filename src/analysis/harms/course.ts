@@ -1,5 +1,5 @@
-import type { Explanation, Fact, Outcome } from '../../base/explanation/explanation.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import type { Explanation, Fact, Outcome } from '../../findings/explanation/explanation.ts';
 import type { Course, Engine, Harm, LostData } from '../engine/index.ts';
 import { explainChain, explainNeeds } from '../services/chain-facts.ts';
 import { componentAt } from '../services/graph.ts';

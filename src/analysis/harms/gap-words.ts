@@ -1,5 +1,5 @@
-import type { Proviso } from '../../base/recovery-row.ts';
 import { formatDuration, formatSpacedTime, listed } from '../../base/units.ts';
+import type { Proviso } from '../../findings/recovery-row.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import type { Engine, Gap } from '../engine/index.ts';
 import type { Component, ServiceGraph } from '../services/graph.ts';

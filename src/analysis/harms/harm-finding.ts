@@ -1,10 +1,10 @@
-import { findFact } from '../../base/explanation/explanation.ts';
-import type { Finding } from '../../base/finding.ts';
-import type { Suggestion } from '../../base/suggestion.ts';
+import { findFact } from '../../findings/explanation/explanation.ts';
+import type { Finding } from '../../findings/finding.ts';
+import type { Suggestion } from '../../findings/suggestion.ts';
+import { tell } from '../../findings/words/findings.ts';
+import { phraseSuggestion } from '../../findings/words/suggestions.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import { hasFaults } from '../../theory/quorums/fault-sets.ts';
-import { tell } from '../../words/findings.ts';
-import { phraseSuggestion } from '../../words/suggestions.ts';
 import type { Engine, Harm } from '../engine/index.ts';
 import { deploymentAt } from '../needs/service-graph.ts';
 import { rateLongStop } from '../needs/stated-outages.ts';

@@ -1,6 +1,6 @@
-import { certainStop } from '../../base/explanation/check-outcomes.ts';
-import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
-import type { Trigger } from '../../base/explanation/trigger.ts';
+import { certainStop } from '../../findings/explanation/check-outcomes.ts';
+import type { Explanation, Fact } from '../../findings/explanation/explanation.ts';
+import type { Trigger } from '../../findings/explanation/trigger.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { FaultSet } from '../../theory/quorums/fault-sets.ts';
 import { hasFaults, noFaults } from '../../theory/quorums/fault-sets.ts';

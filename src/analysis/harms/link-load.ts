@@ -1,6 +1,6 @@
-import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
-import type { Trigger } from '../../base/explanation/trigger.ts';
-import { noTrigger } from '../../base/explanation/trigger.ts';
+import type { Explanation, Fact } from '../../findings/explanation/explanation.ts';
+import type { Trigger } from '../../findings/explanation/trigger.ts';
+import { noTrigger } from '../../findings/explanation/trigger.ts';
 import type { Damage } from '../../theory/graphs/faults/fallible-graph.ts';
 import { toPathFaults } from '../../theory/paths/failures.ts';
 import { measureGauges, roundShare } from '../../theory/paths/gauges.ts';

@@ -1,5 +1,5 @@
-import type { Fact } from '../../base/explanation/explanation.ts';
 import type { Span } from '../../base/source.ts';
+import type { Fact } from '../../findings/explanation/explanation.ts';
 import type { System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { graphOf } from '../../theory/graphs/graph.ts';

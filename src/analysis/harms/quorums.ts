@@ -1,5 +1,5 @@
-import type { Fact } from '../../base/explanation/explanation.ts';
-import type { DownState } from '../../base/explanation/service-facts.ts';
+import type { Fact } from '../../findings/explanation/explanation.ts';
+import type { DownState } from '../../findings/explanation/service-facts.ts';
 import { isDomain } from '../../language/model/domains.ts';
 import { nodesOfQuorum } from '../../language/model/quorum-values.ts';
 import type { System } from '../../language/model/system.ts';

@@ -1,8 +1,8 @@
-import { certainStop } from '../../base/explanation/check-outcomes.ts';
-import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
 import { OutOfWork } from '../../base/work.ts';
+import { certainStop } from '../../findings/explanation/check-outcomes.ts';
+import type { Explanation, Fact } from '../../findings/explanation/explanation.ts';
+import { phraseFaults } from '../../findings/words/faults.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
-import { phraseFaults } from '../../words/faults.ts';
 import type { Engine } from '../engine/index.ts';
 import { explainChain, explainNeeds, foldNodeNames } from '../services/chain-facts.ts';
 import { componentAt, leavesOf, neededBy } from '../services/graph.ts';

@@ -1,4 +1,4 @@
-import type { Fact } from '../../base/explanation/explanation.ts';
+import type { Fact } from '../../findings/explanation/explanation.ts';
 import { keepRows, linkAt } from '../../language/model/network/link-id.ts';
 import { reach } from '../../theory/graphs/graph.ts';
 import { buildDuctedGraph, markLive } from '../../theory/paths/ducted-graph.ts';

@@ -1,5 +1,5 @@
-import type { Fault, FaultKind, FaultLine, Trigger } from '../../base/explanation/trigger.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import type { Fault, FaultKind, FaultLine, Trigger } from '../../findings/explanation/trigger.ts';
 import type { Budget, BudgetKind, NodeFault } from '../../language/model/budget.ts';
 import type { LinkId } from '../../language/model/network/link-id.ts';
 import { spanKey } from '../../language/model/span-key.ts';

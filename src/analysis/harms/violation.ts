@@ -1,7 +1,7 @@
-import type { Explanation, Fact, Outcome, Subject } from '../../base/explanation/explanation.ts';
-import { findFact } from '../../base/explanation/explanation.ts';
-import { noTrigger } from '../../base/explanation/trigger.ts';
 import { isLibraryUri } from '../../base/source.ts';
+import type { Explanation, Fact, Outcome, Subject } from '../../findings/explanation/explanation.ts';
+import { findFact } from '../../findings/explanation/explanation.ts';
+import { noTrigger } from '../../findings/explanation/trigger.ts';
 import type { Budget } from '../../language/model/budget.ts';
 import type { Expression, Requirement } from '../../language/model/code.ts';
 import { conjuncts } from '../../language/model/conjuncts.ts';

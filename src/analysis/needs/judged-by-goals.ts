@@ -1,7 +1,7 @@
-import type { Finding } from '../../base/finding.ts';
 import { WeakMemo } from '../../base/memo.ts';
-import { isLoss, type OutcomeName } from '../../base/outcomes.ts';
 import { ifDecided } from '../../base/work.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { isLoss, type OutcomeName } from '../../findings/outcomes.ts';
 import type { Service } from '../../language/model/service.ts';
 import { findDowntimeLimit } from '../../language/model/service-goal.ts';
 import type { System } from '../../language/model/system.ts';

@@ -1,6 +1,6 @@
-import type { Attack, Replay, ReplayFault } from '../../base/replay.ts';
 import { setText } from '../../base/set-text.ts';
 import { durationLiteral } from '../../base/units.ts';
+import type { Attack, Replay, ReplayFault } from '../../findings/replay.ts';
 import type { Requirement, Sentence } from '../../language/model/code.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import { goneNodes, noFaults } from '../../theory/quorums/fault-sets.ts';

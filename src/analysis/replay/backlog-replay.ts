@@ -1,4 +1,4 @@
-import type { Replay } from '../../base/replay.ts';
+import type { Replay } from '../../findings/replay.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import type { CallLoad } from '../facts/load.ts';
 import type { Outage } from '../facts/outage.ts';

@@ -1,5 +1,5 @@
-import type { Drill, Replay, ReplayFault, Trial } from '../../base/replay.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import type { Drill, Replay, ReplayFault, Trial } from '../../findings/replay.ts';
 import type { Sentence } from '../../language/model/code.ts';
 import type { Deployment, FaultModel } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';

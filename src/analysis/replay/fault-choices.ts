@@ -1,7 +1,7 @@
 /* The faults of generated runs. Each run spends every budget of its fault model, and each class of nodes gets its turn. */
 
-import type { FaultKind, ReplayFault } from '../../base/replay.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import type { FaultKind, ReplayFault } from '../../findings/replay.ts';
 import type { Budget, CutBudget } from '../../language/model/budget.ts';
 import { canCut, linksAmong } from '../../language/model/cut-links.ts';
 import { endsOf } from '../../language/model/network/link-id.ts';

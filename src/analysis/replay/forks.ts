@@ -1,5 +1,5 @@
-import type { Proposal, Replay, ReplayFault } from '../../base/replay.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import type { Proposal, Replay, ReplayFault } from '../../findings/replay.ts';
 import type { System } from '../../language/model/system.ts';
 
 /*

@@ -1,8 +1,8 @@
 /* The faults that can take connections away. The engine knows no connections, so it would never choose them. */
 
-import type { ReplayFault } from '../../base/replay.ts';
 import { setText } from '../../base/set-text.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import type { ReplayFault } from '../../findings/replay.ts';
 import type { CutBudget } from '../../language/model/budget.ts';
 import { isOnlyBelow, listLayersBelow } from '../../language/model/layers.ts';
 import { nodesOfQuorum } from '../../language/model/quorum-values.ts';

@@ -1,4 +1,4 @@
-import type { ReplayFault } from '../../base/replay.ts';
+import type { ReplayFault } from '../../findings/replay.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';

@@ -1,4 +1,4 @@
-import type { Replay, ReplayFault } from '../../base/replay.ts';
+import type { Replay, ReplayFault } from '../../findings/replay.ts';
 import type { System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { LostData } from '../engine/index.ts';

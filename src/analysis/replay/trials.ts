@@ -1,6 +1,6 @@
-import { isLoss, type OutcomeName } from '../../base/outcomes.ts';
-import { attackOf, type Replay, type ReplayFault, type Trial } from '../../base/replay.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import { isLoss, type OutcomeName } from '../../findings/outcomes.ts';
+import { attackOf, type Replay, type ReplayFault, type Trial } from '../../findings/replay.ts';
 import type { ProtocolCode } from '../../language/model/code.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import type { Engine } from '../engine/index.ts';

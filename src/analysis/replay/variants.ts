@@ -1,5 +1,5 @@
-import { attackOf, type Leader, predictsHarm, type Replay, type ReplayFault, type Subject } from '../../base/replay.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import { attackOf, type Leader, predictsHarm, type Replay, type ReplayFault, type Subject } from '../../findings/replay.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { Engine } from '../engine/index.ts';

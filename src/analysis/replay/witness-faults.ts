@@ -1,6 +1,6 @@
-import type { FaultKind, ReplayFault } from '../../base/replay.ts';
 import type { Slowness } from '../../base/traffic.ts';
 import { ifDecided } from '../../base/work.ts';
+import type { FaultKind, ReplayFault } from '../../findings/replay.ts';
 import type { Budget, Loss } from '../../language/model/budget.ts';
 import { limitOfCrashes, listStopBudgets, timeToRepair } from '../../language/model/crash-lengths.ts';
 import { findCopy } from '../../language/model/network/link-ends.ts';

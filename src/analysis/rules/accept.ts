@@ -1,5 +1,5 @@
-import type { Finding } from '../../base/finding.ts';
-import type { OutcomeName } from '../../base/outcomes.ts';
+import type { Finding } from '../../findings/finding.ts';
+import type { OutcomeName } from '../../findings/outcomes.ts';
 import type { Acceptance } from '../../language/model/system-code.ts';
 
 export interface Accepted {

@@ -1,5 +1,5 @@
-import type { Fault } from '../../base/explanation/trigger.ts';
-import { type OutcomeName, predicateOf } from '../../base/outcomes.ts';
+import type { Fault } from '../../findings/explanation/trigger.ts';
+import { type OutcomeName, predicateOf } from '../../findings/outcomes.ts';
 import type { Requirement } from '../../language/model/code.ts';
 import { isNetworkFigure } from '../../language/model/network-goal.ts';
 import type { FaultModel } from '../../language/model/system.ts';

@@ -1,5 +1,5 @@
-import type { Witness } from '../../base/finding.ts';
 import { ifDecided } from '../../base/work.ts';
+import type { Witness } from '../../findings/finding.ts';
 import { canCut } from '../../language/model/cut-links.ts';
 import { identifyLink } from '../../language/model/network/link-id.ts';
 import { nameLink } from '../../language/model/network/link-names.ts';

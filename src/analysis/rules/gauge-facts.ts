@@ -1,5 +1,5 @@
-import type { Fact } from '../../base/explanation/explanation.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import type { Fact } from '../../findings/explanation/explanation.ts';
 import { endsOf, identifyLink, type LinkId } from '../../language/model/network/link-id.ts';
 import { nameLink } from '../../language/model/network/link-names.ts';
 import type { System } from '../../language/model/system.ts';

@@ -1,5 +1,5 @@
-import type { Witness } from '../../base/finding.ts';
 import { listed } from '../../base/units.ts';
+import type { Witness } from '../../findings/finding.ts';
 import type { GivenName } from '../../language/model/code.ts';
 import { filterLinks } from '../../language/model/network/link-id.ts';
 import { networkNames } from '../../language/model/network-goal.ts';

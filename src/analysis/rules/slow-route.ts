@@ -1,4 +1,4 @@
-import type { Whereabouts } from '../../base/explanation/explanation.ts';
+import type { Whereabouts } from '../../findings/explanation/explanation.ts';
 import type { System } from '../../language/model/system.ts';
 import { type PathFaults, Paths } from '../../theory/paths/paths.ts';
 

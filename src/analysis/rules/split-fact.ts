@@ -1,4 +1,4 @@
-import type { FactOf } from '../../base/explanation/explanation.ts';
+import type { FactOf } from '../../findings/explanation/explanation.ts';
 import type { System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 

@@ -1,5 +1,5 @@
-import type { Whereabouts } from '../../base/explanation/explanation.ts';
 import { OutOfWork, Work } from '../../base/work.ts';
+import type { Whereabouts } from '../../findings/explanation/explanation.ts';
 import { selectNetworkNodes } from '../../language/model/management-nodes.ts';
 import type { NetworkFigure, NetworkGoal } from '../../language/model/network-goal.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';

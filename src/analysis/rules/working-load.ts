@@ -1,5 +1,5 @@
-import type { Fact } from '../../base/explanation/explanation.ts';
 import { OutOfWork } from '../../base/work.ts';
+import type { Fact } from '../../findings/explanation/explanation.ts';
 import { identifyLink } from '../../language/model/network/link-id.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import type { System } from '../../language/model/system.ts';

@@ -1,8 +1,8 @@
-import { addSubjects, type GapId } from '../../base/gap-names.ts';
-import type { Caveat } from '../../base/statement.ts';
+import { addSubjects, type GapId } from '../../findings/gap-names.ts';
+import type { Caveat } from '../../findings/statement.ts';
 import type { Deployment } from '../../language/model/system.ts';
 
-/** How a check says what its findings don't cover. `Result` in src/base/statement.ts explains how to word it. */
+/** How a check says what its findings don't cover. `Result` in src/findings/statement.ts explains how to word it. */
 export interface CaveatReporter {
   /** The deployment becomes the first subject of the gap. */
   readonly notChecked: (gap: GapId, text: string, deployment?: Deployment) => void;

@@ -1,6 +1,6 @@
-import type { Finding, Fix } from '../../base/finding.ts';
-import { amendFinding } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
+import type { Finding, Fix } from '../../findings/finding.ts';
+import { amendFinding } from '../../findings/finding.ts';
 import type { FixTrials } from '../fixes/fixes.ts';
 import { acceptanceOfFinding } from '../rules/accept.ts';
 import type { Scorecard } from './scorecard.ts';

@@ -1,5 +1,5 @@
-import { asAnswer } from '../../base/verdict.ts';
 import type { Versions } from '../../base/versions.ts';
+import { asAnswer } from '../../findings/verdict.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import type { Assessment } from '../engine/index.ts';
 import type { Guarantee, Standing } from './guarantees.ts';

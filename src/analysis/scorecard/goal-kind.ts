@@ -1,6 +1,6 @@
-import type { FindingCode } from '../../base/finding.ts';
-import type { Replay } from '../../base/replay.ts';
 import { formatNumber } from '../../base/units.ts';
+import type { FindingCode } from '../../findings/finding.ts';
+import type { Replay } from '../../findings/replay.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { FaultWitness } from '../engine/index.ts';

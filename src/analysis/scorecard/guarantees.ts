@@ -1,5 +1,5 @@
-import type { OutcomeName } from '../../base/outcomes.ts';
-import { outcomeNames } from '../../base/outcomes.ts';
+import type { OutcomeName } from '../../findings/outcomes.ts';
+import { outcomeNames } from '../../findings/outcomes.ts';
 import type { Requirement } from '../../language/model/code.ts';
 import { type Assessment, type Gap, type Harm, isWorkLimit } from '../engine/index.ts';
 

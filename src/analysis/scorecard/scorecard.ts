@@ -1,7 +1,7 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
-import { allOf, isNonEmpty, type Verdict } from '../../base/verdict.ts';
 import { Cancelled } from '../../base/work.ts';
+import { allOf, isNonEmpty, type Verdict } from '../../findings/verdict.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import type { Acceptance } from '../../language/model/system-code.ts';
 import type { Engine } from '../engine/index.ts';

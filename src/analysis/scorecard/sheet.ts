@@ -1,7 +1,7 @@
-import type { Explanation } from '../../base/explanation/explanation.ts';
-import type { Finding } from '../../base/finding.ts';
-import { type GapId, type GapName, gapId } from '../../base/gap-names.ts';
-import type { Caveat } from '../../base/statement.ts';
+import type { Explanation } from '../../findings/explanation/explanation.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { type GapId, type GapName, gapId } from '../../findings/gap-names.ts';
+import type { Caveat } from '../../findings/statement.ts';
 import type { FaultModel } from '../../language/model/system.ts';
 import { type CaveatReporter, reportingTo } from './caveats.ts';
 import type { CheckFindings } from './check-findings.ts';

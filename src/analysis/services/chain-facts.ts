@@ -1,6 +1,6 @@
 import { foldNames } from '../../base/copy-names.ts';
-import type { Fact } from '../../base/explanation/explanation.ts';
-import type { DownState } from '../../base/explanation/service-facts.ts';
+import type { Fact } from '../../findings/explanation/explanation.ts';
+import type { DownState } from '../../findings/explanation/service-facts.ts';
 import { componentAt, leavesOf, type ServiceGraph } from './graph.ts';
 import type { Link, Reason } from './what-if.ts';
 

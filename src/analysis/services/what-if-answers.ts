@@ -1,9 +1,9 @@
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { once } from '../../base/once.ts';
-import { type OutcomeName, outcomeNames, predicateOf } from '../../base/outcomes.ts';
-import { type Tone, tones } from '../../base/tone.ts';
 import { formatNumber, formatPause, formatRate, listed } from '../../base/units.ts';
+import { type OutcomeName, outcomeNames, predicateOf } from '../../findings/outcomes.ts';
+import { type Tone, tones } from '../../findings/tone.ts';
 import { mark } from '../../theory/node-marks.ts';
 import { type Condition, componentAt, type Failures, hasWorkingSite, isMet, neededBy, type ServiceGraph } from './graph.ts';
 import { down } from './status-words.ts';

@@ -1,4 +1,4 @@
-import type { OutcomeName } from '../../base/outcomes.ts';
+import type { OutcomeName } from '../../findings/outcomes.ts';
 import type { DuctedGraph } from '../../theory/paths/ducted-graph.ts';
 import type { Condition, ServiceGraph } from './graph.ts';
 

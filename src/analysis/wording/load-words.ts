@@ -1,7 +1,7 @@
 import type { LoadDoubt } from '../../base/traffic.ts';
 import { formatLatency, formatShare, roundTo } from '../../base/units.ts';
+import { phraseServers } from '../../findings/words/load-facts.ts';
 import type { LoadMetric } from '../../language/model/service-goal.ts';
-import { phraseServers } from '../../words/load-facts.ts';
 import type { ServiceGraph } from '../services/graph.ts';
 import type { Station } from '../services/traffic/hops.ts';
 import { nameServers } from '../services/traffic/jam-facts.ts';

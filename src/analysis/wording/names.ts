@@ -1,8 +1,8 @@
 import { foldNames } from '../../base/copy-names.ts';
 import { counted, listed } from '../../base/units.ts';
+import { joined } from '../../findings/words/grammar.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
-import { joined } from '../../words/grammar.ts';
 import { deploymentName } from './words.ts';
 
 /** "`carts`": the name after `as`, or the protocol's. Deployments that share it also name their nodes. */

@@ -1,9 +1,9 @@
 import { counted, formatCount, formatDuration, formatHops, formatRatio, formatShareDown } from '../../base/units.ts';
+import { phraseFaults } from '../../findings/words/faults.ts';
 import type { NetworkFigure } from '../../language/model/network-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { Link } from '../../theory/graphs/edge-connectivity.ts';
-import { phraseFaults } from '../../words/faults.ts';
 import { listDamage } from '../facts/named-faults.ts';
 import type { NetworkHarm } from '../facts/network-figures.ts';
 

@@ -1,6 +1,6 @@
-import type { Proviso } from '../../base/recovery-row.ts';
 import { formatPause, formatSpacedHours, formatSpacedTime, listed } from '../../base/units.ts';
-import { phraseFact } from '../../words/facts.ts';
+import type { Proviso } from '../../findings/recovery-row.ts';
+import { phraseFact } from '../../findings/words/facts.ts';
 import type { Condition, ServiceGraph } from '../services/graph.ts';
 import { openEnded } from '../services/timeline/incident.ts';
 import { explainStep, nameCondition } from '../services/timeline/step-facts.ts';

@@ -1,4 +1,4 @@
-import type { Witness } from '../../base/finding.ts';
+import type { Witness } from '../../findings/finding.ts';
 import type { System } from '../../language/model/system.ts';
 import { nodeNames, zoneNames } from '../../language/model/text/node-names.ts';
 import type { FaultSet } from '../../theory/quorums/fault-sets.ts';

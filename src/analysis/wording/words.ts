@@ -1,11 +1,11 @@
 import { foldNames } from '../../base/copy-names.ts';
-import type { Finding } from '../../base/finding.ts';
-import type { Outcomes } from '../../base/outcomes.ts';
 import { counted, listed } from '../../base/units.ts';
+import type { Finding } from '../../findings/finding.ts';
+import type { Outcomes } from '../../findings/outcomes.ts';
+import { phraseFaults } from '../../findings/words/faults.ts';
 import type { Deployment, FaultModel, NodeGroup, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { FaultSet } from '../../theory/quorums/fault-sets.ts';
-import { phraseFaults } from '../../words/faults.ts';
 import { listFaults } from '../facts/named-faults.ts';
 
 /** The fields of a finding that say what happens to which deployment. `accept` lines are matched against them. */

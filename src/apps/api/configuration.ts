@@ -1,9 +1,9 @@
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Command } from 'commander';
-import type { Severities } from '../../base/finding.ts';
 import { LineIndex } from '../../base/source.ts';
 import { listed } from '../../base/units.ts';
+import type { Severities } from '../../findings/finding.ts';
 import { type Config, ConfigError, Configs, configName } from '../../language/project/config.ts';
 import { readSourceFile } from '../../language/project/read-file.ts';
 import { UsageError } from './exit-code.ts';

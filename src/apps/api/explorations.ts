@@ -1,5 +1,5 @@
-import { openItem } from '../../base/gap-names.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
+import { openItem } from '../../findings/gap-names.ts';
 import { isSelected } from '../../language/model/alternative.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { CheckedSystem, CheckReport } from '../../pipeline/api.ts';

@@ -4,11 +4,11 @@
  * Each call gets a worker thread of its own, which runs the same functions as the command line (`worker.ts`). Even a check
  * evaluates the specification's code and fills caches, so this keeps both out of the host: it never loads the bundle.
  */
-import type { Repair } from '../../base/repair.ts';
+import type { Repair } from '../../findings/repair.ts';
 import type { Report } from '../../output/report/json-report.ts';
 import { callInWorker } from './call.ts';
 
-export type * from '../../base/repair.ts';
+export type * from '../../findings/repair.ts';
 export type * from '../../output/report/json-report.ts';
 
 /** The path of a file, or a text with the path from which its imports are resolved. The file needn't exist then. */

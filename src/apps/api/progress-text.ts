@@ -1,7 +1,7 @@
 import { counted, formatNumber } from '../../base/units.ts';
 import type { RunMoment } from '../../execution/simulator/run-moment.ts';
+import { describeBounds } from '../../findings/words/load-search.ts';
 import type { RunProgress } from '../../pipeline/api.ts';
-import { describeBounds } from '../../words/load-search.ts';
 
 /** A line like `Bank.Chaos: 312 of 10000 seeds, 2 failing, 104 runs/s, 1 min 33 s left`. Unknown parts are omitted. */
 export function progressText(title: string, progress: RunProgress, milliseconds: number, laterAlternatives: number = 0): string {

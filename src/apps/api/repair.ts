@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { Repair } from '../../base/repair.ts';
+import type { Repair } from '../../findings/repair.ts';
 import { isSpecification } from '../../language/frontend/library.ts';
 import { filesBelow, repositoryOf } from '../../language/project/find-files.ts';
 import { describeProgress } from '../../output/report/repair-words.ts';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../base/finding.ts';
+import type { Finding } from '../../findings/finding.ts';
 import type { FileReport, Report, ScenarioReport } from '../../output/report/report.ts';
 import type { CheckedSystem } from '../../pipeline/api.ts';
 import { modelsPerformance, runCaveats, type SummaryOptions } from '../../pipeline/summary.ts';

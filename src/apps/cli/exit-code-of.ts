@@ -1,4 +1,4 @@
-import type { Mark } from '../../base/mark.ts';
+import type { Mark } from '../../findings/mark.ts';
 import { type CommandFailure, markOfFailure } from '../../output/report/statements.ts';
 import { ExitCode } from '../api/exit-code.ts';
 

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import type { Finding } from '../../base/finding.ts';
 import type { Span } from '../../base/source.ts';
-import { type Statement, type StatementKind, wholeSystem } from '../../base/statement.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import { sweepSummary } from '../../execution/simulator/summary/sweep.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { type Statement, type StatementKind, wholeSystem } from '../../findings/statement.ts';
 import type { System } from '../../language/model/system.ts';
 import {
   type NamedRun,

@@ -1,7 +1,7 @@
 import { basename, dirname, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { standInEnding } from '../../base/map-stand-in.ts';
-import { describeUnread, type UnreadNote } from '../../base/unread.ts';
+import { describeUnread, type UnreadNote } from '../../findings/unread.ts';
 import { areColumns } from '../../language/frontend/elaborate/maps.ts';
 import { isDataFile, mapExtensions } from '../../language/frontend/maps/formats.ts';
 import { isSpecialFile } from '../../language/project/read-file.ts';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../base/finding.ts';
+import type { Finding } from '../../findings/finding.ts';
 import { briefFindings, foldRepeats } from '../../output/report/brief-findings.ts';
 import { briefRunFindings, isToldByFinding } from '../../output/report/brief-run.ts';
 import type { FindingLayout } from '../../output/report/finding-text.ts';

@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module';
-import type { ChartSheet } from '../../base/chart.ts';
+import type { ChartSheet } from '../../findings/chart.ts';
 import type { Shape } from '../../output/diagram/shapes.ts';
 import type { Report } from '../../output/report/report.ts';
 import { chartScenarios } from '../../output/report/run-table.ts';

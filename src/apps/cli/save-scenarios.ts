@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import type { Finding } from '../../base/finding.ts';
+import type { Finding } from '../../findings/finding.ts';
 import type { Checker } from '../api/checker.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { rewrite } from './rewrite.ts';

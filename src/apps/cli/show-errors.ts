@@ -1,8 +1,8 @@
-import type { Finding } from '../../base/finding.ts';
 import { printableLine } from '../../base/printable.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { writeOneLine } from '../../findings/words/findings.ts';
 import { briefFindings } from '../../output/report/brief-findings.ts';
 import { SourceLocator } from '../../output/report/sources.ts';
-import { writeOneLine } from '../../words/findings.ts';
 import type { Checker } from '../api/checker.ts';
 import type { Terminal } from './terminal.ts';
 

@@ -3,9 +3,9 @@
 
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatMoment } from '../../base/units.ts';
+import { joinParts } from '../../findings/words/violations.ts';
 import { type Evaluated, type EvaluateParams, runKey } from '../../output/editor-api/messages.ts';
 import type { RunView } from '../../output/editor-api/view-model.ts';
-import { joinParts } from '../../words/violations.ts';
 import { type Breakpoint, Replay, type Stop, type Values } from './replay.ts';
 import { inside, partsOf } from './shown-value.ts';
 

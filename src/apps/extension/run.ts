@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { markSigns } from '../../base/mark.ts';
+import { markSigns } from '../../findings/mark.ts';
 import type { Based } from '../../output/editor-api/basis.ts';
 import type { ComparisonView } from '../../output/editor-api/comparison-view.ts';
 import type { ShrinkResult } from '../../output/editor-api/messages.ts';

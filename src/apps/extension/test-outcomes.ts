@@ -1,7 +1,7 @@
 // The results of the server, as the Testing view tells them.
 
-import { markSigns } from '../../base/mark.ts';
 import { counted } from '../../base/units.ts';
+import { markSigns } from '../../findings/mark.ts';
 import type { Based } from '../../output/editor-api/basis.ts';
 import type { FileTestResult, RunResult } from '../../output/editor-api/messages.ts';
 

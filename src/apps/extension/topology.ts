@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { Fix } from '../../base/finding.ts';
+import type { Fix } from '../../findings/finding.ts';
 import type { Basis, Move } from '../../output/editor-api/basis.ts';
 import { growView } from '../../output/editor-api/growing-view.ts';
 import { manifestLanguage } from '../../output/editor-api/manifests.ts';

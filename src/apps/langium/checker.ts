@@ -9,7 +9,7 @@ import type { Diagnostic } from 'vscode-languageserver';
 import { toDiagnostic, toRange } from '../../../language-server/host/convert.ts';
 import type { Decoded } from '../../base/decode-text.ts';
 import type { Span } from '../../base/source.ts';
-import { failsStrict } from '../../base/statement.ts';
+import { failsStrict } from '../../findings/statement.ts';
 import { isLibraryUri, libraryPath, libraryUri, PRODUCTS_PATH, resolveImport } from '../../language/frontend/library.ts';
 import { nodeLibrary, packageFolder } from '../../language/frontend/node-library.ts';
 import { nodePages } from '../../language/frontend/node-pages.ts';

@@ -1,6 +1,6 @@
 // Assembles the panel: lays out the page and subscribes its components to the store of user choices.
 
-import type { ReplayFault } from '../../base/replay.ts';
+import type { ReplayFault } from '../../findings/replay.ts';
 import { handlerOf } from '../../output/editor-api/handler-of.ts';
 import { type DetailLevel, lacks } from '../../output/editor-api/run-details.ts';
 import type { RunView, SourcePlace } from '../../output/editor-api/view-model.ts';

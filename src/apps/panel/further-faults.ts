@@ -1,6 +1,6 @@
 // Adds a fault to a replay. Unlike a line of its scenario, this also lets operators use other copies.
 
-import type { ReplayFault } from '../../base/replay.ts';
+import type { ReplayFault } from '../../findings/replay.ts';
 import type { FurtherFaults } from '../../output/editor-api/view-model.ts';
 import { button, h } from './shared/dom.ts';
 

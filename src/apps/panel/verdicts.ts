@@ -1,8 +1,8 @@
 // The header and the list of verdicts, which show whether the system behaved as expected.
 
 import { formatDuration } from '../../base/units.ts';
+import { quote, shortenValue } from '../../findings/words/grammar.ts';
 import type { RunView, SourcePlace, VerdictView } from '../../output/editor-api/view-model.ts';
-import { quote, shortenValue } from '../../words/grammar.ts';
 import { type Bar, buildButton } from './frame/frame.ts';
 import { button, h, withCode } from './shared/dom.ts';
 import { momentText } from './shared/moment-text.ts';

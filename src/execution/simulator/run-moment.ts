@@ -1,6 +1,6 @@
 // How far a run has come, and what it has measured so far. It is plain data of a bounded size. Times are in ns.
 
-import type { Served } from '../../base/served-rows.ts';
+import type { Served } from '../../findings/served-rows.ts';
 import type { FaultPeriod } from './summary/summary.ts';
 
 export interface RunMoment {

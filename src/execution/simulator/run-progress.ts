@@ -1,6 +1,6 @@
 // Takes the moments of a run that goes on. Looking at a run never changes it. Times are in ns.
 
-import { createSteps, type Served, type ServedRow } from '../../base/served-rows.ts';
+import { createSteps, type Served, type ServedRow } from '../../findings/served-rows.ts';
 import type { FaultAction, Scenario } from '../../language/model/scenario.ts';
 import type { System } from '../../language/model/system.ts';
 import type { Kernel } from './kernel.ts';

@@ -1,6 +1,7 @@
 /* Edits that give each fault a budget of its own. They are the fixes of the errors, and steps of `upgradeText`. */
-import type { TextEdit } from '../../base/finding.ts';
+
 import { spanNear } from '../../base/source.ts';
+import type { TextEdit } from '../../findings/finding.ts';
 import type { Attribute, Budget } from './generated/ast.ts';
 import { spanOf, spanOfProperty, textOf } from './syntax.ts';
 

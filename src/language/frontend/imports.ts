@@ -1,7 +1,7 @@
-import type { Finding, Fix } from '../../base/finding.ts';
 import { type Span, spanAfter, spanNear } from '../../base/source.ts';
 import { stringLiteral } from '../../base/source-text.ts';
 import { listed } from '../../base/units.ts';
+import type { Finding, Fix } from '../../findings/finding.ts';
 import type { CheckedFile, CheckedImport, Exported } from './check-file.ts';
 import type { File, Import } from './generated/ast.ts';
 import { importPath } from './library.ts';

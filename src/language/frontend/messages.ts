@@ -1,5 +1,5 @@
-import type { Finding, Label } from '../../base/finding.ts';
 import { type Span, spanBefore, spanNear } from '../../base/source.ts';
+import type { Finding, Label } from '../../findings/finding.ts';
 import { faultActions, isFaultAction } from '../model/builtins/fault-actions.ts';
 import { isFaultVerb } from '../model/builtins/faults.ts';
 import { matchFormerOrder, oldWords } from './old-words.ts';

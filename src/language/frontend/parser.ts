@@ -1,5 +1,5 @@
-import type { Finding } from '../../base/finding.ts';
 import { LineIndex, type Span } from '../../base/source.ts';
+import type { Finding } from '../../findings/finding.ts';
 import type { Expression, File, Reply, Return } from './generated/ast.ts';
 import { maxFileLength, maxFindings, maxNesting, maxSyntaxErrors } from './limits.ts';
 import { lexicalFinding, slipFinding, strayFinding, syntaxFinding, unclosedFinding } from './messages.ts';

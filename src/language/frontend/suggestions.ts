@@ -1,5 +1,5 @@
-import type { Finding } from '../../base/finding.ts';
 import type { Span } from '../../base/source.ts';
+import type { Finding } from '../../findings/finding.ts';
 import type { LibraryName } from './library-names.ts';
 
 export { nearest } from '../../base/nearest.ts';

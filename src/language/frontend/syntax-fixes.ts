@@ -1,6 +1,6 @@
-import type { Fix } from '../../base/finding.ts';
 import { nearest } from '../../base/nearest.ts';
 import type { Span } from '../../base/source.ts';
+import type { Fix } from '../../findings/finding.ts';
 import type { Tokens } from './syntax/lexer.ts';
 import { ID, keywords } from './syntax/tokens.ts';
 

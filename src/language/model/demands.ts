@@ -1,5 +1,5 @@
 import type { Span } from '../../base/source.ts';
-import type { Unread } from '../../base/unread.ts';
+import type { Unread } from '../../findings/unread.ts';
 import type { Expression } from './code.ts';
 
 /** What the `traffic` lines send. Each demand is one-way, between different nodes, and above 0. Pairs may repeat. */

@@ -3,7 +3,7 @@
  * that must be available. One that doesn't, or that asks only for any one member, gets the requirement `stays_connected`.
  */
 import { WeakMemo } from '../../base/memo.ts';
-import type { Outcomes } from '../../base/outcomes.ts';
+import type { Outcomes } from '../../findings/outcomes.ts';
 import { deploymentNames } from './builtins/names.ts';
 import type { Expression, ProtocolCode, Requirement, Risk } from './code.ts';
 import { conjuncts } from './conjuncts.ts';

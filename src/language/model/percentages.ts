@@ -1,6 +1,6 @@
-import type { Finding } from '../../base/finding.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import type { Span } from '../../base/source.ts';
+import type { Finding } from '../../findings/finding.ts';
 import type { Expression, ProtocolCode } from './code.ts';
 import { holdsCode, NumberOrigins, type Origin, type Unit, walkUnit } from './number-origins.ts';
 import { protocolIndexOf } from './product.ts';

@@ -1,8 +1,9 @@
 /* Where a share is meant, a plain number above 1 has lost its `%`: `link_utilization <= 80` would allow 8,000%. */
-import type { Finding } from '../../base/finding.ts';
+
 import { WeakMemo } from '../../base/memo.ts';
 import { type Span, spanAfter } from '../../base/source.ts';
 import { formatRatio } from '../../base/units.ts';
+import type { Finding } from '../../findings/finding.ts';
 import { functions } from './builtins/functions.ts';
 import { metricTable } from './builtins/metrics.ts';
 import { givenNames } from './builtins/names.ts';

@@ -1,5 +1,5 @@
-import type { OutcomeName } from '../../base/outcomes.ts';
 import type { Span } from '../../base/source.ts';
+import type { OutcomeName } from '../../findings/outcomes.ts';
 import type { StepKind } from './builtins/steps.ts';
 import type { Expression } from './code.ts';
 

@@ -1,8 +1,8 @@
 /* Lists the numbers in the attributes of a system, and replaces them. */
 
 import type { Distribution } from '../../base/distribution.ts';
-import type { IgnoredValue, ValueOwner } from '../../base/ignored-value.ts';
 import { fixedSpan } from '../../base/source.ts';
+import type { IgnoredValue, ValueOwner } from '../../findings/ignored-value.ts';
 import { withUnit } from './attributes.ts';
 import type { Bounds } from './bounds.ts';
 import { bounds } from './bounds.ts';

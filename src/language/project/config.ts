@@ -1,6 +1,6 @@
 import schema from '../../../library/dsys.schema.json' with { type: 'json' };
-import type { Severities } from '../../base/finding.ts';
 import { duplicateKey, jsonMistake } from '../../base/json-mistake.ts';
+import type { Severities } from '../../findings/finding.ts';
 import { maxFileLength } from '../frontend/limits.ts';
 import { firstViolation, type Schema, type SchemaViolation } from './validate.ts';
 

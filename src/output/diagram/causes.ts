@@ -1,6 +1,6 @@
 // Follows the harms of a story back along the arrows, to the boxes in which they begin. It judges nothing itself.
 
-import { type Tone, tones } from '../../base/tone.ts';
+import { type Tone, tones } from '../../findings/tone.ts';
 import type { Arrow, Box, Diagram } from './diagram.ts';
 import { type Frame, frameAt, isOut, type Status, type Story } from './story.ts';
 

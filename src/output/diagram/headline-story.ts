@@ -1,9 +1,9 @@
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import { toneOfStatus } from '../../analysis/views/overview/signs.ts';
 import type { ConcreteFailure } from '../../analysis/views/overview/system-overview.ts';
-import type { Fact } from '../../base/explanation/explanation.ts';
-import { unpackInfinities } from '../../base/explanation/infinities.ts';
-import { phrasePredicate } from '../../words/headline.ts';
+import type { Fact } from '../../findings/explanation/explanation.ts';
+import { unpackInfinities } from '../../findings/explanation/infinities.ts';
+import { phrasePredicate } from '../../findings/words/headline.ts';
 import type { Box, Diagram } from './diagram.ts';
 import { type Overview, selectionOf } from './opening.ts';
 import type { Fault, Status, Story } from './story.ts';

@@ -2,10 +2,10 @@ import type { Failures } from '../../analysis/services/graph.ts';
 import type { Answer, Selection, WhatIfResult } from '../../analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import type { ConcreteFailure, FailureColumn, Headline, OverviewRow } from '../../analysis/views/overview/system-overview.ts';
-import type { Fact, Outcome } from '../../base/explanation/explanation.ts';
-import type { Trigger } from '../../base/explanation/trigger.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { predicateOf } from '../../base/outcomes.ts';
+import type { Fact, Outcome } from '../../findings/explanation/explanation.ts';
+import type { Trigger } from '../../findings/explanation/trigger.ts';
+import { predicateOf } from '../../findings/outcomes.ts';
 import type { Status } from './story.ts';
 
 /* What a picture of a system shows before the first click. */

@@ -1,4 +1,4 @@
-import { type Tone, toneSigns } from '../../base/tone.ts';
+import { type Tone, toneSigns } from '../../findings/tone.ts';
 import { type Layout, type NodeRun, type PlacedBox, sizes } from './layout.ts';
 import { type Mark, marksShape } from './marks.ts';
 import type { RoutedArrow } from './routes.ts';

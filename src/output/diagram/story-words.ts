@@ -2,10 +2,10 @@ import type { Copy, ServiceGraph } from '../../analysis/services/graph.ts';
 import { openEnded } from '../../analysis/services/timeline/incident.ts';
 import type { RecoveryAction } from '../../analysis/services/timeline/steps.ts';
 import { conditionText, downText, stepText } from '../../analysis/wording/recovery-words.ts';
-import { type Tone, tones } from '../../base/tone.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import { counted, enumerated, formatSpacedHours } from '../../base/units.ts';
-import { quote } from '../../words/grammar.ts';
+import { type Tone, tones } from '../../findings/tone.ts';
+import { quote } from '../../findings/words/grammar.ts';
 import { boxIdOf } from './diagram.ts';
 import type { Change, Ending, Fault, Status, Step } from './story.ts';
 

@@ -1,5 +1,5 @@
-import type { Tone } from '../../base/tone.ts';
 import { formatInstant } from '../../base/units.ts';
+import type { Tone } from '../../findings/tone.ts';
 import type { ReadingKind } from './diagram.ts';
 
 /* What happens on a diagram over time, as data that survives JSON. A prediction and a run tell it in the same form. Times are in ns. */

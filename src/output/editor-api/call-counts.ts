@@ -4,7 +4,7 @@ import { getOrInsert } from '../../base/get-or-insert.ts';
 import type { FaultPeriod, Period, Strip } from '../../execution/simulator/summary/summary.ts';
 import { type RequestTable, requestOutcomes } from '../../execution/simulator/trace/annex.ts';
 
-export { addOpenSteps, addSteps, countSteps, type Served, type ServedRow, type Step } from '../../base/served-rows.ts';
+export { addOpenSteps, addSteps, countSteps, type Served, type ServedRow, type Step } from '../../findings/served-rows.ts';
 export type { FaultPeriod, Period, Strip };
 
 /** Both divide the run into bins of equal length. */

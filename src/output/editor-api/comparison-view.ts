@@ -1,9 +1,9 @@
 // One scenario with every protocol of `run A or B`. It survives JSON.
 
 import type { OverviewCell } from '../../analysis/views/overview/system-overview.ts';
-import type { ChartSheet, RunChoice } from '../../base/chart.ts';
-import type { Served } from '../../base/served-rows.ts';
 import type { FaultPeriod } from '../../execution/simulator/summary/summary.ts';
+import type { ChartSheet, RunChoice } from '../../findings/chart.ts';
+import type { Served } from '../../findings/served-rows.ts';
 import type { Based } from './basis.ts';
 
 export interface ComparisonView extends Based {

@@ -1,10 +1,10 @@
 // The custom requests that extend the Language Server Protocol: their names, parameters and results. Both the client
 // and the server import this file, so they can't disagree.
 
-import type { Mark } from '../../base/mark.ts';
-import type { Repair } from '../../base/repair.ts';
-import type { Replay } from '../../base/replay.ts';
-import type { StatementKind } from '../../base/statement.ts';
+import type { Mark } from '../../findings/mark.ts';
+import type { Repair } from '../../findings/repair.ts';
+import type { Replay } from '../../findings/replay.ts';
+import type { StatementKind } from '../../findings/statement.ts';
 import type { Based, Basis, Move } from './basis.ts';
 import type { DetailLevel } from './run-details.ts';
 import type { LiveProgress } from './running-view.ts';

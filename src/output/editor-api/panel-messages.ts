@@ -1,8 +1,8 @@
 // The messages between the extension and the panel. Both sides check `version`: after an update of the extension a panel
 // that was left open may still run the old script.
 
-import type { Fix } from '../../base/finding.ts';
-import type { ReplayFault } from '../../base/replay.ts';
+import type { Fix } from '../../findings/finding.ts';
+import type { ReplayFault } from '../../findings/replay.ts';
 import type { ComparisonView } from './comparison-view.ts';
 import type { FailureScenarioParams } from './messages.ts';
 import type { ProofView } from './proof-view.ts';

@@ -1,7 +1,7 @@
 // What to call a time in which most calls to a component fail, but it still answers some.
 
-import { countSteps, type Served, stepCount } from '../../base/served-rows.ts';
 import { listed } from '../../base/units.ts';
+import { countSteps, type Served, stepCount } from '../../findings/served-rows.ts';
 import type { Period } from './call-counts.ts';
 
 /** Callers with a smaller share of answers count as unserved. */

@@ -11,9 +11,9 @@ import type { RunResult, ScenarioResult, Violation } from '../../execution/simul
 import { leftOutDeployments } from '../../execution/simulator/services/simulated-deployments.ts';
 import { limitOf } from '../../execution/simulator/summary/limit.ts';
 import type { Period, Strip } from '../../execution/simulator/summary/summary.ts';
+import { limitText } from '../../findings/words/run-figures.ts';
 import type { System } from '../../language/model/system.ts';
 import { partsOf } from '../../pipeline/system-parts.ts';
-import { limitText } from '../../words/run-figures.ts';
 import { diagramOf } from '../diagram/boxes.ts';
 import type { Box, Diagram } from '../diagram/diagram.ts';
 import { type Ending, type Fault, frameAt, isOut, type Reading, type Status, type Step, type Story, up } from '../diagram/story.ts';

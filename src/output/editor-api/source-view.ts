@@ -1,7 +1,7 @@
 // What the panel knows about the text of a system: what each declaration creates, and what edits would do.
 
-import type { DiffLine } from '../../base/fix-diff.ts';
 import type { Span } from '../../base/source.ts';
+import type { DiffLine } from '../../findings/fix-diff.ts';
 import { isDomain } from '../../language/model/domains.ts';
 import type { System } from '../../language/model/system.ts';
 import { maxLinks } from './topology-view.ts';

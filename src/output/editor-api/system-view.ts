@@ -9,12 +9,12 @@ import type {
   RobustnessCase,
   SystemOverview,
 } from '../../analysis/views/overview/system-overview.ts';
-import type { Explanation } from '../../base/explanation/explanation.ts';
-import { packInfinities, unpackInfinities } from '../../base/explanation/infinities.ts';
-import type { Fix } from '../../base/finding.ts';
-import type { DiffLine } from '../../base/fix-diff.ts';
 import type { LineIndex, Span } from '../../base/source.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
+import type { Explanation } from '../../findings/explanation/explanation.ts';
+import { packInfinities, unpackInfinities } from '../../findings/explanation/infinities.ts';
+import type { Fix } from '../../findings/finding.ts';
+import type { DiffLine } from '../../findings/fix-diff.ts';
 import type { Based } from './basis.ts';
 import type { ComparisonView } from './comparison-view.ts';
 import type { SourceView } from './source-view.ts';

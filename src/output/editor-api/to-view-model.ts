@@ -2,8 +2,6 @@
 // the simulation ran and sends on only plain arrays. Row limits keep a long run manageable for the editor, and omitted
 // rows are counted.
 
-import { moveExplanation } from '../../base/explanation/explanation.ts';
-import { packInfinities } from '../../base/explanation/infinities.ts';
 import type { Span } from '../../base/source.ts';
 import { contains, sameStart } from '../../base/source.ts';
 import { counted } from '../../base/units.ts';
@@ -11,10 +9,12 @@ import type { Cause } from '../../execution/simulator/cause/cause.ts';
 import { isOpen, type ScenarioResult, type Verdict } from '../../execution/simulator/result.ts';
 import { EventKind, type Trace } from '../../execution/simulator/trace/trace.ts';
 import { notCheckedIn } from '../../execution/simulator/verdicts/not-checked.ts';
+import { moveExplanation } from '../../findings/explanation/explanation.ts';
+import { packInfinities } from '../../findings/explanation/infinities.ts';
+import { splitCause } from '../../findings/words/cause.ts';
+import { describeFact } from '../../findings/words/facts.ts';
 import type { System } from '../../language/model/system.ts';
 import { writesOfAll } from '../../pipeline/replay/write-calls.ts';
-import { splitCause } from '../../words/cause.ts';
-import { describeFact } from '../../words/facts.ts';
 import { buildCodeView } from './code-view.ts';
 import { handlersOf } from './handlers.ts';
 import { mapRunLoads } from './link-loads.ts';

@@ -2,17 +2,17 @@
 // columns of equal length, indexed by row. Times are simulated milliseconds since the start of the run.
 
 import type { LoadMap } from '../../analysis/views/overview/system-overview.ts';
-import type { Explanation, Fact } from '../../base/explanation/explanation.ts';
-import type { Mark } from '../../base/mark.ts';
-import type { FaultKind } from '../../base/replay.ts';
-import type { Judged } from '../../base/replayed.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
 import type { FaultReach } from '../../execution/simulator/trace/annex.ts';
+import type { Explanation, Fact } from '../../findings/explanation/explanation.ts';
+import type { Mark } from '../../findings/mark.ts';
+import type { FaultKind } from '../../findings/replay.ts';
+import type { Judged } from '../../findings/replayed.ts';
+import type { SentencePart } from '../../findings/words/violations.ts';
 import type { BandKind } from '../../language/model/builtins/fault-actions.ts';
 import type { LinkId } from '../../language/model/network/link-id.ts';
 import type { DescribedStep, StepThroughView } from '../../pipeline/step-view.ts';
 import type { TraceEnding } from '../../stored/trace/trace-opening.ts';
-import type { SentencePart } from '../../words/violations.ts';
 import type { Diagram } from '../diagram/diagram.ts';
 import type { Story } from '../diagram/story.ts';
 import type { Based } from './basis.ts';

@@ -1,4 +1,4 @@
-import type { ReplayFault } from '../../base/replay.ts';
+import type { ReplayFault } from '../../findings/replay.ts';
 import type { FailureScenarioParams } from './messages.ts';
 
 /** The request for the same replay with one more fault. Operators may then use copies that the finding didn't count on. */

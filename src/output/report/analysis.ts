@@ -1,8 +1,8 @@
 import type { CardSection } from '../../analysis/views/datasheet/section.ts';
 import type { ServiceOverview } from '../../analysis/views/datasheet/service-overview.ts';
 import type { SystemOverview } from '../../analysis/views/overview/system-overview.ts';
-import type { Mark } from '../../base/mark.ts';
-import type { Statement } from '../../base/statement.ts';
+import type { Mark } from '../../findings/mark.ts';
+import type { Statement } from '../../findings/statement.ts';
 import type { DeploymentCard } from '../../pipeline/api.ts';
 
 /** The result of `dsys analyze`, independent of the output format. */

@@ -1,9 +1,9 @@
-import { findFact } from '../../base/explanation/explanation.ts';
-import type { Finding, Fix } from '../../base/finding.ts';
-import { amendFinding, withAsides } from '../../base/finding.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import { findFact } from '../../findings/explanation/explanation.ts';
+import type { Finding, Fix } from '../../findings/finding.ts';
+import { amendFinding, withAsides } from '../../findings/finding.ts';
+import { rankFixes } from '../../findings/words/findings.ts';
 import { spanKey } from '../../language/model/span-key.ts';
-import { rankFixes } from '../../words/findings.ts';
 
 const maxFixes = 3;
 

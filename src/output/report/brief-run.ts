@@ -1,10 +1,10 @@
-import type { Finding, FindingCode } from '../../base/finding.ts';
 import { isLibraryUri } from '../../base/source.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
-import { describeFact } from '../../words/facts.ts';
-import { listDetails } from '../../words/run-summary.ts';
+import type { Finding, FindingCode } from '../../findings/finding.ts';
+import { describeFact } from '../../findings/words/facts.ts';
+import { listDetails } from '../../findings/words/run-summary.ts';
 
 const livenessCodes: readonly FindingCode[] = ['DS5003', 'DS5008'];
 const propertyCodes: readonly FindingCode[] = ['DS5002', 'DS5009', ...livenessCodes];

@@ -1,5 +1,5 @@
-import { isHint } from '../../base/mark.ts';
-import type { Statement } from '../../base/statement.ts';
+import { isHint } from '../../findings/mark.ts';
+import type { Statement } from '../../findings/statement.ts';
 import { foldedStatements, subjectKey } from './statement-lines.ts';
 
 /** The summary without `--verbose`. With `--strict`, whatever fails the command stays. */

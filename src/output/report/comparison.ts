@@ -1,10 +1,10 @@
 import stringWidth from 'fast-string-width';
 import { cellText, type Premise, type SystemOverview } from '../../analysis/views/overview/system-overview.ts';
-import type { Finding } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { outcomeNames, outcomes } from '../../base/outcomes.ts';
 import { jsonText, printableLine } from '../../base/printable.ts';
 import { formatSpacedTime, roundTo } from '../../base/units.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { outcomeNames, outcomes } from '../../findings/outcomes.ts';
 import type { NodeGroup } from '../../language/model/system.ts';
 import type * as json from './json-report.ts';
 import { markdownCell, markdownText } from './markdown.ts';

@@ -1,6 +1,6 @@
 import type { DesignPoint } from '../../analysis/design/request.ts';
-import type { ChartAxis, ChartPoint, ChartSheet } from '../../base/chart.ts';
 import { formatQuantity } from '../../base/units.ts';
+import type { ChartAxis, ChartPoint, ChartSheet } from '../../findings/chart.ts';
 import type { DesignedSystem } from '../../pipeline/design.ts';
 
 interface Measure extends ChartAxis {

@@ -1,6 +1,6 @@
 import { resultOf } from '../../analysis/services/what-if-answers.ts';
-import { toneSigns } from '../../base/tone.ts';
 import { counted } from '../../base/units.ts';
+import { toneSigns } from '../../findings/tone.ts';
 import type { MappedOverview } from '../../pipeline/mapped-overview.ts';
 import { diagramOf } from '../diagram/boxes.ts';
 import { focusedOn, openingFocus } from '../diagram/diagram.ts';

@@ -1,5 +1,5 @@
+import { describeFact } from '../../findings/words/facts.ts';
 import type { Change } from '../../pipeline/diff/change.ts';
-import { describeFact } from '../../words/facts.ts';
 
 /** A change with the sentences that are shown below it. */
 export type Entry<Shown extends Change> = Shown & { readonly details: readonly string[] };

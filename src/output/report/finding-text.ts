@@ -1,10 +1,10 @@
-import type { Finding, Fix, Label, Severity } from '../../base/finding.ts';
-import type { DiffLine } from '../../base/fix-diff.ts';
-import { diffFix } from '../../base/fix-diff.ts';
 import { printable } from '../../base/printable.ts';
 import { isLibraryUri, sameSpan } from '../../base/source.ts';
 import { counted, enumerated } from '../../base/units.ts';
-import { findExtraHelp, headlineOf, listNotes, listReasons, listRemarks, rankFixes } from '../../words/findings.ts';
+import type { Finding, Fix, Label, Severity } from '../../findings/finding.ts';
+import type { DiffLine } from '../../findings/fix-diff.ts';
+import { diffFix } from '../../findings/fix-diff.ts';
+import { findExtraHelp, headlineOf, listNotes, listReasons, listRemarks, rankFixes } from '../../findings/words/findings.ts';
 import { citedLabel } from './citation.ts';
 import { codeFrame, showLine } from './code-frame.ts';
 import type { SourceLocator } from './sources.ts';

@@ -1,8 +1,8 @@
-import type { GapId, GapName, RunObstacle } from '../../base/gap-names.ts';
 import { writeName, writePath } from '../../base/item-names.ts';
-import { isOpenPromise } from '../../base/mark.ts';
 import { stringLiteral } from '../../base/source-text.ts';
-import type { Statement } from '../../base/statement.ts';
+import type { GapId, GapName, RunObstacle } from '../../findings/gap-names.ts';
+import { isOpenPromise } from '../../findings/mark.ts';
+import type { Statement } from '../../findings/statement.ts';
 
 const maxNames = 5;
 const safetyLine = 'a `requires safety` line about that to its protocol';

@@ -1,9 +1,9 @@
-import type { Severity } from '../../base/finding.ts';
-import { isOpenPromise } from '../../base/mark.ts';
 import { printable } from '../../base/printable.ts';
 import type { Span } from '../../base/source.ts';
-import type { ByKind, Statement } from '../../base/statement.ts';
-import { writeWhy } from '../../words/findings.ts';
+import type { Severity } from '../../findings/finding.ts';
+import { isOpenPromise } from '../../findings/mark.ts';
+import type { ByKind, Statement } from '../../findings/statement.ts';
+import { writeWhy } from '../../findings/words/findings.ts';
 import { allFindings, type Report, reducedRunOf, scenarioName } from './report.ts';
 import type { SourceLocator } from './sources.ts';
 import { adviseInSentences, statementLines } from './statement-lines.ts';

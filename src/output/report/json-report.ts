@@ -1,5 +1,5 @@
-import type { RecoveryRow } from '../../base/recovery-row.ts';
-import type { StoredReplay } from '../../base/replay.ts';
+import type { RecoveryRow } from '../../findings/recovery-row.ts';
+import type { StoredReplay } from '../../findings/replay.ts';
 
 /*
  * The types of `--format json`, as docs/reference/formats.md describes them. `json.ts` is checked against them, and the npm package

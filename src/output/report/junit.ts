@@ -1,9 +1,9 @@
-import type { Finding } from '../../base/finding.ts';
-import { isOpenPromise } from '../../base/mark.ts';
-import type { ByKind, Statement } from '../../base/statement.ts';
 import { sizesText } from '../../execution/simulator/shrink/report.ts';
 import { resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
-import { listNotes, writeWhy } from '../../words/findings.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { isOpenPromise } from '../../findings/mark.ts';
+import type { ByKind, Statement } from '../../findings/statement.ts';
+import { listNotes, writeWhy } from '../../findings/words/findings.ts';
 import { type FileReport, type Report, type ScenarioReport, scenarioName } from './report.ts';
 import { resultWords } from './result-mark.ts';
 import { markOfScenario, nameVerdict } from './scenario-mark.ts';

@@ -1,5 +1,5 @@
-import type { ChartPoint, ChartSheet, LineChart } from '../../base/chart.ts';
 import { formatRoundedRate, roundTo } from '../../base/units.ts';
+import type { ChartPoint, ChartSheet, LineChart } from '../../findings/chart.ts';
 import type { LatencyChart } from '../../pipeline/latency-charts.ts';
 
 /** The 99th percentile of a service against its traffic. Without a known rate, traffic is a multiple of today's. */

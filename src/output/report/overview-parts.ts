@@ -11,11 +11,11 @@ import {
   severityOf,
   type YearlyOverview,
 } from '../../analysis/views/overview/system-overview.ts';
-import { isHint, isOpenPromise } from '../../base/mark.ts';
-import type { Statement } from '../../base/statement.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import { counted, formatSpacedTime } from '../../base/units.ts';
-import { joined } from '../../words/grammar.ts';
+import { isHint, isOpenPromise } from '../../findings/mark.ts';
+import type { Statement } from '../../findings/statement.ts';
+import { joined } from '../../findings/words/grammar.ts';
 import { withProductsFolded } from './statement-lines.ts';
 import type { CommandFailure } from './statements.ts';
 import { foldTwinDowntimes, foldTwinRows } from './twin-rows.ts';

@@ -1,5 +1,5 @@
 import stringWidth from 'fast-string-width';
-import type { RecoveryRow } from '../../base/recovery-row.ts';
+import type { RecoveryRow } from '../../findings/recovery-row.ts';
 
 /** What each fault model does to a service, as the lines of a table. */
 export function recoveryTable(rows: readonly RecoveryRow[]): string[] {

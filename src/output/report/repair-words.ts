@@ -1,6 +1,14 @@
-import type { ForbiddingFigure, Proposal, RepairChange, RepairGoal, RepairReplay, RepairSize, SystemRepair } from '../../base/repair.ts';
 import { counted, enumerated, formatDuration, formatRatio, formatSpacedHours, listed, roundTo } from '../../base/units.ts';
-import { capitalised } from '../../words/grammar.ts';
+import type {
+  ForbiddingFigure,
+  Proposal,
+  RepairChange,
+  RepairGoal,
+  RepairReplay,
+  RepairSize,
+  SystemRepair,
+} from '../../findings/repair.ts';
+import { capitalised } from '../../findings/words/grammar.ts';
 
 /** The problems that a report of a failed search quotes. */
 const mostQuoted = 3;

@@ -6,12 +6,12 @@ import {
   listWeakPoints,
 } from '../../analysis/views/overview/promise-words.ts';
 import type { FirstScreen, ReasonedPromises } from '../../analysis/views/overview/system-overview.ts';
-import type { Finding, Severity } from '../../base/finding.ts';
-import { insertedLines } from '../../base/inserted-lines.ts';
-import { isOpenPromise, type Mark } from '../../base/mark.ts';
 import { printable } from '../../base/printable.ts';
-import type { ByKind, Statement } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
+import type { Finding, Severity } from '../../findings/finding.ts';
+import { insertedLines } from '../../findings/inserted-lines.ts';
+import { isOpenPromise, type Mark } from '../../findings/mark.ts';
+import type { ByKind, Statement } from '../../findings/statement.ts';
 import { markdownCell, markdownCellCode, markdownCode, markdownFence, markdownHtml, markdownText } from './markdown.ts';
 import {
   allFindings,

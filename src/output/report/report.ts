@@ -1,10 +1,10 @@
 import type { ResilienceCard } from '../../analysis/checks/resilience.ts';
 import type { FirstScreen } from '../../analysis/views/overview/system-overview.ts';
 import type { ServiceSummary } from '../../analysis/views/summary/service-summary.ts';
-import type { Finding } from '../../base/finding.ts';
 import type { Span } from '../../base/source.ts';
-import type { Result, Statement } from '../../base/statement.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
+import type { Finding } from '../../findings/finding.ts';
+import type { Result, Statement } from '../../findings/statement.ts';
 import type { Alternative } from '../../language/model/alternative.ts';
 import type { Schedule } from '../../language/model/builtins/schedules.ts';
 import type { AcceptedGap } from '../../language/model/system-code.ts';

@@ -1,4 +1,4 @@
-import type { Result } from '../../base/statement.ts';
+import type { Result } from '../../findings/statement.ts';
 import type { Style } from './style.ts';
 
 /** The word in front of a scenario, an exploration or one of their verdicts. */

@@ -1,10 +1,6 @@
 /* One table for a scenario with alternatives, `vary` lines, or a search for the largest rate. */
 
-import type { ChartSheet } from '../../base/chart.ts';
-import type { ZoneCalls } from '../../base/explanation/run-facts.ts';
-import { type Coordinate, describeCell } from '../../base/figure-summary.ts';
 import { printableLine } from '../../base/printable.ts';
-import type { Result } from '../../base/statement.ts';
 import { counted, formatWholeShare } from '../../base/units.ts';
 import type { LoadSearchReport, Quantity, ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
 import { shareOfFailed } from '../../execution/simulator/summary/failed-calls.ts';
@@ -13,9 +9,13 @@ import { roundedText } from '../../execution/simulator/summary/limit.ts';
 import { chartStudy, type StudyColumn } from '../../execution/simulator/summary/study-charts.ts';
 import { sweepSummary } from '../../execution/simulator/summary/sweep.ts';
 import { hasPromise, resultOfScenario, resultOfVerdict } from '../../execution/simulator/verdicts/not-checked.ts';
-import { describeEstimate } from '../../words/estimates.ts';
-import { describeFailedCalls, failedCallsLabel } from '../../words/failed-calls.ts';
-import { formatLoad, nameBottleneck } from '../../words/load-search.ts';
+import type { ChartSheet } from '../../findings/chart.ts';
+import type { ZoneCalls } from '../../findings/explanation/run-facts.ts';
+import { type Coordinate, describeCell } from '../../findings/figure-summary.ts';
+import type { Result } from '../../findings/statement.ts';
+import { describeEstimate } from '../../findings/words/estimates.ts';
+import { describeFailedCalls, failedCallsLabel } from '../../findings/words/failed-calls.ts';
+import { formatLoad, nameBottleneck } from '../../findings/words/load-search.ts';
 import { isTabled, type ScenarioReport } from './report.ts';
 import { tableLines } from './service-overview-text.ts';
 import type { Style } from './style.ts';

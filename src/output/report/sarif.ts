@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
-import type { Finding, Fix, Label, Severity } from '../../base/finding.ts';
-import { isOpenPromise } from '../../base/mark.ts';
 import { jsonText } from '../../base/printable.ts';
 import type { Span } from '../../base/source.ts';
-import { type ByKind, failsStrict, type Statement } from '../../base/statement.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
-import { listNotes, writeWhy } from '../../words/findings.ts';
+import type { Finding, Fix, Label, Severity } from '../../findings/finding.ts';
+import { isOpenPromise } from '../../findings/mark.ts';
+import { type ByKind, failsStrict, type Statement } from '../../findings/statement.ts';
+import { listNotes, writeWhy } from '../../findings/words/findings.ts';
 import { lineHashes } from './line-hashes.ts';
 import { allFindings, type Report, type ReportedFinding, reducedRunOf, scenarioName } from './report.ts';
 import type { SourceLocator } from './sources.ts';

@@ -1,10 +1,10 @@
 import { withAcceptedGaps } from '../../analysis/views/summary/accepted-gaps.ts';
-import type { GapId } from '../../base/gap-names.ts';
-import { isOpenPromise, type Mark, markOf } from '../../base/mark.ts';
-import type { Statement } from '../../base/statement.ts';
 import { counted } from '../../base/units.ts';
 import { isOpen, type ScenarioResult, type Verdict } from '../../execution/simulator/result.ts';
 import { describeOpen, hasPromise, listOpenItems, resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
+import type { GapId } from '../../findings/gap-names.ts';
+import { isOpenPromise, type Mark, markOf } from '../../findings/mark.ts';
+import type { Statement } from '../../findings/statement.ts';
 import { type Report, type ScenarioReport, scenarioName } from './report.ts';
 
 type Played = Pick<ScenarioReport, 'result' | 'acceptedGaps'>;

@@ -8,10 +8,10 @@ import { hasFewerCauses, type ShrinkReport, sizesText } from '../../execution/si
 import { roundedText } from '../../execution/simulator/summary/limit.ts';
 import { frequencyText } from '../../execution/simulator/verdicts/frequency.ts';
 import { resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
+import { writeCause } from '../../findings/words/cause.ts';
+import { describeEstimate } from '../../findings/words/estimates.ts';
+import { writeGist } from '../../findings/words/run-summary.ts';
 import { scheduleText } from '../../language/model/text/schedule-text.ts';
-import { writeCause } from '../../words/cause.ts';
-import { describeEstimate } from '../../words/estimates.ts';
-import { writeGist } from '../../words/run-summary.ts';
 import { isOfLibraryAlone, isToldByFinding } from './brief-run.ts';
 import { coverageLines } from './coverage-text.ts';
 import { explorationLines, searchText } from './exploration-text.ts';

@@ -2,7 +2,7 @@ import stringWidth from 'fast-string-width';
 import type { CutSetList, ServiceOverview } from '../../analysis/views/datasheet/service-overview.ts';
 import { printable } from '../../base/printable.ts';
 import { counted, listed } from '../../base/units.ts';
-import { capitalised } from '../../words/grammar.ts';
+import { capitalised } from '../../findings/words/grammar.ts';
 import type { AnalysisTextOptions } from './analysis-text.ts';
 import { markdownCell, markdownText } from './markdown.ts';
 import { causeRows, roughly } from './overview-parts.ts';

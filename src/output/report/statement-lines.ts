@@ -1,7 +1,7 @@
-import { isOpenPromise, type Mark, markOfStatement } from '../../base/mark.ts';
-import type { RecoveryRow } from '../../base/recovery-row.ts';
-import type { ByKind, Statement, StatementKind } from '../../base/statement.ts';
 import { counted, enumerated, listed } from '../../base/units.ts';
+import { isOpenPromise, type Mark, markOfStatement } from '../../findings/mark.ts';
+import type { RecoveryRow } from '../../findings/recovery-row.ts';
+import type { ByKind, Statement, StatementKind } from '../../findings/statement.ts';
 
 /** One sentence of a human-readable summary. It may combine several statements. */
 export interface StatementLine {

@@ -1,6 +1,6 @@
-import { isOpenPromise, markSigns } from '../../base/mark.ts';
 import { printableLine } from '../../base/printable.ts';
-import { type ByKind, failsStrict, type Statement } from '../../base/statement.ts';
+import { isOpenPromise, markSigns } from '../../findings/mark.ts';
+import { type ByKind, failsStrict, type Statement } from '../../findings/statement.ts';
 import { briefStatements } from './brief-statements.ts';
 import { recoveryTable } from './recovery-text.ts';
 import { listShownScreens, type Report } from './report.ts';

@@ -1,11 +1,11 @@
 import { idealTransport } from '../../analysis/views/summary/performance.ts';
-import { type GapName, gapId } from '../../base/gap-names.ts';
-import { nameValues } from '../../base/ignored-value.ts';
-import { asPartial, isOpenPromise, type Mark, markOf } from '../../base/mark.ts';
-import { distinct, failsStrict, type Statement } from '../../base/statement.ts';
 import { counted, listed } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
 import { describeOpen } from '../../execution/simulator/verdicts/not-checked.ts';
+import { type GapName, gapId } from '../../findings/gap-names.ts';
+import { nameValues } from '../../findings/ignored-value.ts';
+import { asPartial, isOpenPromise, type Mark, markOf } from '../../findings/mark.ts';
+import { distinct, failsStrict, type Statement } from '../../findings/statement.ts';
 import { describeAccuracy, describeLoadBound } from './accuracy.ts';
 import { addWaysOut, writeAcceptance } from './gap-advice.ts';
 import { allFindings, isTabled, type Report, type ScenarioReport, scenarioName } from './report.ts';

@@ -4,8 +4,8 @@ import { formatTime } from '../../base/units.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import { barText, historyLayout } from '../../execution/simulator/summary/history-layout.ts';
 import type { HistoryPicture, RunSummary } from '../../execution/simulator/summary/summary.ts';
-import { writeTimeline } from '../../words/run-summary.ts';
-import { listZoneCells } from '../../words/zone-calls.ts';
+import { writeTimeline } from '../../findings/words/run-summary.ts';
+import { listZoneCells } from '../../findings/words/zone-calls.ts';
 import type { Style } from './style.ts';
 
 /** A wider picture would wrap in most terminals. */

@@ -7,8 +7,8 @@ import {
   sumUpPromises,
 } from '../../analysis/views/overview/promise-words.ts';
 import type { FirstScreen, OpenReason, ReasonedPromises } from '../../analysis/views/overview/system-overview.ts';
-import { isHint, isOpenPromise, type Mark, markOf, markSigns } from '../../base/mark.ts';
-import type { ByKind, Statement } from '../../base/statement.ts';
+import { isHint, isOpenPromise, type Mark, markOf, markSigns } from '../../findings/mark.ts';
+import type { ByKind, Statement } from '../../findings/statement.ts';
 import { adviseOnGap } from './gap-advice.ts';
 import { type StatementLine, withSameRisksOnce } from './statement-lines.ts';
 

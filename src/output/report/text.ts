@@ -1,8 +1,8 @@
-import type { Finding, Severity } from '../../base/finding.ts';
-import { fateOf } from '../../base/gap-fates.ts';
-import { isOpenPromise } from '../../base/mark.ts';
 import { printable, printableLine } from '../../base/printable.ts';
 import { counted } from '../../base/units.ts';
+import type { Finding, Severity } from '../../findings/finding.ts';
+import { fateOf } from '../../findings/gap-fates.ts';
+import { isOpenPromise } from '../../findings/mark.ts';
 import { briefFindings } from './brief-findings.ts';
 import { briefRunFindings } from './brief-run.ts';
 import { allFindings, type Counts, countFindings, type FileReport, type Report } from './report.ts';

@@ -1,5 +1,5 @@
-import type { Witness } from '../../base/finding.ts';
 import { formatInstant } from '../../base/units.ts';
+import type { Witness } from '../../findings/finding.ts';
 
 /** Describes the example that demonstrates a finding in one line. */
 export function describeWitness(witness: Witness): string {

@@ -1,5 +1,5 @@
-import type { Finding } from '../../base/finding.ts';
 import { contains } from '../../base/source.ts';
+import type { Finding } from '../../findings/finding.ts';
 import { getDeclaredName } from '../../language/model/alternative.ts';
 import { isWrittenFor } from '../../language/model/parts.ts';
 import { textKey } from '../../language/model/span-key.ts';

@@ -1,14 +1,14 @@
 import { copyOf } from '../../analysis/fixes/copy-fixes.ts';
 import { findCopy, foldNames } from '../../base/copy-names.ts';
-import type { Finding, Label } from '../../base/finding.ts';
 import { WeakMemo } from '../../base/memo.ts';
 import { contains, fixedSpan, writtenSpan } from '../../base/source.ts';
 import { listed } from '../../base/units.ts';
+import type { Finding, Label } from '../../findings/finding.ts';
+import { nameSystems } from '../../findings/words/findings.ts';
 import { getDeclaredName } from '../../language/model/alternative.ts';
 import type { PartCopy } from '../../language/model/parts.ts';
 import { textKey } from '../../language/model/span-key.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
-import { nameSystems } from '../../words/findings.ts';
 import type { CheckReport } from '../api.ts';
 import { groupTwins, identifyProblem } from './twins.ts';
 

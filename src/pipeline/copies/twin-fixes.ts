@@ -2,12 +2,12 @@ import { copyOf, listCopyGrowth, spreadChange } from '../../analysis/fixes/copy-
 import { helpWith } from '../../analysis/fixes/fixes.ts';
 import { acceptanceOfFinding } from '../../analysis/rules/accept.ts';
 import { familyOf } from '../../base/copy-names.ts';
-import { amendFinding, type Finding, type Fix, type TextEdit } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
+import { amendFinding, type Finding, type Fix, type TextEdit } from '../../findings/finding.ts';
+import { rankFixes } from '../../findings/words/findings.ts';
 import { withoutFixes } from '../../language/frontend/try-fixes.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
-import { rankFixes } from '../../words/findings.ts';
 import { groupTwins } from './twins.ts';
 
 /*

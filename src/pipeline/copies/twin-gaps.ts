@@ -1,7 +1,7 @@
 import { type CopyName, familyOf, findCopy, foldNames } from '../../base/copy-names.ts';
-import type { GapId } from '../../base/gap-names.ts';
-import type { Statement } from '../../base/statement.ts';
 import { listed } from '../../base/units.ts';
+import type { GapId } from '../../findings/gap-names.ts';
+import type { Statement } from '../../findings/statement.ts';
 
 /** Gives an item about a single copy its name as a path, by which one line can accept it in all copies. */
 export function placeInCopy<Item extends { readonly gap: GapId }>(copies: readonly CopyName[] | undefined, item: Item): Item {

@@ -1,6 +1,6 @@
 import { familyOf, foldNames } from '../../base/copy-names.ts';
-import type { Statement } from '../../base/statement.ts';
 import { listed } from '../../base/units.ts';
+import type { Statement } from '../../findings/statement.ts';
 import type { CheckedSystem } from '../api.ts';
 import { foldTwinGaps } from './twin-gaps.ts';
 

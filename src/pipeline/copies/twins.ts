@@ -1,6 +1,6 @@
 import { copyOf } from '../../analysis/fixes/copy-fixes.ts';
 import { familyOf, findCopy } from '../../base/copy-names.ts';
-import type { Finding } from '../../base/finding.ts';
+import type { Finding } from '../../findings/finding.ts';
 import { textKey } from '../../language/model/span-key.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 

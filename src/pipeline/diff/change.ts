@@ -1,7 +1,7 @@
-import type { Finding, FindingCode } from '../../base/finding.ts';
 import type { Span } from '../../base/source.ts';
-import type { NamedHarm } from '../../base/statement.ts';
 import type { Versions } from '../../base/versions.ts';
+import type { Finding, FindingCode } from '../../findings/finding.ts';
+import type { NamedHarm } from '../../findings/statement.ts';
 
 /** `neutral` is worth knowing, but is neither better nor worse. */
 export type Effect = 'worse' | 'better' | 'neutral';

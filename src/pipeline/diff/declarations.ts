@@ -7,6 +7,7 @@ import { isSpan } from '../../base/source.ts';
 import { counted, formatDuration, formatRatio, listed } from '../../base/units.ts';
 import { inBoth, type Versions } from '../../base/versions.ts';
 import { ifDecided } from '../../base/work.ts';
+import { onOneLine } from '../../findings/words/grammar.ts';
 import { isLibraryUri } from '../../language/frontend/library.ts';
 import type { Expression, ProtocolCode } from '../../language/model/code.ts';
 import { nodesOfQuorum } from '../../language/model/quorum-values.ts';
@@ -16,7 +17,6 @@ import type { Acceptance } from '../../language/model/system-code.ts';
 import { valueText } from '../../language/model/text/value-text.ts';
 import { nodesOf } from '../../language/model/value-operations.ts';
 import type { QuorumSystem } from '../../language/model/values.ts';
-import { onOneLine } from '../../words/grammar.ts';
 import { type LocalChange, paired } from './change.ts';
 import type { SystemMatch } from './system-match.ts';
 

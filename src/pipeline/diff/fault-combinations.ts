@@ -1,10 +1,10 @@
 import { counted } from '../../base/units.ts';
+import { joined } from '../../findings/words/grammar.ts';
 import type { CutBudget } from '../../language/model/budget.ts';
 import { isDomainBudget, withChosenDomains, zonesOfBudget, zonesPhrase } from '../../language/model/domains.ts';
 import { endsOf } from '../../language/model/network/link-id.ts';
 import { describeStake, isStakeBudget, renumberStake } from '../../language/model/stake.ts';
 import type { Budget, FaultModel, System } from '../../language/model/system.ts';
-import { joined } from '../../words/grammar.ts';
 import { linksInOther } from './links.ts';
 import type { SystemMatch } from './system-match.ts';
 

@@ -1,6 +1,7 @@
 import { groupsAndNodes } from '../../analysis/wording/names.ts';
 import { formatDuration } from '../../base/units.ts';
 import { inBoth } from '../../base/versions.ts';
+import { onOneLine } from '../../findings/words/grammar.ts';
 import type { Budget, CutBudget } from '../../language/model/budget.ts';
 import { findMttr, type StopBudget, timeToRepair } from '../../language/model/crash-lengths.ts';
 import { canCut, linksAmong } from '../../language/model/cut-links.ts';
@@ -9,7 +10,6 @@ import type { StoreFault } from '../../language/model/service.ts';
 import { countAlwaysFitting } from '../../language/model/stake.ts';
 import type { FaultModel, System, Timing, Zone } from '../../language/model/system.ts';
 import { nameBudget } from '../../language/model/text/fault-verbs.ts';
-import { onOneLine } from '../../words/grammar.ts';
 import { fitted, type LocalChange } from './change.ts';
 import { storeId } from './copies.ts';
 import { linksInOther } from './links.ts';

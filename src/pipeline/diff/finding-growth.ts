@@ -1,7 +1,7 @@
 import { compareValues } from '../../analysis/scorecard/compare.ts';
-import type { Finding } from '../../base/finding.ts';
 import { inBoth, type Versions } from '../../base/versions.ts';
-import { phraseFacts } from '../../words/facts.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { phraseFacts } from '../../findings/words/facts.ts';
 import { figuresOf, type Growth, type KnownFinding } from './findings.ts';
 
 /** The numbers of findings that measure the harm, so that more is worse. */

@@ -1,10 +1,10 @@
 import { reasonSuffix } from '../../analysis/views/summary/accepted-gaps.ts';
-import type { Finding, Severities } from '../../base/finding.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import type { Versions } from '../../base/versions.ts';
+import type { Finding, Severities } from '../../findings/finding.ts';
+import { headlineOf, mentionTwins } from '../../findings/words/findings.ts';
+import { onOneLine } from '../../findings/words/grammar.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
-import { headlineOf, mentionTwins } from '../../words/findings.ts';
-import { onOneLine } from '../../words/grammar.ts';
 import { nameCopies } from '../copies/shown-findings.ts';
 import { groupTwins } from '../copies/twins.ts';
 import { fitted, type LocalChange, paired } from './change.ts';

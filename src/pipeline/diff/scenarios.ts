@@ -2,6 +2,7 @@
 
 import { isSpan, type Span } from '../../base/source.ts';
 import type { Versions } from '../../base/versions.ts';
+import { onOneLine } from '../../findings/words/grammar.ts';
 import { faultActionWords } from '../../language/model/builtins/fault-actions.ts';
 import type { Expression } from '../../language/model/code.ts';
 import { conjuncts } from '../../language/model/conjuncts.ts';
@@ -13,7 +14,6 @@ import { hasCount } from '../../language/model/scenario.ts';
 import type { Type } from '../../language/model/types.ts';
 import type { Value } from '../../language/model/values.ts';
 import type { Workload, WorkloadCall } from '../../language/model/workload.ts';
-import { onOneLine } from '../../words/grammar.ts';
 import { fitted, type LocalChange } from './change.ts';
 import type { Side, SystemMatch } from './system-match.ts';
 

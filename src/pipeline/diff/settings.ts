@@ -1,5 +1,5 @@
-import type { Severities } from '../../base/finding.ts';
 import type { Versions } from '../../base/versions.ts';
+import type { Severities } from '../../findings/finding.ts';
 import type { LocalChange } from './change.ts';
 import { levels } from './findings.ts';
 

@@ -1,7 +1,7 @@
-import type { Finding, Severities } from '../../base/finding.ts';
 import { contains, type Span } from '../../base/source.ts';
 import { listed } from '../../base/units.ts';
 import { inBoth, type Versions } from '../../base/versions.ts';
+import type { Finding, Severities } from '../../findings/finding.ts';
 import type { Workspace } from '../../language/frontend/workspace.ts';
 import { getDeclaredName } from '../../language/model/alternative.ts';
 import type { ProtocolCode } from '../../language/model/code.ts';

@@ -1,6 +1,6 @@
-import type { ByKind, NamedHarm, Statement, Topic } from '../../base/statement.ts';
 import { inBoth, type Versions } from '../../base/versions.ts';
-import { onOneLine } from '../../words/grammar.ts';
+import type { ByKind, NamedHarm, Statement, Topic } from '../../findings/statement.ts';
+import { onOneLine } from '../../findings/words/grammar.ts';
 import { fitted, type LocalChange } from './change.ts';
 
 /** How a statement that comes or goes is introduced. Results are compared in more detail elsewhere. */

@@ -11,9 +11,9 @@ import { commonGuarantees, type Guarantee } from '../../analysis/scorecard/guara
 import { mostSurvived } from '../../analysis/scorecard/tolerance.ts';
 import type { Condition } from '../../analysis/services/graph.ts';
 import { once } from '../../base/once.ts';
-import { type OutcomeName, outcomes } from '../../base/outcomes.ts';
 import { counted, pluralOf } from '../../base/units.ts';
 import { inBoth, sides, swapSides, type Versions } from '../../base/versions.ts';
+import { type OutcomeName, outcomes } from '../../findings/outcomes.ts';
 import { sharedNoun, zoneNoun } from '../../language/model/domains.ts';
 import { isExempt } from '../../language/model/network-goal.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';

@@ -1,12 +1,12 @@
 import { isRisk } from '../../analysis/engine/index.ts';
 import { componentOf } from '../../analysis/needs/service-graph.ts';
 import { isUnchanged } from '../../analysis/scorecard/units/units.ts';
-import type { Finding } from '../../base/finding.ts';
-import { type OutcomeName, outcomesOf } from '../../base/outcomes.ts';
 import { contains } from '../../base/source.ts';
-import type { NamedHarm, Statement } from '../../base/statement.ts';
 import type { Versions } from '../../base/versions.ts';
 import { inBoth } from '../../base/versions.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { type OutcomeName, outcomesOf } from '../../findings/outcomes.ts';
+import type { NamedHarm, Statement } from '../../findings/statement.ts';
 import { bandwidthChanges } from './bandwidth.ts';
 import type { LocalChange } from './change.ts';
 import { backupChanges } from './copies.ts';

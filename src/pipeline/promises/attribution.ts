@@ -6,11 +6,11 @@ import { serviceGraphOf } from '../../analysis/needs/service-graph.ts';
 import { componentAt } from '../../analysis/services/graph.ts';
 import { reliedOnBy } from '../../analysis/services/stores.ts';
 import type { Gap } from '../../analysis/views/summary/gap.ts';
-import { fateOf } from '../../base/gap-fates.ts';
-import { type GapId, type GapName, gapId } from '../../base/gap-names.ts';
-import type { Promised, ScoredCell } from '../../base/promise-table.ts';
 import { listed } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
+import { fateOf } from '../../findings/gap-fates.ts';
+import { type GapId, type GapName, gapId } from '../../findings/gap-names.ts';
+import type { Promised, ScoredCell } from '../../findings/promise-table.ts';
 import type { System } from '../../language/model/system.ts';
 import type { CheckedSystem } from '../api.ts';
 

@@ -1,8 +1,8 @@
 /* The second judge. Runs decide what the calculation leaves open, and in `dsys test` they can also refute what it has decided. */
 
-import type { Finding, Severities } from '../../base/finding.ts';
-import { fateOf } from '../../base/gap-fates.ts';
-import { type GapId, identifyGap, type RunObstacle } from '../../base/gap-names.ts';
+import type { Finding, Severities } from '../../findings/finding.ts';
+import { fateOf } from '../../findings/gap-fates.ts';
+import { type GapId, identifyGap, type RunObstacle } from '../../findings/gap-names.ts';
 import { externalRuns } from '../../language/model/external-runs.ts';
 import { hasLayers } from '../../language/model/layers.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';

@@ -1,8 +1,8 @@
 import { listOwners } from '../../analysis/needs/goal-owners.ts';
 import { deploymentAt } from '../../analysis/needs/service-graph.ts';
 import { findLongestPause } from '../../analysis/views/summary/pauses.ts';
-import type { PromiseRow, PromiseTable, RowFigures } from '../../base/promise-table.ts';
 import { ifDecided } from '../../base/work.ts';
+import type { PromiseRow, PromiseTable, RowFigures } from '../../findings/promise-table.ts';
 import type { System } from '../../language/model/system.ts';
 import { yearNs } from '../../theory/probability/durability.ts';
 import type { CheckedSystem } from '../api.ts';

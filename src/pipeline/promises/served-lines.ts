@@ -7,13 +7,13 @@ import { componentOf, serviceGraphOf } from '../../analysis/needs/service-graph.
 import { hasStatedOutages } from '../../analysis/needs/stated-outages.ts';
 import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
 import { reliedOnBy } from '../../analysis/services/stores.ts';
-import type { ReplayFault, Subject } from '../../base/replay.ts';
 import { setText } from '../../base/set-text.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import { durationLiteral } from '../../base/units.ts';
 import { ifDecided } from '../../base/work.ts';
 import { probePlan } from '../../execution/simulator/services/probes.ts';
 import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
+import type { ReplayFault, Subject } from '../../findings/replay.ts';
 import { isOnlyBelow } from '../../language/model/layers.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import { listOwnServices, type Service } from '../../language/model/service.ts';

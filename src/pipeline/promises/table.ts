@@ -9,10 +9,12 @@ import { listCallers } from '../../analysis/needs/callers.ts';
 import { listOwners, ownerAt } from '../../analysis/needs/goal-owners.ts';
 import { isExcused } from '../../analysis/needs/judged-by-goals.ts';
 import { neededBy } from '../../analysis/services/graph.ts';
-import type { Finding } from '../../base/finding.ts';
-import { fateOf } from '../../base/gap-fates.ts';
-import { type GapId, identifyGap } from '../../base/gap-names.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
+import { ifDecided } from '../../base/work.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { fateOf } from '../../findings/gap-fates.ts';
+import { type GapId, identifyGap } from '../../findings/gap-names.ts';
 import {
   doubtedByRun,
   type PromiseCell,
@@ -20,10 +22,8 @@ import {
   type PromiseRow,
   type PromiseTable,
   type ScoredCell,
-} from '../../base/promise-table.ts';
-import type { Statement } from '../../base/statement.ts';
-import { uniqueBy } from '../../base/unique-by.ts';
-import { ifDecided } from '../../base/work.ts';
+} from '../../findings/promise-table.ts';
+import type { Statement } from '../../findings/statement.ts';
 import type { System } from '../../language/model/system.ts';
 import type { CheckedSystem, CheckReport } from '../api.ts';
 import { notCheckedIn } from '../summary.ts';

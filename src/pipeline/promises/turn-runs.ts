@@ -1,8 +1,8 @@
 /* What generated runs need for the goals about turns: faults of the chosen members, their return, and time for everybody's turn. */
 
 import { valueIfAny } from '../../analysis/wording/expression-text.ts';
-import type { ReplayFault } from '../../base/replay.ts';
 import { findCatchUpPatience } from '../../execution/simulator/turns/own-faults.ts';
+import type { ReplayFault } from '../../findings/replay.ts';
 import { declaredScaling } from '../../language/model/declared-scaling.ts';
 import { systemEnvironment } from '../../language/model/environment.ts';
 import { isTurnMetric } from '../../language/model/metric.ts';

@@ -1,5 +1,5 @@
-import { withEdits } from '../../base/edits.ts';
-import type { Finding } from '../../base/finding.ts';
+import { withEdits } from '../../findings/edits.ts';
+import type { Finding } from '../../findings/finding.ts';
 import { thorough } from '../api.ts';
 import { checkSystem } from '../check.ts';
 import { type RepairSteps, replayFindings } from './confirm.ts';

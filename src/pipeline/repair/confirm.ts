@@ -1,9 +1,9 @@
 import { mayPauseLonger, prolong } from '../../analysis/replay/variants.ts';
 import { buildCutFault } from '../../analysis/replay/witness-faults.ts';
-import type { RepairReplay } from '../../base/repair.ts';
-import { attackOf, type Replay, type ReplayFault } from '../../base/replay.ts';
 import { sameSpan } from '../../base/source.ts';
 import { isOpen, type Verdict } from '../../execution/simulator/result.ts';
+import type { RepairReplay } from '../../findings/repair.ts';
+import { attackOf, type Replay, type ReplayFault } from '../../findings/replay.ts';
 import type { CheckedFile } from '../../language/frontend/check-file.ts';
 import { fingerprintOf } from '../../language/model/fingerprint.ts';
 import { identifyLink } from '../../language/model/network/link-id.ts';

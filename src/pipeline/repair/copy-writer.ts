@@ -1,9 +1,9 @@
 import type { MissingCopy } from '../../analysis/goals/recovery/obstacles.ts';
 import { acceptHead } from '../../analysis/harms/accept-lines.ts';
 import { nodesOfGroup } from '../../analysis/wording/words.ts';
-import type { Proposal } from '../../base/repair.ts';
 import type { Span } from '../../base/source.ts';
 import { durationLiteral } from '../../base/units.ts';
+import type { Proposal } from '../../findings/repair.ts';
 import { isDomain, isZoneWithin } from '../../language/model/domains.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import type { Deployment, System, Zone } from '../../language/model/system.ts';

@@ -1,5 +1,5 @@
 import type { Value } from '../../analysis/fixes/values.ts';
-import type { TextEdit } from '../../base/finding.ts';
+import type { TextEdit } from '../../findings/finding.ts';
 import type { Suspects } from './suspects.ts';
 
 /** Something that the user has chosen and may change: where a group runs and how large it is, a setting, or a backup's schedule. */

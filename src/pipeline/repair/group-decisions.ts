@@ -10,9 +10,9 @@ import {
 } from '../../analysis/fixes/placement-fixes.ts';
 import { isStandby, type Regions } from '../../analysis/fixes/regions.ts';
 import type { Value } from '../../analysis/fixes/values.ts';
-import type { TextEdit } from '../../base/finding.ts';
 import { spanAfter } from '../../base/source.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import type { TextEdit } from '../../findings/finding.ts';
 import { isDomain, zonesOfBudget } from '../../language/model/domains.ts';
 import type { NodeGroup, System, Zone } from '../../language/model/system.ts';
 import type { GroupCode, SystemCode } from '../../language/model/system-code.ts';

@@ -1,5 +1,5 @@
-import { withEdits } from '../../base/edits.ts';
-import type { Finding } from '../../base/finding.ts';
+import { withEdits } from '../../findings/edits.ts';
+import type { Finding } from '../../findings/finding.ts';
 import { listRunning } from '../../language/model/network-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import { outgrows } from './concessions.ts';

@@ -1,6 +1,6 @@
 import { Engine } from '../../analysis/engine/index.ts';
 import type { Steps } from '../../analysis/fixes/search-step.ts';
-import { isLoss } from '../../base/outcomes.ts';
+import { isLoss } from '../../findings/outcomes.ts';
 import type { Decision, Option } from './decision.ts';
 import { isAsGood, type Search } from './search.ts';
 import { suspectsOf } from './suspects.ts';

@@ -1,7 +1,7 @@
 import { Engine } from '../../analysis/engine/index.ts';
 import { measureRecoveryUnder } from '../../analysis/goals/recovery/figures.ts';
-import type { Finding } from '../../base/finding.ts';
 import { ifDecided } from '../../base/work.ts';
+import type { Finding } from '../../findings/finding.ts';
 import { findDowntimeLimit } from '../../language/model/service-goal.ts';
 import type { System } from '../../language/model/system.ts';
 import { modelOf } from './suspects.ts';

@@ -1,5 +1,5 @@
-import type { SystemRepair } from '../../base/repair.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import type { SystemRepair } from '../../findings/repair.ts';
 import type { System } from '../../language/model/system.ts';
 
 /** The outcome of a system is the first that one of its parts has. */

@@ -1,9 +1,9 @@
 import { isUndecided } from '../../analysis/checks/undecided.ts';
 import type { Steps } from '../../analysis/fixes/search-step.ts';
 import type { Obstacle } from '../../analysis/goals/recovery/obstacles.ts';
-import type { Finding, TextEdit } from '../../base/finding.ts';
-import type { ForbiddingFigure, Proposal, RepairChange, RepairGoal, SystemRepair } from '../../base/repair.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import type { Finding, TextEdit } from '../../findings/finding.ts';
+import type { ForbiddingFigure, Proposal, RepairChange, RepairGoal, SystemRepair } from '../../findings/repair.ts';
 import type { System } from '../../language/model/system.ts';
 import { describePrice, outgrows } from './concessions.ts';
 import { type RepairSteps, replayFindings } from './confirm.ts';

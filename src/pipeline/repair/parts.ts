@@ -1,8 +1,8 @@
 import { listLinks } from '../../analysis/scorecard/units/links.ts';
-import type { Finding, TextEdit } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { contains, fixedSpan, type Span } from '../../base/source.ts';
 import { strongComponents } from '../../base/strong-components.ts';
+import type { Finding, TextEdit } from '../../findings/finding.ts';
 import { spanOf } from '../../language/frontend/syntax.ts';
 import type { System } from '../../language/model/system.ts';
 import { sharesLines } from '../copies/owners.ts';

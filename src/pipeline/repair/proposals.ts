@@ -1,10 +1,10 @@
 import { newZones } from '../../analysis/fixes/new-zones.ts';
 import { acceptHead } from '../../analysis/harms/accept-lines.ts';
-import { withEdits } from '../../base/edits.ts';
-import type { Finding, Fix, TextEdit } from '../../base/finding.ts';
-import type { Proposal } from '../../base/repair.ts';
 import type { Span } from '../../base/source.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import { withEdits } from '../../findings/edits.ts';
+import type { Finding, Fix, TextEdit } from '../../findings/finding.ts';
+import type { Proposal } from '../../findings/repair.ts';
 import { isDomain } from '../../language/model/domains.ts';
 import type { NodeGroup, System, Zone } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';

@@ -1,7 +1,7 @@
-import { overlap, withEdits } from '../../base/edits.ts';
-import type { Finding, Severities, TextEdit } from '../../base/finding.ts';
-import type { Repair, SystemRepair } from '../../base/repair.ts';
 import { Cancelled } from '../../base/work.ts';
+import { overlap, withEdits } from '../../findings/edits.ts';
+import type { Finding, Severities, TextEdit } from '../../findings/finding.ts';
+import type { Repair, SystemRepair } from '../../findings/repair.ts';
 import type { Workspace } from '../../language/frontend/workspace.ts';
 import { getDeclaredName } from '../../language/model/alternative.ts';
 import type { RunReport, RunRequest } from '../api.ts';

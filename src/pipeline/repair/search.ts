@@ -1,8 +1,8 @@
 import { type Direction, type Steps, searchStep } from '../../analysis/fixes/search-step.ts';
-import type { Finding } from '../../base/finding.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import type { ReplayFault } from '../../base/replay.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import type { Finding } from '../../findings/finding.ts';
+import type { ReplayFault } from '../../findings/replay.ts';
 import type { System } from '../../language/model/system.ts';
 import { type Choice, type Decision, isSwitch, type Option } from './decision.ts';
 import { countViolations, stillMisses, sumExcess, sumOverloads } from './misses.ts';

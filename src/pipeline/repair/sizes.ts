@@ -1,7 +1,7 @@
 import type { Steps } from '../../analysis/fixes/search-step.ts';
-import type { Finding } from '../../base/finding.ts';
-import type { RepairSize } from '../../base/repair.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
+import type { Finding } from '../../findings/finding.ts';
+import type { RepairSize } from '../../findings/repair.ts';
 import type { Decision, Option } from './decision.ts';
 import { mostUtilization } from './group-decisions.ts';
 import { isSamePlace } from './margins.ts';

@@ -1,17 +1,17 @@
 import type { Steps } from '../../analysis/fixes/search-step.ts';
-import { withEdits } from '../../base/edits.ts';
-import type { TextEdit } from '../../base/finding.ts';
-import type { Proposal } from '../../base/repair.ts';
 import { contains } from '../../base/source.ts';
-import type { Suggestion } from '../../base/suggestion.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import { durationLiteral, formatBandwidth, listed, roundTo } from '../../base/units.ts';
+import { withEdits } from '../../findings/edits.ts';
+import type { TextEdit } from '../../findings/finding.ts';
+import type { Proposal } from '../../findings/repair.ts';
+import type { Suggestion } from '../../findings/suggestion.ts';
+import { phraseSuggestion } from '../../findings/words/suggestions.ts';
 import { childrenOf } from '../../language/frontend/elaborate/walk.ts';
 import type * as ast from '../../language/frontend/generated/ast.ts';
 import { spanOf } from '../../language/frontend/syntax.ts';
 import { mean } from '../../language/model/distributions.ts';
 import type { System } from '../../language/model/system.ts';
-import { phraseSuggestion } from '../../words/suggestions.ts';
 import type { Addition } from './proposals.ts';
 import { codeOf, hasProblem, type Subject, trialUri, type Version, versionOf } from './trials.ts';
 

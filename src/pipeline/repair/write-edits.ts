@@ -1,7 +1,7 @@
-import { joinArguments } from '../../base/copy-arguments.ts';
-import { overlap } from '../../base/edits.ts';
-import type { TextEdit } from '../../base/finding.ts';
 import { fixedSpan } from '../../base/source.ts';
+import { joinArguments } from '../../findings/copy-arguments.ts';
+import { overlap } from '../../findings/edits.ts';
+import type { TextEdit } from '../../findings/finding.ts';
 import { textKey } from '../../language/model/span-key.ts';
 import type { Choice } from './decision.ts';
 

@@ -1,7 +1,7 @@
 import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
-import { type Drill, isCall, type Replay, type Trial } from '../../base/replay.ts';
 import { isLibraryUri } from '../../base/source.ts';
 import { durationLiteral } from '../../base/units.ts';
+import { type Drill, isCall, type Replay, type Trial } from '../../findings/replay.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { Draft, WrittenScenario } from './scenario-text.ts';

@@ -1,6 +1,6 @@
-import type { ReplayFault } from '../../base/replay.ts';
 import { setText } from '../../base/set-text.ts';
 import { durationLiteral, formatRatio } from '../../base/units.ts';
+import type { ReplayFault } from '../../findings/replay.ts';
 
 /** A repair without a stated time comes later than any goal. */
 const lateRepair = '365d';

@@ -1,6 +1,6 @@
-import type { ReplayFault, Subject } from '../../base/replay.ts';
 import type { Span } from '../../base/source.ts';
 import { durationLiteral } from '../../base/units.ts';
+import type { ReplayFault, Subject } from '../../findings/replay.ts';
 import type { System } from '../../language/model/system.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { faultText } from './fault-text.ts';

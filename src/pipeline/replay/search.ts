@@ -1,6 +1,6 @@
 import { mayPauseLonger, prolong } from '../../analysis/replay/variants.ts';
-import type { Replay } from '../../base/replay.ts';
-import type { Replayed } from '../../base/replayed.ts';
+import type { Replay } from '../../findings/replay.ts';
+import type { Replayed } from '../../findings/replayed.ts';
 import type { System } from '../../language/model/system.ts';
 import { listRetries, type Retry } from './replays.ts';
 import { manyMembers } from './trial-scenario.ts';

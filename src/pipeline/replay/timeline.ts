@@ -1,10 +1,10 @@
-import type { Explanation, Outcome } from '../../base/explanation/explanation.ts';
-import type { MeasuredOutage } from '../../base/explanation/measured-outage.ts';
-import type { ReplayEvent } from '../../base/explanation/replay-events.ts';
-import type { Fault } from '../../base/explanation/trigger.ts';
-import { isCall, predictsHarm, type Replay, type ReplayFault } from '../../base/replay.ts';
-import type { Replayed } from '../../base/replayed.ts';
 import type { RunResult } from '../../execution/simulator/result.ts';
+import type { Explanation, Outcome } from '../../findings/explanation/explanation.ts';
+import type { MeasuredOutage } from '../../findings/explanation/measured-outage.ts';
+import type { ReplayEvent } from '../../findings/explanation/replay-events.ts';
+import type { Fault } from '../../findings/explanation/trigger.ts';
+import { isCall, predictsHarm, type Replay, type ReplayFault } from '../../findings/replay.ts';
+import type { Replayed } from '../../findings/replayed.ts';
 import { zoneNoun } from '../../language/model/domains.ts';
 import type { System } from '../../language/model/system.ts';
 import { faultText } from './fault-text.ts';

@@ -1,7 +1,7 @@
 import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
-import type { Proposal, Replay, Trial } from '../../base/replay.ts';
 import { durationLiteral } from '../../base/units.ts';
 import { probePlan } from '../../execution/simulator/services/probes.ts';
+import type { Proposal, Replay, Trial } from '../../findings/replay.ts';
 import type { OperationCode } from '../../language/model/code.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';

@@ -1,9 +1,9 @@
 import { replicationLag as lag } from '../../analysis/replay/trials.ts';
 import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
-import type { Leader, ReplayFault } from '../../base/replay.ts';
 import { setText } from '../../base/set-text.ts';
 import { durationLiteral } from '../../base/units.ts';
 import { probePlan } from '../../execution/simulator/services/probes.ts';
+import type { Leader, ReplayFault } from '../../findings/replay.ts';
 import type { OperationCode } from '../../language/model/code.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';

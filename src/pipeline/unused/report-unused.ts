@@ -1,11 +1,11 @@
 import type { Gap } from '../../analysis/views/summary/gap.ts';
-import type { Finding, TextEdit } from '../../base/finding.ts';
-import { gapId } from '../../base/gap-names.ts';
-import { nameValue, nameValues, subjectsOf } from '../../base/ignored-value.ts';
 import type { Span } from '../../base/source.ts';
 import { contains, fixedSpan } from '../../base/source.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import { counted } from '../../base/units.ts';
+import type { Finding, TextEdit } from '../../findings/finding.ts';
+import { gapId } from '../../findings/gap-names.ts';
+import { nameValue, nameValues, subjectsOf } from '../../findings/ignored-value.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { CheckedSystem } from '../api.ts';
 

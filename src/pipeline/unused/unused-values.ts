@@ -4,9 +4,9 @@
  */
 
 import { isUndecided } from '../../analysis/checks/undecided.ts';
-import type { UnusedValues } from '../../base/ignored-value.ts';
 import { once } from '../../base/once.ts';
-import type { Statement } from '../../base/statement.ts';
+import type { UnusedValues } from '../../findings/ignored-value.ts';
+import type { Statement } from '../../findings/statement.ts';
 import { externalRuns } from '../../language/model/external-runs.ts';
 import { fingerprintOf } from '../../language/model/fingerprint.ts';
 import { hasSources } from '../../language/model/sources.ts';

@@ -1,7 +1,7 @@
 import { serveThread } from '#threads';
 import type { DesignRequest } from '../../analysis/design/request.ts';
-import type { Fix, Severities } from '../../base/finding.ts';
-import type { UnusedValues } from '../../base/ignored-value.ts';
+import type { Fix, Severities } from '../../findings/finding.ts';
+import type { UnusedValues } from '../../findings/ignored-value.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import type { Value } from '../../language/model/values.ts';
 import type { CheckedSystem, CheckReport, DeploymentCard, GrowingCard } from '../api.ts';

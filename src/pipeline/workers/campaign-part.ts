@@ -1,7 +1,7 @@
-import type { Finding } from '../../base/finding.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import type { CoverageData } from '../../execution/simulator/verdicts/coverage.ts';
 import { type LostSeed, maxLostSeeds } from '../../execution/simulator/verdicts/lost-seeds.ts';
+import type { Finding } from '../../findings/finding.ts';
 import type { PartRecord, Shard, StoredBlock } from '../../stored/campaign/campaign-record.ts';
 import type { PlannedPart } from '../plan.ts';
 

@@ -1,4 +1,4 @@
-import type { UnusedValues } from '../../base/ignored-value.ts';
+import type { UnusedValues } from '../../findings/ignored-value.ts';
 import { canBeGap, listWrittenValues } from '../../language/model/written-values.ts';
 import type { CheckedSystem, CheckReport } from '../api.ts';
 import { thorough } from '../api.ts';

@@ -1,10 +1,10 @@
-import type { Finding } from '../../base/finding.ts';
 import type { RunMoment } from '../../execution/simulator/run-moment.ts';
 import type { ShrinkOptions } from '../../execution/simulator/shrink/shrink-result.ts';
 import type { PackedTrace } from '../../execution/simulator/trace/packed-trace.ts';
 import type { Trace } from '../../execution/simulator/trace/trace.ts';
 import type { CoverageData } from '../../execution/simulator/verdicts/coverage.ts';
 import type { LostSeed } from '../../execution/simulator/verdicts/lost-seeds.ts';
+import type { Finding } from '../../findings/finding.ts';
 import type { StoredBlock } from '../../stored/campaign/campaign-record.ts';
 import type { RunReport, RunRequest } from '../api.ts';
 import type { Plan, PlannedPart } from '../plan.ts';

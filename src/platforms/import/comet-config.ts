@@ -1,7 +1,7 @@
 /* The timeouts in the `config.toml` of a CometBFT node, after its `config/config.go`. */
 
 import { durationLiteral } from '../../base/units.ts';
-import type { Unread } from '../../base/unread.ts';
+import type { Unread } from '../../findings/unread.ts';
 import { Json } from './json.ts';
 import type { ValidatorPage } from './validator.ts';
 

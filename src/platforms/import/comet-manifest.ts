@@ -1,6 +1,6 @@
 /* A testnet of CometBFT's end-to-end tests, after its `test/e2e/pkg/manifest.go`. */
 
-import type { Unread } from '../../base/unread.ts';
+import type { Unread } from '../../findings/unread.ts';
 import { listBlockSettings } from './cosmos-genesis.ts';
 import type { Json } from './json.ts';
 import { cometChain, type Validator, type ValidatorPage } from './validator.ts';

@@ -1,4 +1,4 @@
-import type { Unread } from '../../base/unread.ts';
+import type { Unread } from '../../findings/unread.ts';
 import type { Json } from './json.ts';
 import { ImportError } from './network.ts';
 import { cometChain, type Validator, type ValidatorPage } from './validator.ts';

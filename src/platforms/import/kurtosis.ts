@@ -1,6 +1,6 @@
 /* The arguments of Kurtosis's ethereum-package, with the defaults of its README and `network_params.yaml`. */
 
-import type { Unread } from '../../base/unread.ts';
+import type { Unread } from '../../findings/unread.ts';
 import type { Json } from './json.ts';
 import { ImportError } from './network.ts';
 import type { Validator, ValidatorPage } from './validator.ts';

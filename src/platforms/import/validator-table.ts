@@ -1,6 +1,6 @@
 import { type DecimalMark, failAtRow, isBlank, numberWith, type Row, readCsv } from '../../base/csv.ts';
 import { type Layout, Table } from '../../base/table.ts';
-import type { FieldOwner, Unread } from '../../base/unread.ts';
+import type { FieldOwner, Unread } from '../../findings/unread.ts';
 import { ImportError } from './network.ts';
 import { isUrl, quoted, type Validator, type ValidatorPage } from './validator.ts';
 

@@ -1,4 +1,4 @@
-import type { Unread } from '../../base/unread.ts';
+import type { Unread } from '../../findings/unread.ts';
 
 export interface Validator {
   readonly name: string;

@@ -1,8 +1,8 @@
-import type { MeasuredOutage } from '../../base/explanation/measured-outage.ts';
 import type { ExpectationGap, RunError, RunMetrics, RunResult, Violation } from '../../execution/simulator/result.ts';
 import type { SeedOutcome } from '../../execution/simulator/scenario-setup.ts';
 import type { RunFigures } from '../../execution/simulator/verdicts/figures.ts';
 import { kindText, numbersOf } from '../../execution/simulator/verdicts/judged-seed.ts';
+import type { MeasuredOutage } from '../../findings/explanation/measured-outage.ts';
 import type { Scenario } from '../../language/model/scenario.ts';
 import { spanKey } from '../../language/model/span-key.ts';
 import type { RunningCode } from '../running-code.ts';

@@ -1,8 +1,8 @@
-import type { TextEdit } from '../../base/finding.ts';
-import { checkGapNames, runGapNames } from '../../base/gap-names.ts';
 import { joinName, nameIn } from '../../base/item-names.ts';
 import { fixedSpan, type Span } from '../../base/source.ts';
 import { stringLiteral } from '../../base/source-text.ts';
+import type { TextEdit } from '../../findings/finding.ts';
+import { checkGapNames, runGapNames } from '../../findings/gap-names.ts';
 import type { AcceptUnchecked, System } from '../../language/frontend/generated/ast.ts';
 import type { ParsedFile } from '../../language/frontend/parser.ts';
 import { spanOf, spanOfProperty } from '../../language/frontend/syntax.ts';

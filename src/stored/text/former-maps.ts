@@ -2,9 +2,10 @@
  * Up to 0.8, a map was two-way unless its line said otherwise, and no doubtful cell was refused. Stored seeds ran on that network, so
  * their text gets lines that ask for it. Users' files don't, because that reading gave wrong answers.
  */
-import { withEdits } from '../../base/edits.ts';
-import type { TextEdit } from '../../base/finding.ts';
+
 import type { Span } from '../../base/source.ts';
+import { withEdits } from '../../findings/edits.ts';
+import type { TextEdit } from '../../findings/finding.ts';
 import type { NodeGroup, System } from '../../language/frontend/generated/ast.ts';
 import { parseText } from '../../language/frontend/parser.ts';
 import { spanOf } from '../../language/frontend/syntax.ts';

@@ -1,5 +1,5 @@
 /* Mistakes that 0.8 passed over. Users should correct them, but stored results belong to the text as that release read it. */
-import { withEdits } from '../../base/edits.ts';
+import { withEdits } from '../../findings/edits.ts';
 import { parseText } from '../../language/frontend/parser.ts';
 import { spanOf } from '../../language/frontend/syntax.ts';
 import type { WorkspaceHost } from '../../language/frontend/workspace.ts';

@@ -1,4 +1,4 @@
-import type { GapName } from '../../base/gap-names.ts';
+import type { GapName } from '../../findings/gap-names.ts';
 import { oldWords } from '../../language/frontend/old-words.ts';
 
 /*

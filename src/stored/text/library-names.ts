@@ -1,7 +1,8 @@
 /* Edits for what 0.8 read differently because of the library's history. Each applies only where today's type checker reports an error. */
-import { withEdits } from '../../base/edits.ts';
-import type { Finding, TextEdit } from '../../base/finding.ts';
+
 import { contains, type Span, spanBefore } from '../../base/source.ts';
+import { withEdits } from '../../findings/edits.ts';
+import type { Finding, TextEdit } from '../../findings/finding.ts';
 import type { ElaboratedFile } from '../../language/frontend/check-file.ts';
 import type { File } from '../../language/frontend/generated/ast.ts';
 import { libraryUri } from '../../language/frontend/library.ts';

@@ -1,5 +1,5 @@
-import { withEdits } from '../../base/edits.ts';
-import type { TextEdit } from '../../base/finding.ts';
+import { withEdits } from '../../findings/edits.ts';
+import type { TextEdit } from '../../findings/finding.ts';
 import { matchFormerOrder, oldWords } from '../../language/frontend/old-words.ts';
 import { type ParsedFile, parseText } from '../../language/frontend/parser.ts';
 import { spanOf } from '../../language/frontend/syntax.ts';

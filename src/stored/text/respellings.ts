@@ -1,5 +1,5 @@
 import type { AstNode } from 'langium';
-import type { TextEdit } from '../../base/finding.ts';
+import type { TextEdit } from '../../findings/finding.ts';
 import { childrenOf } from '../../language/frontend/elaborate/walk.ts';
 import type { DsysAstType, File, Goal, NameUse } from '../../language/frontend/generated/ast.ts';
 import { oldWords } from '../../language/frontend/old-words.ts';

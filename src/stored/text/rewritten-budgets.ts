@@ -1,5 +1,5 @@
-import type { TextEdit } from '../../base/finding.ts';
 import { contains, type Span } from '../../base/source.ts';
+import type { TextEdit } from '../../findings/finding.ts';
 import { listSplitBudgets, rewriteAsOutage, splitSlowBudget } from '../../language/frontend/budget-edits.ts';
 import type { File } from '../../language/frontend/generated/ast.ts';
 import { spanOf } from '../../language/frontend/syntax.ts';

@@ -2,8 +2,9 @@
  * The one way from the source text of an earlier release to today's. The sources in campaigns and saved explorations pass through it,
  * and `dsys fmt --upgrade` applies it to users' files. It changes no text that is valid today, and keeps every line at its number.
  */
-import { withEdits } from '../../base/edits.ts';
+
 import { isLibraryUri, withLineFeeds } from '../../base/source.ts';
+import { withEdits } from '../../findings/edits.ts';
 import type { ElaboratedFile } from '../../language/frontend/check-file.ts';
 import { libraryUri } from '../../language/frontend/library.ts';
 import { parseText } from '../../language/frontend/parser.ts';

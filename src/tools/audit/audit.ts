@@ -1,10 +1,10 @@
 import { maxBriefStop } from '../../analysis/rules/disruptions.ts';
-import type { Finding } from '../../base/finding.ts';
 import { once } from '../../base/once.ts';
-import { type OutcomeName, predicateOf } from '../../base/outcomes.ts';
-import type { Statement } from '../../base/statement.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import { listed, roundTo } from '../../base/units.ts';
+import type { Finding } from '../../findings/finding.ts';
+import { type OutcomeName, predicateOf } from '../../findings/outcomes.ts';
+import type { Statement } from '../../findings/statement.ts';
 import type { Library } from '../../language/frontend/library.ts';
 import type { CheckedApplication } from './application/check.ts';
 import { lacksSpare } from './application/check.ts';

@@ -14,9 +14,9 @@ import {
   type SystemOverview,
   severityOf,
 } from '../../analysis/views/overview/system-overview.ts';
-import { type OutcomeName, outcomeNames, predicateOf } from '../../base/outcomes.ts';
 import { type Span, sameSpan } from '../../base/source.ts';
-import type { StatementKind } from '../../base/statement.ts';
+import { type OutcomeName, outcomeNames, predicateOf } from '../../findings/outcomes.ts';
+import type { StatementKind } from '../../findings/statement.ts';
 import type { ShownAudit } from './audit.ts';
 import type { Cluster } from './cluster.ts';
 import { indicesOf, type Judge } from './judge.ts';

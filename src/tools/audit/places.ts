@@ -1,5 +1,5 @@
-import type { Finding } from '../../base/finding.ts';
 import { counted, enumerated, listed } from '../../base/units.ts';
+import type { Finding } from '../../findings/finding.ts';
 import { copiesOf, stopsOf, votersOf, withRacks } from './catalogue.ts';
 import type { Cluster, Member } from './cluster.ts';
 import { anyOf, exactly, indicesOf, type Judge, type Verdict } from './judge.ts';

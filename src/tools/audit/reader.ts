@@ -1,4 +1,4 @@
-import type { Finding } from '../../base/finding.ts';
+import type { Finding } from '../../findings/finding.ts';
 import type { CheckedApplication } from './application/check.ts';
 import type { ObservedCall } from './application/observed.ts';
 import type { Edge } from './application/topology.ts';

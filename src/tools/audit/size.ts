@@ -1,5 +1,5 @@
-import type { Finding, Fix } from '../../base/finding.ts';
 import { counted } from '../../base/units.ts';
+import type { Finding, Fix } from '../../findings/finding.ts';
 import { asDeployed, catalogue, copiesOf, entryOf, settingFor, stopsOf, timingOf, votersOf, withDefaultTiming } from './catalogue.ts';
 import type { Cluster, ReplicaSet } from './cluster.ts';
 import { anyOf, type Judge, type Verdict } from './judge.ts';

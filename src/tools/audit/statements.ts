@@ -1,7 +1,7 @@
 import { acceptedFor } from '../../analysis/views/summary/accepted-gaps.ts';
-import { type AuditGapName, type GapId, gapId } from '../../base/gap-names.ts';
 import type { Span } from '../../base/source.ts';
-import type { Statement, StatementKind, Topic } from '../../base/statement.ts';
+import { type AuditGapName, type GapId, gapId } from '../../findings/gap-names.ts';
+import type { Statement, StatementKind, Topic } from '../../findings/statement.ts';
 
 /** `dsys diff` matches statements by their topics, so only a statement that it doesn't compare may lack one. */
 export type AuditStatement = Statement & ({ readonly topic: Topic } | { readonly kind: 'holds' | 'assumed'; readonly isCompared?: false });

@@ -1,6 +1,6 @@
-import type { Finding } from '../../base/finding.ts';
-import type { Statement } from '../../base/statement.ts';
 import { enumerated, formatDuration, roundTo } from '../../base/units.ts';
+import type { Finding } from '../../findings/finding.ts';
+import type { Statement } from '../../findings/statement.ts';
 import { copiesOf, entryOf, settingFor, stopsOf, votersOf } from './catalogue.ts';
 import type { Cluster, Member, Proviso, SurvivedLoss } from './cluster.ts';
 import type { Judge, Verdict } from './judge.ts';

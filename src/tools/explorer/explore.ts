@@ -2,9 +2,10 @@
  * The entry point of the explorer, an explicit-state model checker. `explore` builds the transition system of an exploration, searches it,
  * and collects the result. README.md in this folder has a map of the parts.
  */
-import { type OpenItem, openItem } from '../../base/gap-names.ts';
+
 import { counted } from '../../base/units.ts';
 import type { Program } from '../../compiler/program.ts';
+import { type OpenItem, openItem } from '../../findings/gap-names.ts';
 import type { Exploration } from '../../language/model/exploration.ts';
 import type { ExplorationRules } from '../../language/model/exploration-rules.ts';
 import type { System } from '../../language/model/system.ts';

@@ -1,11 +1,11 @@
-import type { Result } from '../../base/statement.ts';
 import { explainHistory } from '../../execution/simulator/summary/history.ts';
 import type { HistoryBar, RunSummary } from '../../execution/simulator/summary/summary.ts';
-import { describeFact } from '../../words/facts.ts';
-import { toSentence } from '../../words/grammar.ts';
-import { writeHeadline } from '../../words/headline.ts';
-import { historyScope } from '../../words/histories.ts';
-import { listDetails } from '../../words/run-summary.ts';
+import type { Result } from '../../findings/statement.ts';
+import { describeFact } from '../../findings/words/facts.ts';
+import { toSentence } from '../../findings/words/grammar.ts';
+import { writeHeadline } from '../../findings/words/headline.ts';
+import { historyScope } from '../../findings/words/histories.ts';
+import { listDetails } from '../../findings/words/run-summary.ts';
 import type { Judgement, ShownCall } from './judgement.ts';
 
 /** Who made a call. Jepsen numbers its clients and calls them processes. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { FindingCode, Fix } from '../../../src/base/finding.ts';
+import type { FindingCode, Fix } from '../../../src/findings/finding.ts';
 import { examplesOf, pagesOf } from '../../support/check-pages.ts';
 import { findingsOf } from './findings-of.ts';
 

@@ -1,5 +1,5 @@
-import { defaultOutcome } from '../../../src/base/outcomes.ts';
 import type { Span } from '../../../src/base/source.ts';
+import { defaultOutcome } from '../../../src/findings/outcomes.ts';
 import type { BinaryOperator, Expression, GivenName, IntrinsicName, ProtocolCode, Requirement } from '../../../src/language/model/code.ts';
 import type { BudgetCode, GroupCode, RunCode, SystemCode } from '../../../src/language/model/system-code.ts';
 import type { Type } from '../../../src/language/model/types.ts';

@@ -8,7 +8,7 @@ import { callerGoal } from '../../../src/analysis/goals/callers/index.ts';
 import { CheckFindings } from '../../../src/analysis/scorecard/check-findings.ts';
 import { fillSheet } from '../../../src/analysis/scorecard/goal-kind.ts';
 import { Scorecard } from '../../../src/analysis/scorecard/scorecard.ts';
-import type { Finding } from '../../../src/base/finding.ts';
+import type { Finding } from '../../../src/findings/finding.ts';
 import type { CheckedFile } from '../../../src/language/frontend/check-file.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';

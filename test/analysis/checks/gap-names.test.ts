@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { withEdits } from '../../../src/base/edits.ts';
-import { fateOf } from '../../../src/base/gap-fates.ts';
-import { auditGapNames, checkGapNames, gapId, qualify, runGapNames } from '../../../src/base/gap-names.ts';
 import { matchedBy, writeName } from '../../../src/base/item-names.ts';
+import { withEdits } from '../../../src/findings/edits.ts';
+import { fateOf } from '../../../src/findings/gap-fates.ts';
+import { auditGapNames, checkGapNames, gapId, qualify, runGapNames } from '../../../src/findings/gap-names.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { workspace } from '../../support/library.ts';

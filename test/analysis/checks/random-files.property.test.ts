@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Finding, Fix } from '../../../src/base/finding.ts';
+import type { Finding, Fix } from '../../../src/findings/finding.ts';
+import { writeWhy } from '../../../src/findings/words/findings.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { isQuorum } from '../../../src/language/model/value-operations.ts';
 import type { QuorumSystem } from '../../../src/language/model/values.ts';
 import type { CheckReport } from '../../../src/pipeline/api.ts';
 import { deploymentCards } from '../../../src/pipeline/cards.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
-import { writeWhy } from '../../../src/words/findings.ts';
 import { casesOf } from '../../support/tries.ts';
 import { admissible, available, intersects, maskOf, met, smallestTransversal } from '../../theory/brute-force.ts';
 import { isSplitBy } from '../../theory/federations.ts';

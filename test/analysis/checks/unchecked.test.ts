@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Fix } from '../../../src/base/finding.ts';
+import type { Fix } from '../../../src/findings/finding.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';

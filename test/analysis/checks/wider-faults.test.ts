@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { failsStrict } from '../../../src/base/statement.ts';
 import { notCheckedIn } from '../../../src/execution/simulator/verdicts/not-checked.ts';
+import { failsStrict } from '../../../src/findings/statement.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { runExplorations } from '../../../src/tools/explorer/workers/explore.ts';

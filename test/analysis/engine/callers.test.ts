@@ -1,7 +1,7 @@
 /* What checks say about callers whose callee is up, and that runs and fixes agree. */
 import { expect, test } from 'vitest';
 import { answersTo } from '../../../src/analysis/services/what-if-answers.ts';
-import { withEdits } from '../../../src/base/edits.ts';
+import { withEdits } from '../../../src/findings/edits.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
 import { mappedOverview } from '../../../src/pipeline/mapped-overview.ts';

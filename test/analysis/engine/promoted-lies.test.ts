@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Finding } from '../../../src/base/finding.ts';
+import type { Finding } from '../../../src/findings/finding.ts';
 import { replaysOf } from '../../support/replays.ts';
 import { factsOf } from '../../support/told.ts';
 import { check } from './commands.ts';

@@ -7,7 +7,7 @@ import { staysUp } from '../../../src/analysis/goals/staying-up/cases.ts';
 import { componentOf } from '../../../src/analysis/needs/service-graph.ts';
 import { modelOf, nodeBudget } from '../../../src/analysis/rules/fault-models.ts';
 import { typicalFaults } from '../../../src/analysis/views/overview/columns.ts';
-import { outcomesOf } from '../../../src/base/outcomes.ts';
+import { outcomesOf } from '../../../src/findings/outcomes.ts';
 import { exampleFile } from '../../../src/language/frontend/product-comment.ts';
 import type { Deployment, System } from '../../../src/language/model/system.ts';
 import { noFaults } from '../../../src/theory/quorums/fault-sets.ts';

@@ -1,7 +1,7 @@
 /* What the calculation knows to be a harm is an error, and an `accept` line withdraws only what it names. */
 import { describe, expect, test } from 'vitest';
-import type { Finding } from '../../../src/base/finding.ts';
-import { fateOf } from '../../../src/base/gap-fates.ts';
+import type { Finding } from '../../../src/findings/finding.ts';
+import { fateOf } from '../../../src/findings/gap-fates.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
 import { checkForRuns } from '../../../src/pipeline/check-for-runs.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { analyzeSystem } from '../../../src/analysis/checks/analyze.ts';
-import { failsStrict } from '../../../src/base/statement.ts';
+import { failsStrict } from '../../../src/findings/statement.ts';
 import { expand } from '../../../src/language/model/expand/expand.ts';
 import type { SystemCode } from '../../../src/language/model/system-code.ts';
 import { overviewsOf } from '../../../src/pipeline/services.ts';

@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import type { Finding } from '../../../src/base/finding.ts';
+import type { Finding } from '../../../src/findings/finding.ts';
 import { checkedFile } from '../../support/library.ts';
 import { LspClient } from '../../support/lsp-client.ts';
 import { readWithErrors, shippedFiles } from '../../support/shipped-harms.ts';
@@ -13,7 +13,7 @@ import { textOf } from '../../systems/print.ts';
 import { drafts } from '../../systems/systems.ts';
 import { folderWith, Package } from './dsys.ts';
 
-const inputs = new URL('../../words/inputs/', import.meta.url);
+const inputs = new URL('../../findings/words/inputs/', import.meta.url);
 const quickReplays = ['chain.dsys', 'cut.dsys', 'flood.dsys', 'rto.dsys'];
 
 let dsys: Package;

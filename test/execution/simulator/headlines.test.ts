@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { predictionText } from '../../../src/words/replays.ts';
-import { writeGist } from '../../../src/words/run-summary.ts';
+import { predictionText } from '../../../src/findings/words/replays.ts';
+import { writeGist } from '../../../src/findings/words/run-summary.ts';
 import { runToSave } from '../../output/report/saved-runs.ts';
 import { replaysOf } from '../../support/replays.ts';
 

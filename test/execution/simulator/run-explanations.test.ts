@@ -2,10 +2,10 @@
 import picocolors from 'picocolors';
 import { expect, test } from 'vitest';
 import { shortenHashes } from '../../../src/base/value-tree.ts';
+import { headlineOf } from '../../../src/findings/words/findings.ts';
+import { toSentence } from '../../../src/findings/words/grammar.ts';
 import { renderScenario } from '../../../src/output/report/scenario-text.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
-import { headlineOf } from '../../../src/words/findings.ts';
-import { toSentence } from '../../../src/words/grammar.ts';
 import { places } from '../../output/report/made-up-report.ts';
 import { uncheckedSystems } from '../../support/library.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';

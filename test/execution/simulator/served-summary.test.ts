@@ -2,11 +2,11 @@
 
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import type { Served, ServedRow } from '../../../src/base/served-rows.ts';
 import { Calls } from '../../../src/execution/simulator/clients/calls.ts';
 import { countServedSoFar } from '../../../src/execution/simulator/summary/called.ts';
 import { requestOutcomes } from '../../../src/execution/simulator/trace/annex.ts';
 import { EventKind, type Trace } from '../../../src/execution/simulator/trace/trace.ts';
+import type { Served, ServedRow } from '../../../src/findings/served-rows.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { uncheckedSystems } from '../../support/library.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';

@@ -1,8 +1,8 @@
 /* What the explanation of a spread says, against the rows of its trace. */
 import { expect, test } from 'vitest';
-import { findFact } from '../../../src/base/explanation/explanation.ts';
 import { Random } from '../../../src/base/random.ts';
 import { EventKind } from '../../../src/execution/simulator/trace/trace.ts';
+import { findFact } from '../../../src/findings/explanation/explanation.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { uncheckedSystems } from '../../support/library.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';

@@ -1,6 +1,6 @@
 /** What people write who come from other languages: one finding, whose quick fix writes it our way. */
 import { describe, expect, test } from 'vitest';
-import type { Finding } from '../../../src/base/finding.ts';
+import type { Finding } from '../../../src/findings/finding.ts';
 import { parseText } from '../../../src/language/frontend/parser.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 

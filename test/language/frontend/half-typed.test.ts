@@ -1,8 +1,8 @@
 /* Files are half typed most of the time. The check must survive that state, and the editor's preferred fixes must not make it worse. */
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { withEdits } from '../../../src/base/edits.ts';
-import type { Finding, Fix } from '../../../src/base/finding.ts';
+import { withEdits } from '../../../src/findings/edits.ts';
+import type { Finding, Fix } from '../../../src/findings/finding.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { parseText } from '../../../src/language/frontend/parser.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';

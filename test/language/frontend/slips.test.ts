@@ -1,7 +1,7 @@
 // One slip gives one error, and its fixes do no harm.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { Finding, Fix } from '../../../src/base/finding.ts';
+import type { Finding, Fix } from '../../../src/findings/finding.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { tokensOf } from '../../fuzz/mutated-tokens.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import type { Finding, Fix } from '../../../src/base/finding.ts';
+import type { Finding, Fix } from '../../../src/findings/finding.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { allowances, FixGate } from '../../../src/language/frontend/try-fixes.ts';
 import { Workspace, type WorkspaceHost } from '../../../src/language/frontend/workspace.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { analyzeSystem } from '../../../src/analysis/checks/analyze.ts';
 import { acceptanceOfFinding } from '../../../src/analysis/rules/accept.ts';
-import type { Finding } from '../../../src/base/finding.ts';
+import type { Finding } from '../../../src/findings/finding.ts';
 import { type Library, libraryUri } from '../../../src/language/frontend/library.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';

@@ -4,9 +4,9 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { findFact } from '../../../src/base/explanation/explanation.ts';
 import type { ScenarioResult } from '../../../src/execution/simulator/result.ts';
 import { EventKind } from '../../../src/execution/simulator/trace/trace.ts';
+import { findFact } from '../../../src/findings/explanation/explanation.ts';
 import type { SystemCode } from '../../../src/language/model/system-code.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { checkedFile } from '../../support/library.ts';

@@ -6,7 +6,7 @@ import { checkedFile } from '../../support/library.ts';
 import { listFiles, readWithErrors } from '../../support/shipped-harms.ts';
 import { listContradictions } from './contradictions.ts';
 
-test.each([...listFiles('test/words/inputs', '.dsys'), 'examples/kafka-acks.dsys'])('in %s', (path) => {
+test.each([...listFiles('test/findings/words/inputs', '.dsys'), 'examples/kafka-acks.dsys'])('in %s', (path) => {
   expect(listContradictions(checkedFile(path, readWithErrors(path)))).toEqual([]);
 });
 

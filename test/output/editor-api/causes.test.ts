@@ -1,7 +1,7 @@
 // What the view of a run blames, against its scenario and the rows of its trace.
 
 import { expect, test } from 'vitest';
-import { findFact } from '../../../src/base/explanation/explanation.ts';
+import { findFact } from '../../../src/findings/explanation/explanation.ts';
 import { coin, gossip, store } from '../../support/contradicting-systems.ts';
 import { viewOf } from '../../support/run-view.ts';
 

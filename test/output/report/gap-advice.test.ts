@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkGapNames, gapId } from '../../../src/base/gap-names.ts';
+import { checkGapNames, gapId } from '../../../src/findings/gap-names.ts';
 import { adviseOnGap } from '../../../src/output/report/gap-advice.ts';
 import { notCheckedIn } from '../../../src/pipeline/summary.ts';
 import { check } from '../../analysis/engine/commands.ts';

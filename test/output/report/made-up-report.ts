@@ -1,7 +1,7 @@
-import type { Finding } from '../../../src/base/finding.ts';
 import type { Span } from '../../../src/base/source.ts';
 import type { RunResult, ScenarioResult } from '../../../src/execution/simulator/result.ts';
 import { EventKind, type Trace } from '../../../src/execution/simulator/trace/trace.ts';
+import type { Finding } from '../../../src/findings/finding.ts';
 import type { Report } from '../../../src/output/report/report.ts';
 import { SourceLocator } from '../../../src/output/report/sources.ts';
 

@@ -7,9 +7,9 @@ import { checkWorkspace } from '../../../language-server/features/check-workspac
 import { listCounts, summaryAt, summaryOf as summaryInEditor } from '../../../language-server/features/summaries.ts';
 import { Session } from '../../../language-server/runs/session.ts';
 import { shortReport } from '../../../src/apps/cli/agent/short-report.ts';
-import type { Severities } from '../../../src/base/finding.ts';
-import { openItem } from '../../../src/base/gap-names.ts';
-import { isOpenPromise } from '../../../src/base/mark.ts';
+import type { Severities } from '../../../src/findings/finding.ts';
+import { openItem } from '../../../src/findings/gap-names.ts';
+import { isOpenPromise } from '../../../src/findings/mark.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import type { Pages } from '../../../src/language/frontend/pages.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';

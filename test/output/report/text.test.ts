@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../../src/base/finding.ts';
 import { formatCount } from '../../../src/base/units.ts';
+import type { Finding } from '../../../src/findings/finding.ts';
 import { renderFinding } from '../../../src/output/report/finding-text.ts';
 import { renderScenario } from '../../../src/output/report/scenario-text.ts';
 import { SourceLocator } from '../../../src/output/report/sources.ts';

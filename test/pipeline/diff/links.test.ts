@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { headlineOf } from '../../../src/findings/words/findings.ts';
 import { renderDiffMarkdown } from '../../../src/output/report/diff.ts';
 import { addFixes } from '../../../src/pipeline/diff/projects.ts';
-import { headlineOf } from '../../../src/words/findings.ts';
 import { workspace } from '../../support/library.ts';
 import { changesOf, linesOf } from './compare.ts';
 

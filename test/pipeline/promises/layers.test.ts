@@ -1,7 +1,7 @@
 /* Promises that depend on connections, and what a failed run says about them. */
 
 import { describe, expect, test } from 'vitest';
-import { findFact } from '../../../src/base/explanation/explanation.ts';
+import { findFact } from '../../../src/findings/explanation/explanation.ts';
 import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { judge } from '../../support/promises.ts';
 import { fileWith } from '../../support/replays.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { withEdits } from '../../../src/base/edits.ts';
+import { withEdits } from '../../../src/findings/edits.ts';
 import { errorsOf, repaired, reportOn } from './support.ts';
 
 const example = (name: string) => readFileSync(`examples/${name}.dsys`, 'utf8').replace(/expect finding.*/, '');

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { realisticSystems } from '../../../bench/systems.ts';
-import { withEdits } from '../../../src/base/edits.ts';
+import { withEdits } from '../../../src/findings/edits.ts';
 import { repairLines } from '../../../src/output/report/repair-words.ts';
 import { check } from '../../analysis/engine/commands.ts';
 import { shop } from '../../support/readme.ts';

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { realisticSystems } from '../../../bench/systems.ts';
-import { fateOf } from '../../../src/base/gap-fates.ts';
+import { fateOf } from '../../../src/findings/gap-fates.ts';
 import { listOpenGaps } from '../../../src/pipeline/summary.ts';
 import { casesOf, generatorSeed, isSample, moreCasesThan, tries } from '../../support/tries.ts';
 import { textOf } from '../../systems/print.ts';

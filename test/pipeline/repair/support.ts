@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import type { Repair, SystemRepair } from '../../../src/base/repair.ts';
+import type { Repair, SystemRepair } from '../../../src/findings/repair.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { thorough } from '../../../src/pipeline/api.ts';

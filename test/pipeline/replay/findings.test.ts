@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { realisticSystems } from '../../../bench/systems.ts';
+import { predictionText } from '../../../src/findings/words/replays.ts';
 import { worstCases } from '../../../src/pipeline/replay/replays.ts';
-import { predictionText } from '../../../src/words/replays.ts';
 import { fileWith, replaysOf, resultsOf } from '../../support/replays.ts';
 
 const reported = (name: string) => readFileSync(new URL(`reported/${name}.dsys`, import.meta.url), 'utf8');

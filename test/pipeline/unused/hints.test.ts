@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { nameValue } from '../../../src/base/ignored-value.ts';
+import { nameValue } from '../../../src/findings/ignored-value.ts';
 import { listWrittenValues, replaceValues } from '../../../src/language/model/written-values.ts';
 import { thorough } from '../../../src/pipeline/api.ts';
 import { findUnusedValues } from '../../../src/pipeline/unused/unused-values.ts';

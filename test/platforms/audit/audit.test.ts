@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../../src/base/finding.ts';
+import type { Finding } from '../../../src/findings/finding.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
 import { annotationMistakes } from '../../../src/tools/audit/kubernetes/annotations.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../../src/base/finding.ts';
+import type { Finding } from '../../../src/findings/finding.ts';
 import { audit } from '../../../src/tools/audit/audit.ts';
 import { apart, audited, budget, clustersOf, findingsIn, fixed, found, library, set, survivedIn, together, uri } from './manifests.ts';
 

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../src/base/finding.ts';
+import type { Finding } from '../../../src/findings/finding.ts';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { audit } from '../../../src/tools/audit/audit.ts';
 import { Judge } from '../../../src/tools/audit/judge.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { failsStrict } from '../../../src/base/statement.ts';
+import { failsStrict } from '../../../src/findings/statement.ts';
 import { withFewUnread } from '../../../src/tools/audit/words.ts';
 import { audited } from './audited.ts';
 

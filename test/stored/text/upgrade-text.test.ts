@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { withEdits } from '../../../src/base/edits.ts';
+import { withEdits } from '../../../src/findings/edits.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { library } from '../../support/library.ts';
 import { upgraded, upgradeOf } from '../../support/upgraded.ts';

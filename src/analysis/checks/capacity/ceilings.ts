@@ -1,9 +1,9 @@
-import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
-import { noTrigger } from '../../../base/explanation/trigger.ts';
-import type { Finding } from '../../../base/finding.ts';
 import { formatWholeShare } from '../../../base/units.ts';
+import type { Explanation, Fact } from '../../../findings/explanation/explanation.ts';
+import { noTrigger } from '../../../findings/explanation/trigger.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { tell } from '../../../findings/words/findings.ts';
 import type { System } from '../../../language/model/system.ts';
-import { tell } from '../../../words/findings.ts';
 import type { SystemLoad } from '../../facts/load.ts';
 import { nameDeployment } from '../../harms/violation.ts';
 import { backlogReplay } from '../../replay/backlog-replay.ts';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { hasLastingLoad } from '../../facts/load.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 import { beyondPeak } from './beyond-peak.ts';

@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
-import { gapId } from '../../../base/gap-names.ts';
 import { formatWholeShare } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { gapId } from '../../../findings/gap-names.ts';
 import { usesCores } from '../../../language/model/payloads.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
 import { takingPart } from '../../../language/model/uses.ts';

@@ -1,6 +1,8 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Span } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
+import { headlineOf } from '../../../findings/words/findings.ts';
+import { uncapitalised } from '../../../findings/words/grammar.ts';
 import { countAmount } from '../../../language/model/amounts.ts';
 import type { StepAttribute, StepKind } from '../../../language/model/builtins/steps.ts';
 import type { Expression } from '../../../language/model/code.ts';
@@ -14,8 +16,6 @@ import type { ChangeCode, SystemCode } from '../../../language/model/system-code
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { nodesOf } from '../../../language/model/value-operations.ts';
 import type { ListValue, Value } from '../../../language/model/values.ts';
-import { headlineOf } from '../../../words/findings.ts';
-import { uncapitalised } from '../../../words/grammar.ts';
 import { Stakes } from './stakes.ts';
 
 /** Thrown if a change can't be carried out as it is written. The message is a sentence without a full stop. */

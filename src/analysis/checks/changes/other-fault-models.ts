@@ -1,7 +1,7 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { tell } from '../../../findings/words/findings.ts';
 import type { Configuration } from '../../../language/model/expand/change-states.ts';
 import type { System } from '../../../language/model/system.ts';
-import { tell } from '../../../words/findings.ts';
 import type { Assessor, PhaseResult } from './exposure.ts';
 import type { Migration } from './migration.ts';
 

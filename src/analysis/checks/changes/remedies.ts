@@ -1,9 +1,9 @@
-import type { Fix } from '../../../base/finding.ts';
 import { counted } from '../../../base/units.ts';
 import { ifDecided, type Work } from '../../../base/work.ts';
+import type { Fix } from '../../../findings/finding.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import { isDomain } from '../../../language/model/domains.ts';
 import type { GroupCode } from '../../../language/model/system-code.ts';
-import { joined } from '../../../words/grammar.ts';
 import type { FactsOptions } from '../../facts/facts.ts';
 import { listUnreached } from './coverage.ts';
 import { Assessor } from './exposure.ts';

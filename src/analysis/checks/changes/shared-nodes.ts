@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
-import { joined } from '../../../words/grammar.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import type { Assessor } from './exposure.ts';
 import type { Migration } from './migration.ts';
 import type { Step } from './steps.ts';

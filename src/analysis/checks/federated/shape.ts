@@ -1,6 +1,6 @@
-import type { Finding, Label } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
 import { counted, listed } from '../../../base/units.ts';
+import type { Finding, Label } from '../../../findings/finding.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import { deploymentEnvironment, systemEnvironment } from '../../../language/model/environment.ts';
 import type { Environment } from '../../../language/model/evaluate/evaluate.ts';

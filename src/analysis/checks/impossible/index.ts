@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 import { nonterminatingRuns } from './nontermination.ts';
 import { splitAvailability } from './split-availability.ts';

@@ -1,7 +1,7 @@
-import type { Finding } from '../../../base/finding.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { listed } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { problems } from '../../../language/model/problems.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { formatDuration, formatRatio, listed, roundTo } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Criterion } from '../../../language/model/builtins/criteria.ts';
 import { targetedNodes } from '../../../language/model/fault-targets.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';

@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
 import { counted } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { ProtocolCode } from '../../../language/model/code.ts';
 import { type ProblemName, problems } from '../../../language/model/problems.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';

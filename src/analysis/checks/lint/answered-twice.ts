@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { type Span, spanAfter } from '../../../base/source.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { ProtocolCode, SpecificationCode, Statement } from '../../../language/model/code.ts';
 import { blocksOf } from '../../../language/model/walk.ts';
 import { alwaysReturns, mayReturn } from './unreachable.ts';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression, Property, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
 import { subexpressions } from '../../facts/expressions.ts';

@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
 import { once } from '../../../base/once.ts';
 import type { Span } from '../../../base/source.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression, Handler, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { walkStatements } from '../../../language/model/walk.ts';
 import { subexpressions } from '../../facts/expressions.ts';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { asWritten } from '../../wording/expression-text.ts';
 import { contentsOf } from './contents.ts';

@@ -1,5 +1,5 @@
-import type { Fix } from '../../../base/finding.ts';
 import { type Span, spanNear } from '../../../base/source.ts';
+import type { Fix } from '../../../findings/finding.ts';
 import type { ProtocolCode, StateVariable } from '../../../language/model/code.ts';
 
 /** Removes a declaration. The remaining blank line is left to the formatter. */

@@ -1,8 +1,8 @@
-import type { Finding, Fix } from '../../../base/finding.ts';
 import { spanNear } from '../../../base/source.ts';
 import { counted } from '../../../base/units.ts';
+import type { Finding, Fix } from '../../../findings/finding.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import type { Expression, ProtocolCode } from '../../../language/model/code.ts';
-import { joined } from '../../../words/grammar.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import { asWritten } from '../../wording/expression-text.ts';
 import { contentsOf } from './contents.ts';

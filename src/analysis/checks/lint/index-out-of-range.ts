@@ -1,5 +1,5 @@
-import type { Finding, Fix } from '../../../base/finding.ts';
 import { type Span, spanAfter } from '../../../base/source.ts';
+import type { Finding, Fix } from '../../../findings/finding.ts';
 import type { Expression, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { blocksOf, childrenOf, expressionsOf, walkExpression } from '../../../language/model/walk.ts';
 import { asWritten } from '../../wording/expression-text.ts';

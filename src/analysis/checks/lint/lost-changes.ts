@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { type Span, spanNear } from '../../../base/source.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { blocksOf, childrenOf, expressionsOf } from '../../../language/model/walk.ts';
 import { asWritten } from '../../wording/expression-text.ts';

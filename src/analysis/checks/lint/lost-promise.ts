@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
 import { once } from '../../../base/once.ts';
 import { spanBefore } from '../../../base/source.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { usesSync } from '../../../language/model/disk-writes.ts';
 import { subexpressions } from '../../facts/expressions.ts';

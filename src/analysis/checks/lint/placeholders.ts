@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression, Handler, ProtocolCode } from '../../../language/model/code.ts';
 import { expressionsOf, walkExpression, walkStatements } from '../../../language/model/walk.ts';
 import { codeWith } from './contents.ts';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { blocksOf } from '../../../language/model/walk.ts';
 import { subexpressions } from '../../facts/expressions.ts';

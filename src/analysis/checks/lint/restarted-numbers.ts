@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression, ProtocolCode, Statement, StateVariable } from '../../../language/model/code.ts';
 import { childrenOf, walkStatements } from '../../../language/model/walk.ts';
 import { subexpressions } from '../../facts/expressions.ts';

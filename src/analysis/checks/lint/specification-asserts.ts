@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { SpecificationCode } from '../../../language/model/code.ts';
 import { walkStatements } from '../../../language/model/walk.ts';
 

@@ -1,8 +1,8 @@
-import type { Finding, Fix, TextEdit } from '../../../base/finding.ts';
 import { spanAfter } from '../../../base/source.ts';
+import type { Finding, Fix, TextEdit } from '../../../findings/finding.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import type { Expression, Handler, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { childrenOf, walkStatements } from '../../../language/model/walk.ts';
-import { joined } from '../../../words/grammar.ts';
 import { asWritten } from '../../wording/expression-text.ts';
 import { contentsOf } from './contents.ts';
 import { emptyHandler, removal } from './fixes.ts';

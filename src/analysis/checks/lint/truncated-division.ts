@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { spanBefore } from '../../../base/source.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { isNumberFunction, numberFunctions } from '../../../language/model/builtins/functions.ts';
 import type { Expression, ProtocolCode } from '../../../language/model/code.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression, Handler, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { childrenOf, expressionsOf } from '../../../language/model/walk.ts';
 import { subexpressions } from '../../facts/expressions.ts';

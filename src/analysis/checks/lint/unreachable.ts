@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { spanNear } from '../../../base/source.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { blocksOf, isNone } from '../../../language/model/walk.ts';
 import { unconverted } from '../../facts/expressions.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { spanNear } from '../../../base/source.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { ProtocolCode } from '../../../language/model/code.ts';
 import { emptyHandler, removal } from './fixes.ts';
 import { usesOf } from './uses.ts';

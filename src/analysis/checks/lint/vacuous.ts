@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import type { Expression, Property, ProtocolCode } from '../../../language/model/code.ts';
-import { joined } from '../../../words/grammar.ts';
 import { subexpressions } from '../../facts/expressions.ts';
 import { asWritten, formatValue } from '../../wording/expression-text.ts';
 import { type Decision, decide } from './decide.ts';

@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
-import { gapId } from '../../../base/gap-names.ts';
 import { listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { gapId } from '../../../findings/gap-names.ts';
 import type { Expression, ProtocolCode } from '../../../language/model/code.ts';
 import { conjuncts } from '../../../language/model/conjuncts.ts';
 import { networkOf } from '../../../language/model/network/carriers.ts';

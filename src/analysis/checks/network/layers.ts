@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
-import { gapId } from '../../../base/gap-names.ts';
 import { listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { gapId } from '../../../findings/gap-names.ts';
 import { listLayersBelow, listRelays } from '../../../language/model/layers.ts';
 import { accessOf } from '../../../language/model/network/access.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';

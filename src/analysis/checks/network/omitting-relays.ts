@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import { listOwnServices } from '../../../language/model/service.ts';
 import type { Deployment, FaultModel } from '../../../language/model/system.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
-import { gapId } from '../../../base/gap-names.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { gapId } from '../../../findings/gap-names.ts';
 import { statesRoutes } from '../../../language/model/needed-routes.ts';
 import { networkOf } from '../../../language/model/network/carriers.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';

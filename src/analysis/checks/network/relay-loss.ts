@@ -1,6 +1,6 @@
-import type { Finding, Label } from '../../../base/finding.ts';
 import { BoundedMemo } from '../../../base/memo.ts';
 import { listed } from '../../../base/units.ts';
+import type { Finding, Label } from '../../../findings/finding.ts';
 import { zonesPhrase } from '../../../language/model/domains.ts';
 import { statesRoutes } from '../../../language/model/needed-routes.ts';
 import type { System } from '../../../language/model/system.ts';

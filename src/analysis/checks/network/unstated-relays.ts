@@ -1,13 +1,13 @@
 import { foldNames } from '../../../base/copy-names.ts';
-import type { Fact } from '../../../base/explanation/explanation.ts';
-import { noTrigger } from '../../../base/explanation/trigger.ts';
-import type { Finding } from '../../../base/finding.ts';
-import { gapId } from '../../../base/gap-names.ts';
 import type { Span } from '../../../base/source.ts';
 import { spanAfter, spanBefore } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
+import { noTrigger } from '../../../findings/explanation/trigger.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { gapId } from '../../../findings/gap-names.ts';
+import { tell } from '../../../findings/words/findings.ts';
 import type { GroupCode, SystemCode } from '../../../language/model/system-code.ts';
-import { tell } from '../../../words/findings.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 import { type DoubtfulRelay, findNeededRelays, type NeededRelays } from './needed-relays.ts';
 

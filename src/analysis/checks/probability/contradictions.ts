@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { formatDuration, formatRatio } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 
 /** The relative difference between two downtimes that is put down to rounding. */

@@ -1,7 +1,7 @@
-import type { Finding } from '../../../base/finding.ts';
-import { gapId } from '../../../base/gap-names.ts';
 import type { Span } from '../../../base/source.ts';
 import { counted, formatNumber, formatRatio } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { gapId } from '../../../findings/gap-names.ts';
 import { isDomainBudget, needsChoice, zonesOfBudget, zonesPhrase } from '../../../language/model/domains.ts';
 import type { Budget, FaultModel, System } from '../../../language/model/system.ts';
 import { declaredChance } from '../../../theory/probability/uptimes.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
-import { gapId } from '../../../base/gap-names.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { gapId } from '../../../findings/gap-names.ts';
 import { mentioned, withDependencies } from '../../facts/mentions.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 import { uptimeAttributes } from './contradictions.ts';

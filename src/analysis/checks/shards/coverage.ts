@@ -1,5 +1,5 @@
-import { gapId } from '../../../base/gap-names.ts';
 import { counted, listed } from '../../../base/units.ts';
+import { gapId } from '../../../findings/gap-names.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { saysUptime } from '../../../theory/probability/uptimes.ts';
 import { otherReplicas, placementRule } from '../../facts/shards/partitions.ts';

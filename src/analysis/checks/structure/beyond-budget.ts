@@ -1,6 +1,6 @@
-import type { Finding, Fix } from '../../../base/finding.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
 import { counted, formatDuration } from '../../../base/units.ts';
+import type { Finding, Fix } from '../../../findings/finding.ts';
 import { isWithinCuts, linksCutBy } from '../../../language/model/cut-links.ts';
 import { zonesPhrase } from '../../../language/model/domains.ts';
 import { type ActiveFault, type BudgetExcess, budgetCovers, excessOf } from '../../../language/model/fault-budget.ts';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { WithFixes } from '../../scorecard/check-findings.ts';
 import { beyondBudget } from './beyond-budget.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { System } from '../../../language/model/system.ts';
 import { coversUnsynced } from '../../facts/lost-disks.ts';

@@ -1,5 +1,5 @@
-import type { Finding, Fix } from '../../../base/finding.ts';
 import { durationLiteral, formatDuration, formatRatio } from '../../../base/units.ts';
+import type { Finding, Fix } from '../../../findings/finding.ts';
 import { exceeds, formatDelay, median, supremum } from '../../../language/model/distributions.ts';
 import type { System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';

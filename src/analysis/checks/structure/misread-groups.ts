@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
 import { spanAfter, spanBefore, spanNear } from '../../../base/source.ts';
 import { counted, listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import type { NodeBudget } from '../../../language/model/domains.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';

@@ -1,6 +1,6 @@
-import type { Finding, Fix } from '../../../base/finding.ts';
 import { spanAfter, spanNear } from '../../../base/source.ts';
 import { counted, listed } from '../../../base/units.ts';
+import type { Finding, Fix } from '../../../findings/finding.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import { listStopBudgets } from '../../../language/model/crash-lengths.ts';
 import { isDomain, type NodeBudget } from '../../../language/model/domains.ts';

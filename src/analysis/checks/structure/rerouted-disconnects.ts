@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
 import type { System } from '../../../language/model/system.ts';
 import { graphOf } from '../../../theory/graphs/graph.ts';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { callersText, isAmong } from '../../../language/model/callers.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';

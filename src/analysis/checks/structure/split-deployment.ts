@@ -1,4 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { phraseFacts } from '../../../findings/words/facts.ts';
+import { toSentence } from '../../../findings/words/grammar.ts';
 import { addCarriers, asCarried, networkOf } from '../../../language/model/network/carriers.ts';
 import { listRunning, networkFigures } from '../../../language/model/network-goal.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
@@ -6,8 +8,6 @@ import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { sidesOf } from '../../../theory/graphs/connectivity.ts';
 import { graphOf } from '../../../theory/graphs/graph.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
-import { phraseFacts } from '../../../words/facts.ts';
-import { toSentence } from '../../../words/grammar.ts';
 import { explainCarriers } from '../../harms/carriers.ts';
 import { networkNamesOf, talks } from '../network/routed-deployments.ts';
 import { linkedNodes, listedNodes, protocolName } from './names.ts';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { ProtocolCode } from '../../../language/model/code.ts';
 import { displayName } from '../../../language/model/product.ts';
 import type { System } from '../../../language/model/system.ts';

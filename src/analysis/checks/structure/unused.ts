@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { counted } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { isDomain, isEmptyZone } from '../../../language/model/domains.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { System } from '../../../language/model/system.ts';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { System } from '../../../language/model/system.ts';
 import { deploymentName } from '../../wording/words.ts';
 import { answersLost } from '../lint/early-answer.ts';

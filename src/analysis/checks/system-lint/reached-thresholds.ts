@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { counted, listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression, ProtocolCode, Statement } from '../../../language/model/code.ts';
 import { deploymentEnvironment } from '../../../language/model/environment.ts';
 import type { Deployment } from '../../../language/model/system.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
-import { joined } from '../../../words/grammar.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import { roleNodes } from '../../fixes/timer-fixes.ts';
 import { deploymentName } from '../../wording/words.ts';
 import { setInRecover, startOnlyTimers, whyTimersStop } from '../lint/timers.ts';

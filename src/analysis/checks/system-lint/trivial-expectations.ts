@@ -1,4 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { Expectation, Scenario } from '../../../language/model/scenario.ts';
@@ -6,7 +7,6 @@ import type { System } from '../../../language/model/system.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';
 import type { Value } from '../../../language/model/values.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
-import { joined } from '../../../words/grammar.ts';
 import { constantsOf, evaluated, keyOf } from '../../facts/ranges/conditions.ts';
 import { anyTruth, cutAt, either, type NumberRange, type TruthRange, truth } from '../../facts/ranges/range.ts';
 import { contentsOf } from '../lint/contents.ts';

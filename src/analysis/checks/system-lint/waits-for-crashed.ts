@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { counted } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { deploymentEnvironment } from '../../../language/model/environment.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
 import { Facts } from '../../facts/facts.ts';

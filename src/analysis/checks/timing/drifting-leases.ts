@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { formatDuration, formatRatio, listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression, ProtocolCode } from '../../../language/model/code.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { Type } from '../../../language/model/types.ts';

@@ -1,8 +1,8 @@
-import type { Finding } from '../../../base/finding.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
 import { formatDuration, formatRatio, roundTo } from '../../../base/units.ts';
 import { Work } from '../../../base/work.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Handler, ProtocolCode } from '../../../language/model/code.ts';
 import { fingerprintOf } from '../../../language/model/fingerprint.ts';
 import { asCarried } from '../../../language/model/network/carriers.ts';

@@ -1,7 +1,7 @@
-import type { Finding } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
 import { formatDuration } from '../../../base/units.ts';
 import { ifDecided, Work } from '../../../base/work.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { largestInt } from '../../../language/model/arithmetic.ts';
 import { deploymentEnvironment } from '../../../language/model/environment.ts';
 import { EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';

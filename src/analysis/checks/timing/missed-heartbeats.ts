@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
 import { formatDuration } from '../../../base/units.ts';
 import { Work } from '../../../base/work.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { asCarried } from '../../../language/model/network/carriers.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';

@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
 import { counted, formatDuration } from '../../../base/units.ts';
 import { Work } from '../../../base/work.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { triggerHead } from '../../../language/model/trigger-names.ts';
 import type { Workload, WorkloadCall } from '../../../language/model/workload.ts';

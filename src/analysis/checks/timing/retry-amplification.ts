@@ -1,7 +1,7 @@
-import type { Finding } from '../../../base/finding.ts';
 import { counted, formatDuration, formatNumber } from '../../../base/units.ts';
 import { Work } from '../../../base/work.ts';
-import { joined } from '../../../words/grammar.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import { maxTimerWork } from '../../fixes/timer-fixes.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
 import { amplificationOf, type RetryLayer } from './amplification.ts';

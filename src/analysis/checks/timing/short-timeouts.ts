@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
 import { counted, formatDuration, formatRatio, roundTo } from '../../../base/units.ts';
 import { orOutOfWork, Work } from '../../../base/work.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { Workload, WorkloadCall } from '../../../language/model/workload.ts';

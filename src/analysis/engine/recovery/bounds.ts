@@ -1,4 +1,4 @@
-import { isLoss } from '../../../base/outcomes.ts';
+import { isLoss } from '../../../findings/outcomes.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { mayChangeRoutes, nodesBehind } from '../../needs/needed-nodes.ts';

@@ -1,4 +1,4 @@
-import { isLoss, type OutcomeName } from '../../../base/outcomes.ts';
+import { isLoss, type OutcomeName } from '../../../findings/outcomes.ts';
 import type { RecoveryGoal } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
 import { acceptanceOf } from '../../rules/accept.ts';

@@ -1,4 +1,4 @@
-import { outcomesOf } from '../../../base/outcomes.ts';
+import { outcomesOf } from '../../../findings/outcomes.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { overloadsUnder } from '../../facts/overload.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';

@@ -1,6 +1,6 @@
 import { formatSpacedTime } from '../../../base/units.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
-import { joined } from '../../../words/grammar.ts';
 import { YearlyDowntime } from '../../engine/index.ts';
 import { type Comparison, type FigureChange, leastDifference } from '../../scorecard/compare.ts';
 import type { GoalChange } from '../../scorecard/goal-kind.ts';

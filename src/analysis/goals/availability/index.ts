@@ -1,7 +1,7 @@
-import { type GapId, gapId } from '../../../base/gap-names.ts';
 import { formatRatio, listed } from '../../../base/units.ts';
-import { gapsOf } from '../../../base/verdict.ts';
 import { ifDecided } from '../../../base/work.ts';
+import { type GapId, gapId } from '../../../findings/gap-names.ts';
+import { gapsOf } from '../../../findings/verdict.ts';
 import type { GoalOwner } from '../../../language/model/service.ts';
 import { type Goal, listGoals } from '../../../language/model/service-goal.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';

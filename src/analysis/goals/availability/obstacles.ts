@@ -1,5 +1,5 @@
-import type { ForbiddingFigure } from '../../../base/repair.ts';
 import { ifDecided } from '../../../base/work.ts';
+import type { ForbiddingFigure } from '../../../findings/repair.ts';
 import type { Service } from '../../../language/model/service.ts';
 import { listGoals } from '../../../language/model/service-goal.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';

@@ -1,4 +1,4 @@
-import { type Verdict, verdictOn } from '../../../base/verdict.ts';
+import { type Verdict, verdictOn } from '../../../findings/verdict.ts';
 import type { Calls, Goal } from '../../../language/model/service-goal.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import type { Engine, Omission, YearlyDowntime } from '../../engine/index.ts';

@@ -1,11 +1,11 @@
-import type { Finding } from '../../../base/finding.ts';
 import { formatTime, listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { tell } from '../../../findings/words/findings.ts';
 import { displayName } from '../../../language/model/product.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { graphOf } from '../../../theory/graphs/graph.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
-import { tell } from '../../../words/findings.ts';
 import { acceptHead, narrowest, orAccept } from '../../harms/accept-lines.ts';
 import { explainCallerOutage, findReachedTargets } from '../../harms/caller-outage.ts';
 import { type Caller, type CallerOutage, listServers } from '../../needs/callers.ts';

@@ -1,4 +1,4 @@
-import type { Measure, Replay } from '../../../base/replay.ts';
+import type { Measure, Replay } from '../../../findings/replay.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { nameCaller } from '../../harms/caller-outage.ts';

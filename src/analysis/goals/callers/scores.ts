@@ -1,6 +1,6 @@
 import type { Span } from '../../../base/source.ts';
-import { leaveOpen, type Verdict, verdictOn } from '../../../base/verdict.ts';
 import { OutOfWork, orOutOfWork } from '../../../base/work.ts';
+import { leaveOpen, type Verdict, verdictOn } from '../../../findings/verdict.ts';
 import { withOwnGoals } from '../../../language/model/service.ts';
 import { covers, findDowntimeGoal, listGoals } from '../../../language/model/service-goal.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';

@@ -1,5 +1,5 @@
 import { listed } from '../../../base/units.ts';
-import { gapsOf, harmsOf, type Verdict } from '../../../base/verdict.ts';
+import { gapsOf, harmsOf, type Verdict } from '../../../findings/verdict.ts';
 import type { Deployment, FaultModel } from '../../../language/model/system.ts';
 import type { Assessment, Gap, Harm } from '../../engine/index.ts';
 import { acceptHead, narrowest, orAccept } from '../../harms/accept-lines.ts';

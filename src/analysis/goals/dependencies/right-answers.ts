@@ -1,4 +1,4 @@
-import { harmsOf, type Verdict, verdictOn } from '../../../base/verdict.ts';
+import { harmsOf, type Verdict, verdictOn } from '../../../findings/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import { type Gap, type Harm, isWorkLimit } from '../../engine/index.ts';
 import { harmFinding } from '../../harms/harm-finding.ts';

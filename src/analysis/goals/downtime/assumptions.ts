@@ -1,8 +1,8 @@
 import { formatDuration, listed } from '../../../base/units.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import { listGoals } from '../../../language/model/service-goal.ts';
 import type { System } from '../../../language/model/system.ts';
-import { joined } from '../../../words/grammar.ts';
 import { pausesOf } from '../../facts/pauses.ts';
 import { listOwners } from '../../needs/goal-owners.ts';
 import type { Sheet } from '../../scorecard/sheet.ts';

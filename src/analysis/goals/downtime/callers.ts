@@ -1,6 +1,6 @@
-import { gapId } from '../../../base/gap-names.ts';
-import { gapsOf, harmsOf, leaveOpen, type Verdict } from '../../../base/verdict.ts';
 import { OutOfWork } from '../../../base/work.ts';
+import { gapId } from '../../../findings/gap-names.ts';
+import { gapsOf, harmsOf, leaveOpen, type Verdict } from '../../../findings/verdict.ts';
 import type { Calls, Goal } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { callsText } from '../../../language/model/text/metric-text.ts';

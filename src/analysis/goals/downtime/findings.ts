@@ -1,12 +1,12 @@
-import type { Explanation } from '../../../base/explanation/explanation.ts';
-import type { Trigger } from '../../../base/explanation/trigger.ts';
-import type { Finding } from '../../../base/finding.ts';
 import { listed } from '../../../base/units.ts';
+import type { Explanation } from '../../../findings/explanation/explanation.ts';
+import type { Trigger } from '../../../findings/explanation/trigger.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { tell } from '../../../findings/words/findings.ts';
 import type { GoalOwner } from '../../../language/model/service.ts';
 import type { Goal } from '../../../language/model/service-goal.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
-import { tell } from '../../../words/findings.ts';
 import { type Breach, breachOf, type Course, type Engine, type Overrun } from '../../engine/index.ts';
 import { parametersOfPauses } from '../../facts/mentions.ts';
 import { listFaults, listNodeFaults } from '../../facts/named-faults.ts';

@@ -1,5 +1,5 @@
-import { type GapId, gapId } from '../../../base/gap-names.ts';
 import { formatSpacedTime, listed } from '../../../base/units.ts';
+import { type GapId, gapId } from '../../../findings/gap-names.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Engine, OutageDoubt } from '../../engine/index.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';

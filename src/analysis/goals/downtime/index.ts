@@ -1,5 +1,5 @@
 import { formatDuration, listed } from '../../../base/units.ts';
-import { addGaps, gapsOf, harmsOf, type Verdict, verdictOn } from '../../../base/verdict.ts';
+import { addGaps, gapsOf, harmsOf, type Verdict, verdictOn } from '../../../findings/verdict.ts';
 import { zonesPhrase } from '../../../language/model/domains.ts';
 import type { GoalOwner } from '../../../language/model/service.ts';
 import { covers, type Goal, listGoals } from '../../../language/model/service-goal.ts';

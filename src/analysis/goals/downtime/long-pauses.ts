@@ -1,9 +1,9 @@
-import type { Finding } from '../../../base/finding.ts';
 import { durationLiteral, formatDuration } from '../../../base/units.ts';
-import { breaksWith, gapsOf, harmsOf, holdsOn, leaveOpen, type Verdict } from '../../../base/verdict.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { breaksWith, gapsOf, harmsOf, holdsOn, leaveOpen, type Verdict } from '../../../findings/verdict.ts';
+import { tell } from '../../../findings/words/findings.ts';
 import type { GoalOwner } from '../../../language/model/service.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
-import { tell } from '../../../words/findings.ts';
 import { type Assessment, type Engine, OutageLengths, type Overrun, witnessOf } from '../../engine/index.ts';
 import { boundReroute } from '../../facts/links.ts';
 import { boundRetries } from '../../facts/pauses.ts';

@@ -1,4 +1,4 @@
-import type { Replay, ReplayFault } from '../../../base/replay.ts';
+import type { Replay, ReplayFault } from '../../../findings/replay.ts';
 import type { GoalOwner } from '../../../language/model/service.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import type { Overrun } from '../../engine/index.ts';

@@ -1,4 +1,4 @@
-import { outcomesOf } from '../../../base/outcomes.ts';
+import { outcomesOf } from '../../../findings/outcomes.ts';
 import { isDomain, isZoneWithin, zonesOfBudget } from '../../../language/model/domains.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';

@@ -1,4 +1,4 @@
-import { breaksWith, leaveOpen, type Verdict } from '../../../base/verdict.ts';
+import { breaksWith, leaveOpen, type Verdict } from '../../../findings/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { Goal } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';

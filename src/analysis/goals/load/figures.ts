@@ -1,6 +1,6 @@
 import { counted, formatDuration, formatRatio, formatRoundedRate, roundTo } from '../../../base/units.ts';
-import type { NonEmpty } from '../../../base/verdict.ts';
 import { inBoth, type Versions } from '../../../base/versions.ts';
+import type { NonEmpty } from '../../../findings/verdict.ts';
 import { mean } from '../../../language/model/distributions.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { LoadGoal } from '../../../language/model/service-goal.ts';

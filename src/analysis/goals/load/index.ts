@@ -1,9 +1,9 @@
-import type { Finding, Fix } from '../../../base/finding.ts';
-import { gapId } from '../../../base/gap-names.ts';
 import { isClose } from '../../../base/traffic.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
 import { formatShare } from '../../../base/units.ts';
-import { allOf, gapsOf, harmsOf, leaveOpen, mapNonEmpty, type Verdict } from '../../../base/verdict.ts';
+import type { Finding, Fix } from '../../../findings/finding.ts';
+import { gapId } from '../../../findings/gap-names.ts';
+import { allOf, gapsOf, harmsOf, leaveOpen, mapNonEmpty, type Verdict } from '../../../findings/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { LoadGoal } from '../../../language/model/service-goal.ts';
 import { hasLoadGoals, listLoadGoals } from '../../../language/model/service-goal.ts';

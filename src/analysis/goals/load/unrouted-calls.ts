@@ -1,12 +1,12 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
-import { noTrigger } from '../../../base/explanation/trigger.ts';
-import type { Finding } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
+import { noTrigger } from '../../../findings/explanation/trigger.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { tell } from '../../../findings/words/findings.ts';
 import type { Service } from '../../../language/model/service.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { noDamage } from '../../../theory/paths/failures.ts';
 import { Paths } from '../../../theory/paths/paths.ts';
-import { tell } from '../../../words/findings.ts';
 import type { Engine } from '../../engine/index.ts';
 import { explainCarriers } from '../../harms/carriers.ts';
 import { foldNodeNames } from '../../services/chain-facts.ts';

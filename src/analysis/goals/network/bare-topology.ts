@@ -1,10 +1,10 @@
-import type { Explanation } from '../../../base/explanation/explanation.ts';
-import type { Finding } from '../../../base/finding.ts';
 import { spanAfter } from '../../../base/source.ts';
 import { listed } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
+import type { Explanation } from '../../../findings/explanation/explanation.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { tell } from '../../../findings/words/findings.ts';
 import type { System } from '../../../language/model/system.ts';
-import { tell } from '../../../words/findings.ts';
 import type { Facts } from '../../facts/facts.ts';
 import { listDamage } from '../../facts/named-faults.ts';
 import { isSplit } from '../../facts/network-figures.ts';

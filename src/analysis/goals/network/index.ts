@@ -1,5 +1,5 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { formatShare } from '../../../base/units.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
 import type { Deployment, FaultModel } from '../../../language/model/system.ts';
 import type { BrokenRequirement } from '../../fixes/directions.ts';
 import type { FixDirection, FixTrials } from '../../fixes/fixes.ts';

@@ -1,8 +1,8 @@
-import { addAsides, type Fact } from '../../../base/explanation/explanation.ts';
-import type { Finding, Fix } from '../../../base/finding.ts';
 import { formatBandwidth } from '../../../base/units.ts';
+import { addAsides, type Fact } from '../../../findings/explanation/explanation.ts';
+import type { Finding, Fix } from '../../../findings/finding.ts';
+import { tell } from '../../../findings/words/findings.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
-import { tell } from '../../../words/findings.ts';
 import type { Facts } from '../../facts/facts.ts';
 import type { FixTrials } from '../../fixes/fixes.ts';
 import { helpWith } from '../../fixes/fixes.ts';

@@ -1,6 +1,6 @@
-import type { Fix } from '../../../base/finding.ts';
 import { counted, formatShare } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
+import type { Fix } from '../../../findings/finding.ts';
 import { nameLink } from '../../../language/model/network/link-names.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { System } from '../../../language/model/system.ts';

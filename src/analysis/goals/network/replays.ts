@@ -1,5 +1,5 @@
-import type { NetworkMeasure, Replay } from '../../../base/replay.ts';
 import { ifDecided } from '../../../base/work.ts';
+import type { NetworkMeasure, Replay } from '../../../findings/replay.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import { conjuncts } from '../../../language/model/conjuncts.ts';
 import { isExempt, measuredNames } from '../../../language/model/network-goal.ts';

@@ -1,6 +1,6 @@
-import type { TextEdit } from '../../../base/finding.ts';
 import { spanAfter } from '../../../base/source.ts';
 import { counted, formatBandwidth, listed } from '../../../base/units.ts';
+import type { TextEdit } from '../../../findings/finding.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import type { LinkId } from '../../../language/model/network/link-id.ts';
 import { distinctLinks, endsOf, filterLinks } from '../../../language/model/network/link-id.ts';

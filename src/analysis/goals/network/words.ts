@@ -1,6 +1,6 @@
 import { formatShare, listed } from '../../../base/units.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import type { Deployment, FaultModel } from '../../../language/model/system.ts';
-import { joined } from '../../../words/grammar.ts';
 import { describeMargin } from '../../wording/network-words.ts';
 import type { RequirementScore } from '../requirements/scores.ts';
 

@@ -1,6 +1,6 @@
-import { gapId } from '../../../base/gap-names.ts';
-import { predicateOf } from '../../../base/outcomes.ts';
-import { gapsOf, type Verdict } from '../../../base/verdict.ts';
+import { gapId } from '../../../findings/gap-names.ts';
+import { predicateOf } from '../../../findings/outcomes.ts';
+import { gapsOf, type Verdict } from '../../../findings/verdict.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { PartitionGoal, Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';

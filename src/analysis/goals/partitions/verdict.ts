@@ -1,4 +1,4 @@
-import { allOf, breaksWith, leaveOpen, mapNonEmpty, type Verdict, verdictOn } from '../../../base/verdict.ts';
+import { allOf, breaksWith, leaveOpen, mapNonEmpty, type Verdict, verdictOn } from '../../../findings/verdict.ts';
 import { addCarriers } from '../../../language/model/network/carriers.ts';
 import type { PartitionGoal, Service } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';

@@ -1,9 +1,9 @@
 import { durationLiteral, formatTime, listed } from '../../../base/units.ts';
+import { phraseReasons } from '../../../findings/words/facts.ts';
+import { uncapitalised } from '../../../findings/words/grammar.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { RecoveryGoal } from '../../../language/model/service.ts';
 import type { Deployment } from '../../../language/model/system.ts';
-import { phraseReasons } from '../../../words/facts.ts';
-import { uncapitalised } from '../../../words/grammar.ts';
 import { type Course, type Engine, exceeds, type Harm, type LostData } from '../../engine/index.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';
 import { findLastingCongestion } from '../../harms/congestion.ts';

@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
-import { withAsides } from '../../../base/finding.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { withAsides } from '../../../findings/finding.ts';
 import type { RecoveryGoal } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { type Course, type Engine, exceeds, type Harm, type Recovery } from '../../engine/index.ts';

@@ -1,12 +1,12 @@
-import type { Explanation, Fact, Outcome } from '../../../base/explanation/explanation.ts';
-import { addAsides } from '../../../base/explanation/explanation.ts';
-import type { Finding } from '../../../base/finding.ts';
-import { isLoss } from '../../../base/outcomes.ts';
+import type { Explanation, Fact, Outcome } from '../../../findings/explanation/explanation.ts';
+import { addAsides } from '../../../findings/explanation/explanation.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { isLoss } from '../../../findings/outcomes.ts';
+import { phraseFacts } from '../../../findings/words/facts.ts';
+import { tell } from '../../../findings/words/findings.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { hasFaults } from '../../../theory/quorums/fault-sets.ts';
-import { phraseFacts } from '../../../words/facts.ts';
-import { tell } from '../../../words/findings.ts';
 import { breachOf, type Conflict, type Course, type Engine, exceeds, type Gap, type Harm } from '../../engine/index.ts';
 import { pausesOf } from '../../facts/pauses.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';

@@ -1,5 +1,5 @@
 import { listed } from '../../../base/units.ts';
-import { allOf, verdictOn } from '../../../base/verdict.ts';
+import { allOf, verdictOn } from '../../../findings/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Harm } from '../../engine/index.ts';

@@ -1,4 +1,4 @@
-import type { ForbiddingFigure } from '../../../base/repair.ts';
+import type { ForbiddingFigure } from '../../../findings/repair.ts';
 import { goalUnder, type Service } from '../../../language/model/service.ts';
 import { findDowntimeLimit } from '../../../language/model/service-goal.ts';
 import type { FaultModel } from '../../../language/model/system.ts';

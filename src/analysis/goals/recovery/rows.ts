@@ -1,9 +1,9 @@
-import type { RecoveryFigure, RecoveryRow } from '../../../base/recovery-row.ts';
 import { formatSpacedTime, listed } from '../../../base/units.ts';
-import { asAnswer, gapsOf, type Verdict } from '../../../base/verdict.ts';
+import type { RecoveryFigure, RecoveryRow } from '../../../findings/recovery-row.ts';
+import { asAnswer, gapsOf, type Verdict } from '../../../findings/verdict.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
-import { joined } from '../../../words/grammar.ts';
 import type { Gap, LostData, Recovery } from '../../engine/index.ts';
 import { conditionOf } from '../../harms/gap-words.ts';
 import type { Scorecard } from '../../scorecard/scorecard.ts';

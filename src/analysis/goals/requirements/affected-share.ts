@@ -1,7 +1,7 @@
-import type { Finding } from '../../../base/finding.ts';
-import { withAsides } from '../../../base/finding.ts';
 import { formatCount, formatRatio, listed, roundTo } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { withAsides } from '../../../findings/finding.ts';
 import type { Requirement } from '../../../language/model/code.ts';
 import type { Sharding } from '../../../language/model/shards/sharding.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';

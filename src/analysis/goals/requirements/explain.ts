@@ -1,7 +1,7 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
-import type { Finding } from '../../../base/finding.ts';
-import { withAsides } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { withAsides } from '../../../findings/finding.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import { declaredChance } from '../../../theory/probability/uptimes.ts';
 import type { Facts } from '../../facts/facts.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Requirement } from '../../../language/model/code.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { equalValues } from '../../../language/model/value-operations.ts';

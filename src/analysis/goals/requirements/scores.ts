@@ -1,4 +1,4 @@
-import { verdictOn } from '../../../base/verdict.ts';
+import { verdictOn } from '../../../findings/verdict.ts';
 import { isExempt } from '../../../language/model/network-goal.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import type { Facts } from '../../facts/facts.ts';

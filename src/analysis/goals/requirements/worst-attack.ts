@@ -1,4 +1,4 @@
-import type { Replay } from '../../../base/replay.ts';
+import type { Replay } from '../../../findings/replay.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { type Engine, type Harm, isRisk } from '../../engine/index.ts';
 import { isExcused } from '../../needs/judged-by-goals.ts';

@@ -1,12 +1,12 @@
-import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
-import type { Fault, Trigger } from '../../../base/explanation/trigger.ts';
-import type { Finding } from '../../../base/finding.ts';
-import { withAsides } from '../../../base/finding.ts';
-import type { Replay } from '../../../base/replay.ts';
 import type { Span } from '../../../base/source.ts';
+import type { Explanation, Fact } from '../../../findings/explanation/explanation.ts';
+import type { Fault, Trigger } from '../../../findings/explanation/trigger.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { withAsides } from '../../../findings/finding.ts';
+import type { Replay } from '../../../findings/replay.ts';
+import { tell } from '../../../findings/words/findings.ts';
 import type { GoalOwner } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
-import { tell } from '../../../words/findings.ts';
 import type { Engine } from '../../engine/index.ts';
 import { listFaults } from '../../facts/named-faults.ts';
 import { nameComponent } from '../../harms/breach.ts';

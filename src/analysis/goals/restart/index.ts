@@ -1,5 +1,5 @@
-import { gapId } from '../../../base/gap-names.ts';
-import { gapsOf, harmsOf } from '../../../base/verdict.ts';
+import { gapId } from '../../../findings/gap-names.ts';
+import { gapsOf, harmsOf } from '../../../findings/verdict.ts';
 import type { GoalOwner } from '../../../language/model/service.ts';
 import { failuresIn } from '../../needs/what-if.ts';
 import type { GoalKind } from '../../scorecard/goal-kind.ts';

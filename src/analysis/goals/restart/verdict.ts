@@ -1,4 +1,4 @@
-import { addGaps, allOf, breaksWith, holdsOn, leaveOpen, type Verdict, verdictOn } from '../../../base/verdict.ts';
+import { addGaps, allOf, breaksWith, holdsOn, leaveOpen, type Verdict, verdictOn } from '../../../findings/verdict.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Assessment, Engine, Gap, Harm } from '../../engine/index.ts';
 import { failuresIn } from '../../needs/what-if.ts';

@@ -1,5 +1,5 @@
 /* The sampled wave that stands for an estimated time. */
-import type { Arrivals } from '../../../base/explanation/arrivals.ts';
+import type { Arrivals } from '../../../findings/explanation/arrivals.ts';
 import { listGroupUplinks } from '../../../language/model/network/group-uplinks.ts';
 import { type Margin, measureWave, type Question } from './figures.ts';
 import type { Samples } from './samples.ts';

@@ -1,8 +1,8 @@
 /* Judges the `expect` lines of a scenario by the `spreads` line of its protocol, without a run. */
 import { lastWhere } from '../../../base/bisect.ts';
-import type { Arrivals } from '../../../base/explanation/arrivals.ts';
 import { once } from '../../../base/once.ts';
 import { ifDecided, type Work } from '../../../base/work.ts';
+import type { Arrivals } from '../../../findings/explanation/arrivals.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import { systemEnvironment } from '../../../language/model/environment.ts';
 import { evaluate } from '../../../language/model/evaluate/evaluate.ts';

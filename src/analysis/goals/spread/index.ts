@@ -1,6 +1,6 @@
-import { gapId } from '../../../base/gap-names.ts';
-import { breaksWith, holdsOn, leaveOpen, type Verdict } from '../../../base/verdict.ts';
 import { Work } from '../../../base/work.ts';
+import { gapId } from '../../../findings/gap-names.ts';
+import { breaksWith, holdsOn, leaveOpen, type Verdict } from '../../../findings/verdict.ts';
 import { payloadBytesOf } from '../../../language/model/payloads.ts';
 import type { System } from '../../../language/model/system.ts';
 import { spreadsOf } from '../../facts/spreads.ts';

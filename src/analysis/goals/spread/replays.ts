@@ -1,4 +1,4 @@
-import type { Replay } from '../../../base/replay.ts';
+import type { Replay } from '../../../findings/replay.ts';
 import { metrics } from '../../../language/model/builtins/metrics.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';
 import type { Estimate } from './estimate.ts';

@@ -1,4 +1,4 @@
-import { asAnswer, type Verdict, verdictOn } from '../../../base/verdict.ts';
+import { asAnswer, type Verdict, verdictOn } from '../../../findings/verdict.ts';
 import { type GoalOwner, goalUnder, type RecoveryGoal, withOwnGoals } from '../../../language/model/service.ts';
 import { covers, findDowntimeLimit, type Goal, listGoals } from '../../../language/model/service-goal.ts';
 import type { System } from '../../../language/model/system.ts';

@@ -1,7 +1,7 @@
 import { formatDuration, listed } from '../../../base/units.ts';
+import { phraseFaults } from '../../../findings/words/faults.ts';
 import type { Service } from '../../../language/model/service.ts';
 import { findDowntimeLimit } from '../../../language/model/service-goal.ts';
-import { phraseFaults } from '../../../words/faults.ts';
 import { type Assessment, OutageLengths, type TemporaryStop } from '../../engine/index.ts';
 import { serviceDoubt } from '../../harms/gap-words.ts';
 import { explainTrigger } from '../../harms/trigger.ts';

@@ -1,9 +1,9 @@
-import type { Finding, Witness } from '../../../base/finding.ts';
+import type { Finding, Witness } from '../../../findings/finding.ts';
+import { phraseFaults } from '../../../findings/words/faults.ts';
+import { tell } from '../../../findings/words/findings.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
 import { noFaults } from '../../../theory/quorums/fault-sets.ts';
-import { phraseFaults } from '../../../words/faults.ts';
-import { tell } from '../../../words/findings.ts';
 import type { Engine } from '../../engine/index.ts';
 import { acceptHead, narrowest, orAccept } from '../../harms/accept-lines.ts';
 import { explainSequence } from '../../harms/sequence.ts';

@@ -1,6 +1,6 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { WeakMemo } from '../../../base/memo.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { nodeNames, zoneNames } from '../../../language/model/text/node-names.ts';
 import type { FaultSet } from '../../../theory/quorums/fault-sets.ts';

@@ -1,6 +1,6 @@
-import type { Finding, Fix } from '../../../base/finding.ts';
-import { withAsides } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import type { Finding, Fix } from '../../../findings/finding.ts';
+import { withAsides } from '../../../findings/finding.ts';
 import type { GoalOwner, Service } from '../../../language/model/service.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import type { Harm } from '../../engine/index.ts';

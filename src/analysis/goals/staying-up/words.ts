@@ -1,5 +1,5 @@
-import { gapId } from '../../../base/gap-names.ts';
 import { formatDuration, listed } from '../../../base/units.ts';
+import { gapId } from '../../../findings/gap-names.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { type Engine, type Gap, isWorkLimit } from '../../engine/index.ts';
 import { canRunsDecide } from '../../harms/for-runs.ts';

@@ -1,5 +1,5 @@
-import type { DurationMeasure, Replay } from '../../../base/replay.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
+import type { DurationMeasure, Replay } from '../../../findings/replay.ts';
 import { canCutBetween } from '../../../language/model/cut-links.ts';
 import type { LinkId } from '../../../language/model/network/link-id.ts';
 import type { FaultModel } from '../../../language/model/system.ts';

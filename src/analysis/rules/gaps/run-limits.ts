@@ -1,5 +1,5 @@
-import { isLoss, type Outcomes } from '../../../base/outcomes.ts';
 import { contains } from '../../../base/source.ts';
+import { isLoss, type Outcomes } from '../../../findings/outcomes.ts';
 import { countAmount } from '../../../language/model/amounts.ts';
 import type { Budget } from '../../../language/model/budget.ts';
 import type { Requirement } from '../../../language/model/code.ts';

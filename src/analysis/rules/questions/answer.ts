@@ -1,6 +1,6 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
-import type { FindingCode, Witness } from '../../../base/finding.ts';
 import { NoValue } from '../../../base/work.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
+import type { FindingCode, Witness } from '../../../findings/finding.ts';
 import { isQuorum, nodesOf } from '../../../language/model/value-operations.ts';
 import type { QuorumSystem, Value } from '../../../language/model/values.ts';
 import type { Availability } from '../../../theory/quorums/availability.ts';

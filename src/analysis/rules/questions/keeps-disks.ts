@@ -1,4 +1,4 @@
-import { phraseFaults } from '../../../words/faults.ts';
+import { phraseFaults } from '../../../findings/words/faults.ts';
 import { canLoseQuorum, type DataLoss, remembering } from '../../facts/lost-disks.ts';
 import { listLosses } from '../../facts/named-faults.ts';
 import { behindAtOnce } from '../../facts/over-time.ts';

@@ -1,4 +1,4 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
 import type { Budget, System } from '../../../language/model/system.ts';
 import { type FaultSet, unresponsive } from '../../../theory/quorums/fault-sets.ts';
 import { Facts } from '../../facts/facts.ts';

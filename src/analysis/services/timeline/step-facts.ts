@@ -1,5 +1,5 @@
-import type { FactOf } from '../../../base/explanation/explanation.ts';
-import type { Fault } from '../../../base/explanation/trigger.ts';
+import type { FactOf } from '../../../findings/explanation/explanation.ts';
+import type { Fault } from '../../../findings/explanation/trigger.ts';
 import { foldNodeNames, listNodeNames } from '../chain-facts.ts';
 import type { Condition, Failures, ServiceGraph } from '../graph.ts';
 import { componentAt, leavesOf } from '../graph.ts';

@@ -1,5 +1,5 @@
-import type { Fact, Whereabouts } from '../../../base/explanation/explanation.ts';
-import type { Servers } from '../../../base/explanation/load-facts.ts';
+import type { Fact, Whereabouts } from '../../../findings/explanation/explanation.ts';
+import type { Servers } from '../../../findings/explanation/load-facts.ts';
 import { foldNodeNames, listNodeNames } from '../chain-facts.ts';
 import { componentAt, componentsIn, leavesOf, type ServiceGraph } from '../graph.ts';
 import type { Hop, Station } from './hops.ts';

@@ -1,8 +1,8 @@
 import { formatDuration, formatNumber, formatSpacedTime, listed, roundTo } from '../../../base/units.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import { zoneNoun } from '../../../language/model/domains.ts';
 import type { System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
-import { joined } from '../../../words/grammar.ts';
 import { unknownPauses, type YearlyPauses } from '../../facts/pause-times.ts';
 import { type Pause, type PauseLength, pauseLength, pausesOf } from '../../facts/pauses.ts';
 import { crashesOf, worstPause } from '../../facts/worst-pause.ts';

@@ -1,13 +1,13 @@
-import type { Finding } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { outcomeNames, predicateOf } from '../../../base/outcomes.ts';
 import { listed } from '../../../base/units.ts';
-import type { Answer } from '../../../base/verdict.ts';
 import { ifDecided, Work } from '../../../base/work.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { outcomeNames, predicateOf } from '../../../findings/outcomes.ts';
+import type { Answer } from '../../../findings/verdict.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
-import { joined } from '../../../words/grammar.ts';
 import { YearlyDowntime } from '../../engine/index.ts';
 import { defaultLimit } from '../../facts/facts.ts';
 import type { Expand } from '../../fixes/fixes.ts';

@@ -1,4 +1,5 @@
 import { uniqueBy } from '../../../base/unique-by.ts';
+import { phraseFaults } from '../../../findings/words/faults.ts';
 import { accessOf } from '../../../language/model/network/access.ts';
 import { identifyLink } from '../../../language/model/network/link-id.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
@@ -9,7 +10,6 @@ import type { LoadMap, Traffic } from '../../../theory/paths/load-map.ts';
 import { packFlows, packNetwork } from '../../../theory/paths/load-map.ts';
 import { comparePeaks } from '../../../theory/paths/worst-loads.ts';
 import { goneNodes } from '../../../theory/quorums/fault-sets.ts';
-import { phraseFaults } from '../../../words/faults.ts';
 import type { BusyLine } from '../../facts/link-utilization.ts';
 import { findBusyLines, findLoadLack, listSent } from '../../facts/link-utilization.ts';
 import { hasLoad } from '../../facts/load.ts';

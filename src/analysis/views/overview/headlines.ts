@@ -1,14 +1,14 @@
-import type { Explanation } from '../../../base/explanation/explanation.ts';
-import type { FaultKind } from '../../../base/explanation/trigger.ts';
-import type { Finding } from '../../../base/finding.ts';
-import type { GapId } from '../../../base/gap-names.ts';
-import type { OutcomeName } from '../../../base/outcomes.ts';
-import { predicateOf } from '../../../base/outcomes.ts';
 import { sameSpan, sameStart } from '../../../base/source.ts';
-import type { Statement } from '../../../base/statement.ts';
-import { phraseReasons } from '../../../words/facts.ts';
-import { headlineOf, mentionTwins } from '../../../words/findings.ts';
-import { onOneLine, quote } from '../../../words/grammar.ts';
+import type { Explanation } from '../../../findings/explanation/explanation.ts';
+import type { FaultKind } from '../../../findings/explanation/trigger.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import type { GapId } from '../../../findings/gap-names.ts';
+import type { OutcomeName } from '../../../findings/outcomes.ts';
+import { predicateOf } from '../../../findings/outcomes.ts';
+import type { Statement } from '../../../findings/statement.ts';
+import { phraseReasons } from '../../../findings/words/facts.ts';
+import { headlineOf, mentionTwins } from '../../../findings/words/findings.ts';
+import { onOneLine, quote } from '../../../findings/words/grammar.ts';
 import { adviseOnRisk } from '../../harms/accept-lines.ts';
 import { type ConcreteFailure, type FailureColumn, type Headline, noFailure, type OverviewRow } from './system-overview.ts';
 

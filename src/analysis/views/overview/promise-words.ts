@@ -2,9 +2,10 @@
 
 import { alignColumns } from '../../../base/columns.ts';
 import { familyOf, foldNames } from '../../../base/copy-names.ts';
-import { fateOf } from '../../../base/gap-fates.ts';
-import { identifyGap } from '../../../base/gap-names.ts';
-import { isOpenPromise, markSigns } from '../../../base/mark.ts';
+import { counted, enumerated, formatPause, formatSpacedTime, integerRanges, listed } from '../../../base/units.ts';
+import { fateOf } from '../../../findings/gap-fates.ts';
+import { identifyGap } from '../../../findings/gap-names.ts';
+import { isOpenPromise, markSigns } from '../../../findings/mark.ts';
 import {
   doubtedByRun,
   type PromiseCell,
@@ -12,9 +13,8 @@ import {
   type PromiseRow,
   type PromiseTable,
   type RowFigures,
-} from '../../../base/promise-table.ts';
-import type { Statement } from '../../../base/statement.ts';
-import { counted, enumerated, formatPause, formatSpacedTime, integerRanges, listed } from '../../../base/units.ts';
+} from '../../../findings/promise-table.ts';
+import type { Statement } from '../../../findings/statement.ts';
 import { sumUpCoalitions } from './coalition-words.ts';
 import type { FirstScreen, OpenReason, ReasonedPromises } from './system-overview.ts';
 

@@ -1,12 +1,12 @@
 // What the overview says about the goals that the user has written down.
 
-import { type Explanation, findFact } from '../../../base/explanation/explanation.ts';
 import { fixedSpan } from '../../../base/source.ts';
-import type { Statement } from '../../../base/statement.ts';
 import { ifDecided } from '../../../base/work.ts';
+import { type Explanation, findFact } from '../../../findings/explanation/explanation.ts';
+import type { Statement } from '../../../findings/statement.ts';
+import { phraseReasons } from '../../../findings/words/facts.ts';
+import { writeHeadline } from '../../../findings/words/headline.ts';
 import type { System } from '../../../language/model/system.ts';
-import { phraseReasons } from '../../../words/facts.ts';
-import { writeHeadline } from '../../../words/headline.ts';
 import { Facts } from '../../facts/facts.ts';
 import { listDamage } from '../../facts/named-faults.ts';
 import { listSidesAfter, type NetworkHarm } from '../../facts/network-figures.ts';

@@ -1,10 +1,10 @@
 import type { CopyName } from '../../../base/copy-names.ts';
-import type { Explanation } from '../../../base/explanation/explanation.ts';
-import type { FindingCode, Fix } from '../../../base/finding.ts';
-import type { OutcomeName } from '../../../base/outcomes.ts';
-import type { PromiseTable } from '../../../base/promise-table.ts';
-import type { RecoveryRow } from '../../../base/recovery-row.ts';
 import type { Span } from '../../../base/source.ts';
+import type { Explanation } from '../../../findings/explanation/explanation.ts';
+import type { FindingCode, Fix } from '../../../findings/finding.ts';
+import type { OutcomeName } from '../../../findings/outcomes.ts';
+import type { PromiseTable } from '../../../findings/promise-table.ts';
+import type { RecoveryRow } from '../../../findings/recovery-row.ts';
 import type { Loss } from '../../../language/model/budget.ts';
 import type { Profile } from '../../../theory/graphs/profile.ts';
 import type { LoadMap } from '../../../theory/paths/load-map.ts';

@@ -1,14 +1,14 @@
 // Outages that no fault model describes, so that no finding reports them. They keep the verdict from being green.
 
 import { familyOf } from '../../../base/copy-names.ts';
-import { certainStop } from '../../../base/explanation/check-outcomes.ts';
-import type { Explanation } from '../../../base/explanation/explanation.ts';
 import { formatSpacedTime, listed } from '../../../base/units.ts';
+import { certainStop } from '../../../findings/explanation/check-outcomes.ts';
+import type { Explanation } from '../../../findings/explanation/explanation.ts';
+import { phraseFacts } from '../../../findings/words/facts.ts';
 import { isDomain, zoneNoun, zonesOfBudget } from '../../../language/model/domains.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { yearNs } from '../../../theory/probability/durability.ts';
-import { phraseFacts } from '../../../words/facts.ts';
 import { findDemand } from '../../goals/staying-up/cases.ts';
 import { acceptHead } from '../../harms/accept-lines.ts';
 import { acceptsOutagesOf, externalFailures } from '../../needs/external-failures.ts';

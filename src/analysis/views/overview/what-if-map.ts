@@ -1,5 +1,5 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { type OutcomeName, outcomeNames } from '../../../base/outcomes.ts';
+import { type OutcomeName, outcomeNames } from '../../../findings/outcomes.ts';
 import { isDomain } from '../../../language/model/domains.ts';
 import { networkOf } from '../../../language/model/network/carriers.ts';
 import { displayName } from '../../../language/model/product.ts';

@@ -1,7 +1,7 @@
 import { listAccepted } from '../../../base/item-names.ts';
-import type { Statement } from '../../../base/statement.ts';
+import type { Statement } from '../../../findings/statement.ts';
+import { onOneLine } from '../../../findings/words/grammar.ts';
 import type { AcceptedGap } from '../../../language/model/system-code.ts';
-import { onOneLine } from '../../../words/grammar.ts';
 
 /** Turns the statements of one system or scenario that these lines name into accepted ones. An ambiguous line accepts nothing. */
 export function withAcceptedGaps(statements: readonly Statement[], lines: readonly AcceptedGap[]): Statement[] {

@@ -1,9 +1,9 @@
 import { formatDuration, listed } from '../../../base/units.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import { listDuctedLinks } from '../../../language/model/cut-links.ts';
 import { defaultLink } from '../../../language/model/expand/network.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { Deployment, FaultModel, LinkAttributes, Network, System } from '../../../language/model/system.ts';
-import { joined } from '../../../words/grammar.ts';
 import { crashesOf } from '../../facts/worst-pause.ts';
 import { mayChangeRoutes } from '../../needs/needed-nodes.ts';
 import { reaches } from '../../rules/gaps/fault-coverage.ts';

@@ -1,12 +1,12 @@
-import { gapId } from '../../../base/gap-names.ts';
 import { formatDuration, formatRatio, roundTo } from '../../../base/units.ts';
+import { gapId } from '../../../findings/gap-names.ts';
+import { joined } from '../../../findings/words/grammar.ts';
 import { exceeds } from '../../../language/model/distributions.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import { usesCores } from '../../../language/model/payloads.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { WorkloadCall } from '../../../language/model/workload.ts';
 import { declaredChance } from '../../../theory/probability/uptimes.ts';
-import { joined } from '../../../words/grammar.ts';
 import { reaches, requirementsUse } from '../../rules/gaps/fault-coverage.ts';
 import { coreTime } from '../../wording/capacity-words.ts';
 import { groupsAndNodes } from '../../wording/names.ts';

@@ -3,12 +3,12 @@
  * the callee don't see them. Each one that reaches a call leaves its promise open, unless the tables below say why it needn't.
  */
 
-import { type Fate, gapId } from '../../../base/gap-names.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { once } from '../../../base/once.ts';
 import type { Span } from '../../../base/source.ts';
 import { formatBandwidth, formatDuration, formatRatio } from '../../../base/units.ts';
 import { ifDecided } from '../../../base/work.ts';
+import { type Fate, gapId } from '../../../findings/gap-names.ts';
 import type { Budget, BudgetKind } from '../../../language/model/budget.ts';
 import { isEveryday } from '../../../language/model/builtins/impact.ts';
 import { channelAttributes } from '../../../language/model/builtins/link-attributes.ts';

@@ -4,9 +4,9 @@
  */
 
 import type { Distribution } from '../../../base/distribution.ts';
-import { gapId } from '../../../base/gap-names.ts';
 import { isLibraryUri } from '../../../base/source.ts';
 import { formatBandwidth, formatDuration, formatRatio } from '../../../base/units.ts';
+import { gapId } from '../../../findings/gap-names.ts';
 import type { Budget } from '../../../language/model/budget.ts';
 import { channelAttributes, domainAttributes, nodeAttributes } from '../../../language/model/builtins/attributes.ts';
 import type { Impact, LikelyFault, UncomparedCapacity, UncoveredCondition } from '../../../language/model/builtins/impact.ts';

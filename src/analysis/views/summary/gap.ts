@@ -1,5 +1,5 @@
-import { type GapName, gapId, type OpenItem, qualify } from '../../../base/gap-names.ts';
 import type { Span } from '../../../base/source.ts';
+import { type GapName, gapId, type OpenItem, qualify } from '../../../findings/gap-names.ts';
 import type { BudgetKind } from '../../../language/model/budget.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 

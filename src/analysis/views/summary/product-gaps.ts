@@ -1,4 +1,4 @@
-import type { GapId } from '../../../base/gap-names.ts';
+import type { GapId } from '../../../findings/gap-names.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
 import { Facts } from '../../facts/facts.ts';

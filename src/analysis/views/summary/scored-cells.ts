@@ -1,6 +1,6 @@
 /* The scorecard as plain data, by promise. */
 
-import type { Promised, ScoredCell } from '../../../base/promise-table.ts';
+import type { Promised, ScoredCell } from '../../../findings/promise-table.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import { availabilityGoal } from '../../goals/availability/index.ts';

@@ -1,11 +1,11 @@
 import { type CopyName, familyOf, findCopy, foldNames } from '../../../base/copy-names.ts';
-import type { FindingCode } from '../../../base/finding.ts';
-import type { GapId } from '../../../base/gap-names.ts';
-import { gapId } from '../../../base/gap-names.ts';
-import type { RecoveryRow } from '../../../base/recovery-row.ts';
-import type { Statement } from '../../../base/statement.ts';
 import { listed } from '../../../base/units.ts';
-import { type Answer, asAnswer } from '../../../base/verdict.ts';
+import type { FindingCode } from '../../../findings/finding.ts';
+import type { GapId } from '../../../findings/gap-names.ts';
+import { gapId } from '../../../findings/gap-names.ts';
+import type { RecoveryRow } from '../../../findings/recovery-row.ts';
+import type { Statement } from '../../../findings/statement.ts';
+import { type Answer, asAnswer } from '../../../findings/verdict.ts';
 import type { Service } from '../../../language/model/service.ts';
 import type { System } from '../../../language/model/system.ts';
 import { zoneNames } from '../../../language/model/text/node-names.ts';

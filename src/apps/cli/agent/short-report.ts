@@ -1,6 +1,6 @@
-import { isHint, type Mark } from '../../../base/mark.ts';
-import type { ByKind, Statement, StatementKind } from '../../../base/statement.ts';
 import { counted } from '../../../base/units.ts';
+import { isHint, type Mark } from '../../../findings/mark.ts';
+import type { ByKind, Statement, StatementKind } from '../../../findings/statement.ts';
 import { resultWords } from '../../../output/report/result-mark.ts';
 import { type StatementLine, statementLines } from '../../../output/report/statement-lines.ts';
 

@@ -1,7 +1,7 @@
-import type { Finding } from '../../../base/finding.ts';
-import { isHint, markOf } from '../../../base/mark.ts';
 import { printableLine } from '../../../base/printable.ts';
-import type { ByKind, Statement } from '../../../base/statement.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { isHint, markOf } from '../../../findings/mark.ts';
+import type { ByKind, Statement } from '../../../findings/statement.ts';
 import { isSelected } from '../../../language/model/alternative.ts';
 import { expand } from '../../../language/model/expand/expand.ts';
 import { displayName } from '../../../language/model/product.ts';

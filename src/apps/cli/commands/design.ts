@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
-import { withEdits } from '../../../base/edits.ts';
 import { jsonText } from '../../../base/printable.ts';
 import { counted } from '../../../base/units.ts';
+import { withEdits } from '../../../findings/edits.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
 import { chartDesign } from '../../../output/report/design-chart.ts';
 import { renderDesign } from '../../../output/report/design-text.ts';

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
-import type { Finding } from '../../../base/finding.ts';
 import { printable } from '../../../base/printable.ts';
-import type { Repair } from '../../../base/repair.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import type { Repair } from '../../../findings/repair.ts';
 import { renderFinding } from '../../../output/report/finding-text.ts';
 import { lineDiff } from '../../../output/report/line-diff.ts';
 import { repairLines } from '../../../output/report/repair-words.ts';

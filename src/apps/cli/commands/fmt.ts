@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
-import type { Finding } from '../../../base/finding.ts';
 import { printableLine } from '../../../base/printable.ts';
 import { counted } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { formatText } from '../../../language/frontend/format/format.ts';
 import { renderFinding } from '../../../output/report/finding-text.ts';
 import { SourceLocator } from '../../../output/report/sources.ts';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { TableError } from '../../../base/csv.ts';
 import { printableLine } from '../../../base/printable.ts';
-import { describeUnread, type UnreadNote } from '../../../base/unread.ts';
+import { describeUnread, type UnreadNote } from '../../../findings/unread.ts';
 import { maxFileLength } from '../../../language/frontend/limits.ts';
 import { addCometConfig } from '../../../platforms/import/comet-config.ts';
 import { ImportError, type ImportedNetwork, trustedOnly } from '../../../platforms/import/network.ts';

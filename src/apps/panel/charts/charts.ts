@@ -1,7 +1,7 @@
 // The charts of `--plot`, in the colors of the theme and at the width of their frame.
 
-import type { ChartPoint, ChartSheet } from '../../../base/chart.ts';
 import { once } from '../../../base/once.ts';
+import type { ChartPoint, ChartSheet } from '../../../findings/chart.ts';
 import { h } from '../shared/dom.ts';
 import { loadScript } from '../stage/page.ts';
 import type { ChartLook } from './draw-chart.ts';

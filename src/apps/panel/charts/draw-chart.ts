@@ -1,12 +1,12 @@
 /* Draws one line chart with Observable Plot. */
 
 import * as Plot from '@observablehq/plot';
-import type { ChartAxis, ChartPoint, ChartSeries, LineChart } from '../../../base/chart.ts';
 import { printableLine } from '../../../base/printable.ts';
 import { formatQuantity } from '../../../base/units.ts';
+import type { ChartAxis, ChartPoint, ChartSeries, LineChart } from '../../../findings/chart.ts';
+import { chooseScale } from '../../../findings/words/estimates.ts';
+import { formatLoad } from '../../../findings/words/load-search.ts';
 import { fittedLines, textWidth } from '../../../output/diagram/shapes.ts';
-import { chooseScale } from '../../../words/estimates.ts';
-import { formatLoad } from '../../../words/load-search.ts';
 
 export interface ChartLook {
   readonly document: Document;

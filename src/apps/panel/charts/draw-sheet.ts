@@ -1,7 +1,7 @@
 /* Arranges charts in rows, between their legend and their notes. `--plot`, the panel and HTML reports all draw with this. */
 
 import * as Plot from '@observablehq/plot';
-import type { ChartSheet } from '../../../base/chart.ts';
+import type { ChartSheet } from '../../../findings/chart.ts';
 import { textWidth } from '../../../output/diagram/shapes.ts';
 import { type ChartLook, choosePen, drawChart, fitText, type Pen, plot } from './draw-chart.ts';
 

@@ -1,7 +1,7 @@
 /* The entry point of plot.cjs, which only `--plot` loads. */
 
 import { parseHTML } from 'linkedom';
-import type { ChartSheet } from '../../../base/chart.ts';
+import type { ChartSheet } from '../../../findings/chart.ts';
 import { type Shape, shape } from '../../../output/diagram/shapes.ts';
 import type { ChartLook } from './draw-chart.ts';
 import { drawSheet, stack } from './draw-sheet.ts';

@@ -1,7 +1,7 @@
 // The page that shows the protocols of `run A or B` side by side.
 
-import type { RunChoice } from '../../../base/chart.ts';
 import { counted } from '../../../base/units.ts';
+import type { RunChoice } from '../../../findings/chart.ts';
 import type { ComparedFailure, ComparisonView } from '../../../output/editor-api/comparison-view.ts';
 import { buildCharts } from '../charts/charts.ts';
 import { buildDrawer, type DrawerPage } from '../frame/drawer.ts';

@@ -1,7 +1,7 @@
 import { toneOfStatus } from '../../../analysis/views/overview/signs.ts';
 import { counted } from '../../../base/units.ts';
+import { toPlainText } from '../../../findings/words/grammar.ts';
 import type { ComparedFailure, ComparedProtocol, ComparisonView } from '../../../output/editor-api/comparison-view.ts';
-import { toPlainText } from '../../../words/grammar.ts';
 import { series } from '../charts/charts.ts';
 import { button, h } from '../shared/dom.ts';
 import { mark, toneOfVerdict } from '../system/parts.ts';

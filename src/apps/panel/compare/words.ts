@@ -1,9 +1,9 @@
 // The headline and the facts of a ranking.
 
-import type { Tone } from '../../../base/tone.ts';
 import { formatWholeShare, listed } from '../../../base/units.ts';
+import type { Tone } from '../../../findings/tone.ts';
+import { capitalised } from '../../../findings/words/grammar.ts';
 import type { ComparedFailure, ComparisonView } from '../../../output/editor-api/comparison-view.ts';
-import { capitalised } from '../../../words/grammar.ts';
 import type { Ranked, Ranking } from './ranking.ts';
 
 const mostFacts: number = 3;

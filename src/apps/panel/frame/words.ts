@@ -1,12 +1,12 @@
 // The headline, and the numbered facts that recur in the picture.
 
 import { toneSigns } from '../../../analysis/views/overview/signs.ts';
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { nodeLabel } from '../../../base/node-label.ts';
-import type { Tone } from '../../../base/tone.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
+import type { Tone } from '../../../findings/tone.ts';
+import { splitFact } from '../../../findings/words/cause.ts';
+import { capitalised } from '../../../findings/words/grammar.ts';
 import type { SourceRange } from '../../../output/editor-api/view-model.ts';
-import { splitFact } from '../../../words/cause.ts';
-import { capitalised } from '../../../words/grammar.ts';
 import { h, rich } from '../shared/dom.ts';
 
 export interface FactLine {

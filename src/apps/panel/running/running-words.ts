@@ -1,8 +1,8 @@
 // The sentences about a run that goes on, or that the user has stopped.
 
-import { countSteps } from '../../../base/served-rows.ts';
 import { counted, formatCount, formatInstant, formatTime } from '../../../base/units.ts';
 import type { RunMoment } from '../../../execution/simulator/run-moment.ts';
+import { countSteps } from '../../../findings/served-rows.ts';
 import type { LiveProgress, RunningView } from '../../../output/editor-api/running-view.ts';
 
 /** After this many seeds, their count says more than the time within one. */

@@ -1,15 +1,15 @@
 // What the first screen says about a run, and what it leaves to the drawer.
 
-import type { Fact } from '../../../base/explanation/explanation.ts';
-import { unpackInfinities } from '../../../base/explanation/infinities.ts';
-import type { Tone } from '../../../base/tone.ts';
 import type { RunSummary } from '../../../execution/simulator/summary/summary.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
+import { unpackInfinities } from '../../../findings/explanation/infinities.ts';
+import type { Tone } from '../../../findings/tone.ts';
+import { describeFact, phraseFact } from '../../../findings/words/facts.ts';
+import { toSentence } from '../../../findings/words/grammar.ts';
+import { writeHeadline } from '../../../findings/words/headline.ts';
+import { listDetails } from '../../../findings/words/run-summary.ts';
 import { describeBands, groupBands } from '../../../output/editor-api/band-words.ts';
 import type { RunView, SourcePlace } from '../../../output/editor-api/view-model.ts';
-import { describeFact, phraseFact } from '../../../words/facts.ts';
-import { toSentence } from '../../../words/grammar.ts';
-import { writeHeadline } from '../../../words/headline.ts';
-import { listDetails } from '../../../words/run-summary.ts';
 import { describeRule } from '../cause/broken-rule.ts';
 import { buildHeadline, type FactLine, isAboutVictims, listFacts, splitSentences, writeFact, writeVictims } from '../frame/words.ts';
 import { button, h, rich } from '../shared/dom.ts';

@@ -1,10 +1,10 @@
 // The sentence of a run, and the picture of a history or a sweep. It needs no editor, so reports mount it as well.
 
-import type { FigureSummary } from '../../../base/figure-summary.ts';
 import type { Span } from '../../../base/source.ts';
 import type { RunSummary, Sweep, SweepRow } from '../../../execution/simulator/summary/summary.ts';
-import { describeEstimate } from '../../../words/estimates.ts';
-import { listZoneCells } from '../../../words/zone-calls.ts';
+import type { FigureSummary } from '../../../findings/figure-summary.ts';
+import { describeEstimate } from '../../../findings/words/estimates.ts';
+import { listZoneCells } from '../../../findings/words/zone-calls.ts';
 import { buildCharts } from '../charts/charts.ts';
 import { button, h, withCode } from '../shared/dom.ts';
 import { resultMark } from './figure.ts';

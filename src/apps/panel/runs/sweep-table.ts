@@ -1,7 +1,7 @@
 // A sweep as a table: one row for each value, and a bar for each measurement with its limit drawn in.
 
 import type { Sweep, SweepRow } from '../../../execution/simulator/summary/summary.ts';
-import { failedCallsLabel } from '../../../words/failed-calls.ts';
+import { failedCallsLabel } from '../../../findings/words/failed-calls.ts';
 import { button, h, svg } from '../shared/dom.ts';
 import { resultMark } from './figure.ts';
 

@@ -1,6 +1,6 @@
 // The steps of a story and the goals that it meets or misses, as a list.
 
-import { toneSigns } from '../../../base/tone.ts';
+import { toneSigns } from '../../../findings/tone.ts';
 import { clockText, type Ending, type Story } from '../../../output/diagram/story.ts';
 import { button, h, rich } from './dom.ts';
 import { goalBar } from './goal-bar.ts';

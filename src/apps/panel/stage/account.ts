@@ -1,7 +1,7 @@
 // The explanation of a harm, with its names resolved, so that the words and the picture number and mark the same things.
 
-import type { Explanation, Fact, FactOf } from '../../../base/explanation/explanation.ts';
-import { unpackInfinities } from '../../../base/explanation/infinities.ts';
+import type { Explanation, Fact, FactOf } from '../../../findings/explanation/explanation.ts';
+import { unpackInfinities } from '../../../findings/explanation/infinities.ts';
 import type { Box } from '../../../output/diagram/diagram.ts';
 import type { PlayedRun, TopologyView } from '../../../output/editor-api/view-model.ts';
 

@@ -1,6 +1,6 @@
 // A run or a prediction, indexed so that any moment of it can be drawn at once.
 
-import type { Explanation } from '../../../base/explanation/explanation.ts';
+import type { Explanation } from '../../../findings/explanation/explanation.ts';
 import { type Box, sideKinds, type Votes } from '../../../output/diagram/diagram.ts';
 import type { PictureName } from '../../../output/diagram/pictures.ts';
 import type { SystemView } from '../../../output/editor-api/system-view.ts';

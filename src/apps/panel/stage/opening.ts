@@ -1,6 +1,6 @@
 // The time at which a run opens.
 
-import { findFact } from '../../../base/explanation/explanation.ts';
+import { findFact } from '../../../findings/explanation/explanation.ts';
 import { isOut } from '../../../output/diagram/story.ts';
 import { findFailures } from '../../../output/editor-api/call-counts.ts';
 import type { BandView } from '../../../output/editor-api/view-model.ts';

@@ -1,6 +1,6 @@
 // How each quorum stands in each part of the network.
 
-import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
 import type { Account } from './account.ts';
 import { silent } from './faults.ts';
 import { findQuorum, findVotes } from './figure/footage.ts';

@@ -1,6 +1,6 @@
 // How one item spreads over the nodes.
 
-import type { Arrivals } from '../../../base/explanation/arrivals.ts';
+import type { Arrivals } from '../../../findings/explanation/arrivals.ts';
 import type { PlayedRun } from '../../../output/editor-api/view-model.ts';
 import { explainRun } from './account.ts';
 

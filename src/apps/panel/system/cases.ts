@@ -9,7 +9,7 @@ import {
   type ShownRow,
 } from '../../../analysis/views/overview/promise-words.ts';
 import { cellText, type Headline, type OverviewCell, severityOf } from '../../../analysis/views/overview/system-overview.ts';
-import { kindOfOutcome, kindsOfCodes } from '../../../base/promise-table.ts';
+import { kindOfOutcome, kindsOfCodes } from '../../../findings/promise-table.ts';
 import type { Located, SystemView } from '../../../output/editor-api/system-view.ts';
 import type { ChosenCell, SystemChoices } from './host.ts';
 

@@ -1,9 +1,9 @@
 // What to do about the headline: a fix with the lines that it changes, or else advice.
 
-import type { Fix } from '../../../base/finding.ts';
-import type { DiffLine } from '../../../base/fix-diff.ts';
-import { insertedLines } from '../../../base/inserted-lines.ts';
 import { counted } from '../../../base/units.ts';
+import type { Fix } from '../../../findings/finding.ts';
+import type { DiffLine } from '../../../findings/fix-diff.ts';
+import { insertedLines } from '../../../findings/inserted-lines.ts';
 import type { Change, Located, Preview, SystemView } from '../../../output/editor-api/system-view.ts';
 import { button, h } from '../shared/dom.ts';
 import type { SystemHost } from './host.ts';

@@ -1,8 +1,8 @@
 // For each service with a `survives` line: how long each fault model keeps it down, and what it loses.
 
 import type { ConcreteFailure } from '../../../analysis/views/overview/system-overview.ts';
-import type { RecoveryFigure } from '../../../base/recovery-row.ts';
 import { formatSpacedHours } from '../../../base/units.ts';
+import type { RecoveryFigure } from '../../../findings/recovery-row.ts';
 import type { SystemView } from '../../../output/editor-api/system-view.ts';
 import { button, h } from '../shared/dom.ts';
 import { mark, rich } from './parts.ts';

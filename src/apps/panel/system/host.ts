@@ -1,4 +1,4 @@
-import type { Fix } from '../../../base/finding.ts';
+import type { Fix } from '../../../findings/finding.ts';
 import type { NamedFailures } from '../../../output/diagram/opening.ts';
 import type { ConcreteFailure, Located, SystemView } from '../../../output/editor-api/system-view.ts';
 import type { SourcePlace } from '../../../output/editor-api/view-model.ts';

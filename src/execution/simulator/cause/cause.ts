@@ -1,5 +1,5 @@
-import type { Explanation } from '../../../base/explanation/explanation.ts';
 import type { Span } from '../../../base/source.ts';
+import type { Explanation } from '../../../findings/explanation/explanation.ts';
 
 /** The explanation of a property violation, derived from the run's trace. It is plain data, so it can be sent to the editor. */
 export interface Cause {

@@ -1,6 +1,6 @@
-import type { Fact, FactOf } from '../../../base/explanation/explanation.ts';
-import type { Pair, Stimulus, ViolationRemark } from '../../../base/explanation/violation-facts.ts';
-import { maxValueLength } from '../../../words/grammar.ts';
+import type { Fact, FactOf } from '../../../findings/explanation/explanation.ts';
+import type { Pair, Stimulus, ViolationRemark } from '../../../findings/explanation/violation-facts.ts';
+import { maxValueLength } from '../../../findings/words/grammar.ts';
 import type { Violation } from '../result.ts';
 import { EventKind } from '../trace/trace.ts';
 import { nameAt } from '../trace/trace-steps.ts';

@@ -1,9 +1,9 @@
 // Two nodes that disagree, or that agree where they must not.
 
-import type { Fact, FactOf } from '../../../base/explanation/explanation.ts';
-import type { Pair } from '../../../base/explanation/violation-facts.ts';
 import { shortenHashes } from '../../../base/value-tree.ts';
-import { maxValueLength } from '../../../words/grammar.ts';
+import type { Fact, FactOf } from '../../../findings/explanation/explanation.ts';
+import type { Pair } from '../../../findings/explanation/violation-facts.ts';
+import { maxValueLength } from '../../../findings/words/grammar.ts';
 import { EventKind } from '../trace/trace.ts';
 import { detailAt, nameAt } from '../trace/trace-steps.ts';
 import { hasDropped, listCuts, separates } from './cuts.ts';

@@ -1,9 +1,9 @@
 // Explains a violation, using only what the trace shows.
 
-import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
-import { noTrigger } from '../../../base/explanation/trigger.ts';
-import type { Breach } from '../../../base/explanation/violation-facts.ts';
-import { phraseWrite } from '../../../words/violations.ts';
+import type { Explanation, Fact } from '../../../findings/explanation/explanation.ts';
+import { noTrigger } from '../../../findings/explanation/trigger.ts';
+import type { Breach } from '../../../findings/explanation/violation-facts.ts';
+import { phraseWrite } from '../../../findings/words/violations.ts';
 import type { Violation } from '../result.ts';
 import { EventKind } from '../trace/trace.ts';
 import { detailAt, nameAt } from '../trace/trace-steps.ts';

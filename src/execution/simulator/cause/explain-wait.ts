@@ -1,7 +1,7 @@
 // A liveness property that wasn't met in time.
 
-import type { Fact } from '../../../base/explanation/explanation.ts';
-import type { ViolationRemark } from '../../../base/explanation/violation-facts.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
+import type { ViolationRemark } from '../../../findings/explanation/violation-facts.ts';
 import { EventKind } from '../trace/trace.ts';
 import { detailAt, nameAt } from '../trace/trace-steps.ts';
 import { hasDropped, listCuts, separates } from './cuts.ts';

@@ -3,9 +3,9 @@
 // nodes different things (the fork). If there is no such step, the explanation names the messages on which each node
 // based its decision.
 
-import type { Explanation } from '../../../base/explanation/explanation.ts';
 import { shortenHashes } from '../../../base/value-tree.ts';
 import { isPlain } from '../../../compiler/layout.ts';
+import type { Explanation } from '../../../findings/explanation/explanation.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { RunResult, Violation } from '../result.ts';
 import { EventKind, type Trace } from '../trace/trace.ts';

@@ -1,7 +1,7 @@
 // Finds the state variables that a violated property reads, and the nodes that its counterexample names.
 
-import type { Explanation } from '../../../base/explanation/explanation.ts';
 import { LIBRARY_SCHEME, type Span } from '../../../base/source.ts';
+import type { Explanation } from '../../../findings/explanation/explanation.ts';
 import type { Expression, Property, ProtocolCode } from '../../../language/model/code.ts';
 import type { System } from '../../../language/model/system.ts';
 import { walkExpression, walkStatements } from '../../../language/model/walk.ts';

@@ -1,7 +1,7 @@
 /* Looks at the connections below a deployment now and then, to tell later who was cut off. It never changes the run. */
 
 import { DisjointSets } from '../../../base/disjoint-sets.ts';
-import type { LayerHistory } from '../../../base/explanation/layer-history.ts';
+import type { LayerHistory } from '../../../findings/explanation/layer-history.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Overlay } from './overlay.ts';
 import { Periods } from './periods.ts';

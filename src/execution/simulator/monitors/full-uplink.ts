@@ -1,4 +1,4 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
 import type { Kernel } from '../kernel.ts';
 
 /** Any uplink can be in the middle of a message. A queue of this share of the time so far shows that it doesn't keep up. */

@@ -3,8 +3,8 @@
 import { explainUnrouted } from '../../../analysis/rules/gauge-facts.ts';
 import type { WorkingFigure } from '../../../analysis/rules/whole-network.ts';
 import type { WorkingLoad } from '../../../analysis/rules/working-load.ts';
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { ifDecided, Work } from '../../../base/work.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import type { NetworkMetric } from '../../../language/model/metric.ts';
 import type { System } from '../../../language/model/system.ts';

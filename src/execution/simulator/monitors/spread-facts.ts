@@ -1,8 +1,8 @@
 import { measureWorkingNetwork } from '../../../analysis/rules/whole-network.ts';
-import type { Arrivals } from '../../../base/explanation/arrivals.ts';
-import type { Fact } from '../../../base/explanation/explanation.ts';
-import { type Hop, sumHops } from '../../../base/explanation/hops.ts';
 import { ifDecided } from '../../../base/work.ts';
+import type { Arrivals } from '../../../findings/explanation/arrivals.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
+import { type Hop, sumHops } from '../../../findings/explanation/hops.ts';
 import { listGroupUplinks } from '../../../language/model/network/group-uplinks.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { DeploymentHost } from '../deployment-host.ts';

@@ -1,8 +1,8 @@
 import { valueIfAny } from '../../../analysis/wording/expression-text.ts';
-import type { Arrivals } from '../../../base/explanation/arrivals.ts';
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { formatRatio } from '../../../base/units.ts';
+import type { Arrivals } from '../../../findings/explanation/arrivals.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import { systemEnvironment } from '../../../language/model/environment.ts';

@@ -4,9 +4,9 @@
  */
 
 import { traceRoute } from '../../../analysis/rules/slow-route.ts';
-import type { Fact, Whereabouts } from '../../../base/explanation/explanation.ts';
 import { once } from '../../../base/once.ts';
 import { Work } from '../../../base/work.ts';
+import type { Fact, Whereabouts } from '../../../findings/explanation/explanation.ts';
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import type { System } from '../../../language/model/system.ts';
 import { arcsOf, listMesh } from '../../../theory/paths/arcs.ts';

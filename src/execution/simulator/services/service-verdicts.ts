@@ -1,5 +1,5 @@
-import { gapId } from '../../../base/gap-names.ts';
 import { listed } from '../../../base/units.ts';
+import { gapId } from '../../../findings/gap-names.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
 import type { System } from '../../../language/model/system.ts';

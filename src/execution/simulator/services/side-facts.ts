@@ -1,4 +1,4 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
 
 /** Facts that hold on one side of a split network. The nodes that it lacks may be `working` on another side. */
 export function placeOnSide(facts: readonly Fact[], part: 'largest' | 'own', working: readonly string[]): Fact[] {

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { ScenarioResult } from '../result.ts';
 import { type ScenarioSetup, setUpSeed } from '../scenario-setup.ts';

@@ -1,6 +1,6 @@
 // Chooses what the summary of a run without a failure tells. A harm comes first, even if no expectation covers it.
 
-import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
+import { addAsides, type Explanation, type Fact } from '../../../findings/explanation/explanation.ts';
 import { asksForOneRun } from '../../../language/model/scenario.ts';
 import { goalUnder } from '../../../language/model/service.ts';
 import { beginsIn } from '../clients/caller-outages.ts';

@@ -1,6 +1,6 @@
 // Puts what a run has shown into the order of an explanation.
 
-import { type Explanation, type Fact, findFact, type Outcome, type Subject } from '../../../base/explanation/explanation.ts';
+import { type Explanation, type Fact, findFact, type Outcome, type Subject } from '../../../findings/explanation/explanation.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { InjectedFault } from './fault-periods.ts';
 import type { Observations } from './observe.ts';

@@ -1,8 +1,8 @@
 // Finds the faults behind a harm. A cause is named only if it follows from which nodes were up, or from where the calls went.
 // A fault is named only if such a cause, or the times of the calls, tie the harm to it.
 
-import type { Fact } from '../../../base/explanation/explanation.ts';
-import type { FaultKind } from '../../../base/explanation/trigger.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
+import type { FaultKind } from '../../../findings/explanation/trigger.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { CallRecord, RowFilter, Rows } from '../clients/call-record.ts';

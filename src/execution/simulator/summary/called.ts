@@ -1,7 +1,7 @@
 /* Finds the records of a run's operations and services, and the lines about them. */
 
-import type { Served } from '../../../base/served-rows.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
+import type { Served } from '../../../findings/served-rows.ts';
 import { callersOf } from '../../../language/model/callers.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { CallRecord } from '../clients/call-record.ts';

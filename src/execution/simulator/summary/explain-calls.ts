@@ -1,7 +1,7 @@
 // How the calls of an operation fared.
 
-import type { Explanation, Fact, FactOf, Outcome, Subject } from '../../../base/explanation/explanation.ts';
-import type { MeasuredOutage } from '../../../base/explanation/measured-outage.ts';
+import type { Explanation, Fact, FactOf, Outcome, Subject } from '../../../findings/explanation/explanation.ts';
+import type { MeasuredOutage } from '../../../findings/explanation/measured-outage.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import type { System } from '../../../language/model/system.ts';
 import { walkExpression } from '../../../language/model/walk.ts';

@@ -1,4 +1,4 @@
-import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
+import { addAsides, type Explanation, type Fact } from '../../../findings/explanation/explanation.ts';
 import { callersOf, callersText } from '../../../language/model/callers.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { Expectation } from '../../../language/model/scenario.ts';

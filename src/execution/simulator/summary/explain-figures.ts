@@ -1,8 +1,8 @@
 // What a figure of a network, a spread or a whole run says.
 
-import type { Arrivals } from '../../../base/explanation/arrivals.ts';
-import type { Explanation, Fact, Outcome, Subject } from '../../../base/explanation/explanation.ts';
-import type { Limit } from '../../../base/explanation/run-facts.ts';
+import type { Arrivals } from '../../../findings/explanation/arrivals.ts';
+import type { Explanation, Fact, Outcome, Subject } from '../../../findings/explanation/explanation.ts';
+import type { Limit } from '../../../findings/explanation/run-facts.ts';
 import { isNetworkMetric, type Metric } from '../../../language/model/metric.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';

@@ -1,14 +1,14 @@
 // Gives the finding of a failed expectation the explanation of its worst run.
 
-import { addAsides, type Explanation } from '../../../base/explanation/explanation.ts';
 import type { Span } from '../../../base/source.ts';
+import { addAsides, type Explanation } from '../../../findings/explanation/explanation.ts';
+import { describeFact } from '../../../findings/words/facts.ts';
+import { tell } from '../../../findings/words/findings.ts';
+import { writeRunHelp } from '../../../findings/words/run-help.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
 import type { System } from '../../../language/model/system.ts';
 import { reportsTurns } from '../../../language/model/turns.ts';
-import { describeFact } from '../../../words/facts.ts';
-import { tell } from '../../../words/findings.ts';
-import { writeRunHelp } from '../../../words/run-help.ts';
 import type { ScenarioResult, Verdict } from '../result.ts';
 import { explainMiss, findFigure } from './explain-expectation.ts';
 import type { ObservedSeed } from './worst-seed.ts';

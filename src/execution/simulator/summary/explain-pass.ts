@@ -1,7 +1,7 @@
 // The worst that happened in a run that met its expectations.
 
-import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
-import type { Limit } from '../../../base/explanation/run-facts.ts';
+import { addAsides, type Explanation, type Fact } from '../../../findings/explanation/explanation.ts';
+import type { Limit } from '../../../findings/explanation/run-facts.ts';
 import { isNetworkMetric, isTurnMetric, type Metric } from '../../../language/model/metric.ts';
 import { type RowFilter, sumEnded } from '../clients/call-record.ts';
 import { isDuring, listSilences } from '../clients/caller-outages.ts';

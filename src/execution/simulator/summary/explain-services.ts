@@ -1,6 +1,6 @@
 // How a service fared, or a deployment that is measured like one.
 
-import type { Explanation, Fact, Outcome, Subject } from '../../../base/explanation/explanation.ts';
+import type { Explanation, Fact, Outcome, Subject } from '../../../findings/explanation/explanation.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import type { ServiceMetric } from '../../../language/model/metric.ts';
 import { type Blame, explainHarm, explainHarmless, type ObservedRun } from './account.ts';

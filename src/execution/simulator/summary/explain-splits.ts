@@ -1,6 +1,6 @@
 // Adds to a harm that a layer below its deployment was split.
 
-import { addAsides, type Explanation, type Fact, findFact } from '../../../base/explanation/explanation.ts';
+import { addAsides, type Explanation, type Fact, findFact } from '../../../findings/explanation/explanation.ts';
 import { listLayersBelow } from '../../../language/model/layers.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { explainHarm, type ObservedRun } from './account.ts';

@@ -1,6 +1,6 @@
 // Which members miss their turns, and after which faults.
 
-import { addAsides, type Explanation, type Fact } from '../../../base/explanation/explanation.ts';
+import { addAsides, type Explanation, type Fact } from '../../../findings/explanation/explanation.ts';
 import { isTurnMetric, type Metric } from '../../../language/model/metric.ts';
 import { explainHarm, explainHarmless, type ObservedRun } from './account.ts';
 import { blameOutage, listOutagesOf } from './blame.ts';

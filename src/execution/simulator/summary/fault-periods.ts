@@ -1,7 +1,7 @@
 import { findCopy } from '../../../base/copy-names.ts';
-import type { Fault, FaultKind } from '../../../base/explanation/trigger.ts';
 import type { Span } from '../../../base/source.ts';
 import { counted, enumerated } from '../../../base/units.ts';
+import type { Fault, FaultKind } from '../../../findings/explanation/trigger.ts';
 import { faultActionWords, type PlainAction } from '../../../language/model/builtins/fault-actions.ts';
 import { linksCutBy } from '../../../language/model/cut-links.ts';
 import { areHubs } from '../../../language/model/degrees.ts';

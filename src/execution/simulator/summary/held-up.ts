@@ -1,8 +1,8 @@
 // The faults that keep a value from the last member to get it. The protocol isn't to blame for that time.
 
-import type { Arrivals } from '../../../base/explanation/arrivals.ts';
-import { type Fact, type FactOf, findFact } from '../../../base/explanation/explanation.ts';
-import type { Hop } from '../../../base/explanation/hops.ts';
+import type { Arrivals } from '../../../findings/explanation/arrivals.ts';
+import { type Fact, type FactOf, findFact } from '../../../findings/explanation/explanation.ts';
+import type { Hop } from '../../../findings/explanation/hops.ts';
 import type { Blame, ObservedRun } from './account.ts';
 import type { InjectedFault } from './fault-periods.ts';
 import type { Period } from './summary.ts';

@@ -1,5 +1,5 @@
-import { addAsides, type Explanation, type Fact, type Outcome } from '../../../base/explanation/explanation.ts';
-import { noTrigger } from '../../../base/explanation/trigger.ts';
+import { addAsides, type Explanation, type Fact, type Outcome } from '../../../findings/explanation/explanation.ts';
+import { noTrigger } from '../../../findings/explanation/trigger.ts';
 import type { FaultPeriod, HistoryBar, HistoryPicture } from './summary.ts';
 
 /** A smallest set of calls of a run that violates a criterion. */

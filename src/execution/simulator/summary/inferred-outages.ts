@@ -6,9 +6,9 @@ import { explainChain, listNodeNames } from '../../../analysis/services/chain-fa
 import { componentAt, componentsIn, neededBy, type ServiceGraph } from '../../../analysis/services/graph.ts';
 import { reliedOnBy } from '../../../analysis/services/stores.ts';
 import { type Link, Outage } from '../../../analysis/services/what-if.ts';
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { ifDecided } from '../../../base/work.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import { separateSides } from '../../../theory/paths/sides.ts';
 import type { Kernel } from '../kernel.ts';

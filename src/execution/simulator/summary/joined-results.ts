@@ -1,6 +1,6 @@
 // What the results of one scenario say together. Every table reads them through this file.
 
-import { type Coordinate, describeCell } from '../../../base/figure-summary.ts';
+import { type Coordinate, describeCell } from '../../../findings/figure-summary.ts';
 import type { LoadSearchReport, ScenarioResult } from '../result.ts';
 
 /** One result for each variant. A failure under another schedule makes that of the scenario's own runs fail too. */

@@ -1,5 +1,5 @@
-import type { Limit } from '../../../base/explanation/run-facts.ts';
 import { formatQuantity, roundTo, type Unit } from '../../../base/units.ts';
+import type { Limit } from '../../../findings/explanation/run-facts.ts';
 import { metrics } from '../../../language/model/builtins/metrics.ts';
 import { systemEnvironment } from '../../../language/model/environment.ts';
 import { EvaluationError, evaluate } from '../../../language/model/evaluate/evaluate.ts';

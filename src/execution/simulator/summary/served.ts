@@ -9,7 +9,7 @@ import {
   type Served,
   type ServedRow,
   type Step,
-} from '../../../base/served-rows.ts';
+} from '../../../findings/served-rows.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import { type Callers, callersText, isAmong } from '../../../language/model/callers.ts';
 import type { System } from '../../../language/model/system.ts';

@@ -1,11 +1,11 @@
 /* One chart for each figure of a scenario, with all its alternatives and cells on the same axes. */
 
-import type { ChartAxis, ChartPoint, ChartSeries, ChartSheet, LineChart } from '../../../base/chart.ts';
-import { type Coordinate, describeCell, type FigureSummary } from '../../../base/figure-summary.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
 import { counted, formatQuantity, formatRatio } from '../../../base/units.ts';
-import { describeEstimate } from '../../../words/estimates.ts';
-import { formatLoad, nameBottleneck } from '../../../words/load-search.ts';
+import type { ChartAxis, ChartPoint, ChartSeries, ChartSheet, LineChart } from '../../../findings/chart.ts';
+import { type Coordinate, describeCell, type FigureSummary } from '../../../findings/figure-summary.ts';
+import { describeEstimate } from '../../../findings/words/estimates.ts';
+import { formatLoad, nameBottleneck } from '../../../findings/words/load-search.ts';
 import type { LoadSearchReport, ScenarioResult } from '../result.ts';
 import { frequency } from '../verdicts/frequency.ts';
 import { resultOfScenario } from '../verdicts/not-checked.ts';

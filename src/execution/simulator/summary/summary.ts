@@ -1,13 +1,13 @@
 // What happened in a run or a sweep, as one sentence and one picture. It is plain data that the terminal, the panel and HTML reports
 // all render. Times are simulated nanoseconds.
 
-import type { ChartSheet } from '../../../base/chart.ts';
-import type { Explanation, Fact } from '../../../base/explanation/explanation.ts';
-import type { Limit, ZoneCalls } from '../../../base/explanation/run-facts.ts';
-import type { FigureSummary } from '../../../base/figure-summary.ts';
-import type { Served } from '../../../base/served-rows.ts';
 import type { Span } from '../../../base/source.ts';
-import type { Result } from '../../../base/statement.ts';
+import type { ChartSheet } from '../../../findings/chart.ts';
+import type { Explanation, Fact } from '../../../findings/explanation/explanation.ts';
+import type { Limit, ZoneCalls } from '../../../findings/explanation/run-facts.ts';
+import type { FigureSummary } from '../../../findings/figure-summary.ts';
+import type { Served } from '../../../findings/served-rows.ts';
+import type { Result } from '../../../findings/statement.ts';
 
 export interface RunSummary {
   readonly result: Result['kind'];

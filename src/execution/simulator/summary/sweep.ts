@@ -1,9 +1,9 @@
-import type { Explanation, Outcome, Subject } from '../../../base/explanation/explanation.ts';
-import { noTrigger } from '../../../base/explanation/trigger.ts';
-import { describeEstimate } from '../../../words/estimates.ts';
-import { describeFailedCalls } from '../../../words/failed-calls.ts';
-import { toSentence } from '../../../words/grammar.ts';
-import { writeHeadline } from '../../../words/headline.ts';
+import type { Explanation, Outcome, Subject } from '../../../findings/explanation/explanation.ts';
+import { noTrigger } from '../../../findings/explanation/trigger.ts';
+import { describeEstimate } from '../../../findings/words/estimates.ts';
+import { describeFailedCalls } from '../../../findings/words/failed-calls.ts';
+import { toSentence } from '../../../findings/words/grammar.ts';
+import { writeHeadline } from '../../../findings/words/headline.ts';
 import type { LoadSearchReport, ScenarioResult, Verdict } from '../result.ts';
 import { hasPromise, resultOfScenario, resultOfVerdict } from '../verdicts/not-checked.ts';
 import { joinSchedules } from './joined-results.ts';

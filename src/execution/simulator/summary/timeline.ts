@@ -1,4 +1,4 @@
-import type { Limit } from '../../../base/explanation/run-facts.ts';
+import type { Limit } from '../../../findings/explanation/run-facts.ts';
 import { type Callers, callersKey, callersText } from '../../../language/model/callers.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { Observations, ObservedOperation } from './observe.ts';

@@ -1,6 +1,6 @@
 /* How the callers of each zone fared. A figure for all callers hides a zone that is slow or cut off. Times are in ns. */
 
-import type { ZoneCalls } from '../../../base/explanation/run-facts.ts';
+import type { ZoneCalls } from '../../../findings/explanation/run-facts.ts';
 import type { System } from '../../../language/model/system.ts';
 import { type CallRecord, type CallSource, sumEnded } from '../clients/call-record.ts';
 import { statistic } from '../verdicts/statistic.ts';

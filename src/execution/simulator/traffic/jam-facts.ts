@@ -2,7 +2,7 @@ import { foldNodeNames, listNodeNames } from '../../../analysis/services/chain-f
 import { componentAt, type ServiceGraph } from '../../../analysis/services/graph.ts';
 import type { Hop } from '../../../analysis/services/traffic/hops.ts';
 import { nameHop } from '../../../analysis/services/traffic/jam-facts.ts';
-import type { Fact } from '../../../base/explanation/explanation.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
 import type { Requests } from './requests.ts';
 
 /** If the last fact is a jam whose workers spend most of their time waiting for one need, adds that. */

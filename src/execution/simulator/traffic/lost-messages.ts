@@ -1,5 +1,5 @@
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { Hop } from '../../../theory/paths/paths.ts';
 

@@ -1,8 +1,8 @@
 /* Counts the turns of each member, and says who misses them or is slow. */
 
-import type { Fact } from '../../../base/explanation/explanation.ts';
-import type { MemberTurns } from '../../../base/explanation/turn-facts.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
+import type { MemberTurns } from '../../../findings/explanation/turn-facts.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Period } from '../summary/summary.ts';
 import { statistic } from '../verdicts/statistic.ts';

@@ -1,7 +1,7 @@
 /* `success(Event)`: the lowest share of its turns that any chosen member does. */
 
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { counted, formatTime } from '../../../base/units.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
 import { isTurnMetric, type TurnMetric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';

@@ -1,4 +1,5 @@
 import { formatQuantity, type Unit } from '../../../base/units.ts';
+import { phraseOutage } from '../../../findings/words/run-outage.ts';
 import { metrics, operationMetrics } from '../../../language/model/builtins/metrics.ts';
 import { callersOf } from '../../../language/model/callers.ts';
 import type { Expression } from '../../../language/model/code.ts';
@@ -11,7 +12,6 @@ import type { System } from '../../../language/model/system.ts';
 import { metricText } from '../../../language/model/text/metric-text.ts';
 import type { Value } from '../../../language/model/values.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
-import { phraseOutage } from '../../../words/run-outage.ts';
 import { doubtBundles } from './bundles.ts';
 import { type Declared, estimateIn, overRuns, type RunSample, sampleKey, spreadsOverRuns, valueIn } from './metrics.ts';
 

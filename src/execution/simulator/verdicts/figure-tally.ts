@@ -1,6 +1,6 @@
 import { studentMargin } from '../../../base/confidence.ts';
-import type { FigureSummary } from '../../../base/figure-summary.ts';
 import { NumberList } from '../../../base/number-list.ts';
+import type { FigureSummary } from '../../../findings/figure-summary.ts';
 import { findUnit } from '../../../language/model/figure.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { System } from '../../../language/model/system.ts';

@@ -1,8 +1,8 @@
 /* The numbers that every run of a scenario keeps. */
 
-import type { Limit } from '../../../base/explanation/run-facts.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
+import type { Limit } from '../../../findings/explanation/run-facts.ts';
 import type { Expression } from '../../../language/model/code.ts';
 import { conjuncts } from '../../../language/model/conjuncts.ts';
 import { type Figure, listSides } from '../../../language/model/figure.ts';

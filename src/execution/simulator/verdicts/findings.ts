@@ -1,9 +1,9 @@
-import type { Finding, Label } from '../../../base/finding.ts';
 import { isLibraryUri, type Span } from '../../../base/source.ts';
 import { counted, formatInstant } from '../../../base/units.ts';
+import type { Finding, Label } from '../../../findings/finding.ts';
+import { phraseOutcome } from '../../../findings/words/headline.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
-import { phraseOutcome } from '../../../words/headline.ts';
 import { missedGuarantee } from '../cause/property.ts';
 import type { RunError, Violation } from '../result.ts';
 import { programAdvice } from './program-findings.ts';

@@ -1,5 +1,5 @@
 /* Ends a trial of a load search as soon as one of its expectations fails whatever the remaining calls do. */
-import type { Limit } from '../../../base/explanation/run-facts.ts';
+import type { Limit } from '../../../findings/explanation/run-facts.ts';
 import { statistics } from '../../../language/model/builtins/metrics.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import { sumEnded } from '../clients/call-record.ts';

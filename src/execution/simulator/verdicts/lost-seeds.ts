@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { counted } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import { programAdvice } from './program-findings.ts';
 

@@ -1,8 +1,8 @@
-import { type GapId, gapId, type OpenItem, openItem } from '../../../base/gap-names.ts';
-import { nameValue, subjectsOf } from '../../../base/ignored-value.ts';
 import { isLibraryUri } from '../../../base/source.ts';
-import type { Result } from '../../../base/statement.ts';
 import { counted } from '../../../base/units.ts';
+import { type GapId, gapId, type OpenItem, openItem } from '../../../findings/gap-names.ts';
+import { nameValue, subjectsOf } from '../../../findings/ignored-value.ts';
+import type { Result } from '../../../findings/statement.ts';
 import type { ScenarioResult, Verdict } from '../result.ts';
 
 /** What stored seeds leave unchecked if they are not known to have run the current code. Only running them again helps. */

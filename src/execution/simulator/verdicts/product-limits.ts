@@ -1,6 +1,6 @@
 import { injectedBy, limitsOfRuns, type RunLimit } from '../../../analysis/rules/gaps/run-limits.ts';
-import { type OpenItem, openItem } from '../../../base/gap-names.ts';
 import { WeakMemo } from '../../../base/memo.ts';
+import { type OpenItem, openItem } from '../../../findings/gap-names.ts';
 import { displayName } from '../../../language/model/product.ts';
 import { asksForOneRun, type Expectation, type Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';

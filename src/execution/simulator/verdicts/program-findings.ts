@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { ProgramFault } from '../foreign-program.ts';
 

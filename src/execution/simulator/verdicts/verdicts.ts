@@ -1,6 +1,6 @@
-import { gapId } from '../../../base/gap-names.ts';
 import { isLibraryUri } from '../../../base/source.ts';
 import { counted, formatDuration, formatInstant, listed } from '../../../base/units.ts';
+import { gapId } from '../../../findings/gap-names.ts';
 import type { Property, SpecificationCode } from '../../../language/model/code.ts';
 import { mayTearWrites } from '../../../language/model/disk-writes.ts';
 import { asksForOneRun, type Expectation, type Scenario } from '../../../language/model/scenario.ts';

@@ -1,6 +1,6 @@
 import { isTotal, readNumber, splitUnit } from '../../../base/table.ts';
 import { counted } from '../../../base/units.ts';
-import type { Unread } from '../../../base/unread.ts';
+import type { Unread } from '../../../findings/unread.ts';
 import { type DemandTable, maxDemands } from '../../model/demands.ts';
 import { PairTable } from '../../model/network/edges.ts';
 import { maxNameLength, plainName } from '../maps/builder.ts';

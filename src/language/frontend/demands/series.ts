@@ -1,7 +1,7 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { splitHeading } from '../../../base/headings.ts';
 import type { Table } from '../../../base/table.ts';
-import type { Unread } from '../../../base/unread.ts';
+import type { Unread } from '../../../findings/unread.ts';
 
 /** These words say how much a rate counts for. */
 const scaleWords: readonly string[] = ['unit', 'units', 'direction', 'dir', 'directed', 'bidirectional', 'duplex', 'symmetric', 'way'];

@@ -1,7 +1,7 @@
 import type { Row } from '../../../base/csv.ts';
 import { isHarmless, splitHeading } from '../../../base/headings.ts';
 import { type Layout, maxRowsAbove, Table } from '../../../base/table.ts';
-import type { Unread } from '../../../base/unread.ts';
+import type { Unread } from '../../../findings/unread.ts';
 import { fieldKey, fieldNames } from '../maps/fields.ts';
 import { readRateUnit, refuseMark } from '../maps/figures.ts';
 import { failAtLine } from '../maps/map-error.ts';

@@ -1,5 +1,5 @@
-import type { TextEdit } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
+import type { TextEdit } from '../../../findings/finding.ts';
 import { bursty } from '../../model/builtins/attributes.ts';
 import { placementPolicies } from '../../model/builtins/shards.ts';
 import { type Choice, takesShare, type ValueWord, valueEntry } from '../../model/builtins/value-word.ts';

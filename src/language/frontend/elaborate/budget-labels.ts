@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { listed, pluralOf } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { FaultVerb } from '../../model/builtins/faults.ts';
 import type { Budget, Zone } from '../generated/ast.ts';
 import { didYouMean, nearest } from '../suggestions.ts';

@@ -1,6 +1,6 @@
 import type { AstNode } from 'langium';
-import type { Finding, Fix } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
+import type { Finding, Fix } from '../../../findings/finding.ts';
 import type { ParsedFile } from '../parser.ts';
 import { nameSpanOf, spanOf } from '../syntax.ts';
 import type { Elaboration } from './context.ts';

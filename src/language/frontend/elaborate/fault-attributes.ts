@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { isReferenceWord } from '../../model/builtins/fault-actions.ts';
 import { type FaultVerb, faultWords, isFaultVerb } from '../../model/builtins/faults.ts';
 import type { AttributeCode } from '../../model/system-code.ts';

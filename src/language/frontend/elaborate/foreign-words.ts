@@ -1,5 +1,5 @@
 import type { AstNode } from 'langium';
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression } from '../../model/code.ts';
 import { shortName } from '../../model/text/value-text.ts';
 import type { Type } from '../../model/types.ts';

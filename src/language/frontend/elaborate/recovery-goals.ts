@@ -1,6 +1,6 @@
-import type { TextEdit } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { spanNear } from '../../../base/source.ts';
+import type { TextEdit } from '../../../findings/finding.ts';
 import type * as ast from '../generated/ast.ts';
 import { spanOf, textOf } from '../syntax.ts';
 import type { SystemContext } from './system-context.ts';

@@ -1,7 +1,7 @@
 import type { AstNode } from 'langium';
-import { defaultOutcome, isOutcome, type OutcomeName, type Outcomes, outcomeNames, outcomes } from '../../../base/outcomes.ts';
 import { isLibraryUri, type Span, spanNear } from '../../../base/source.ts';
 import { counted, listed } from '../../../base/units.ts';
+import { defaultOutcome, isOutcome, type OutcomeName, type Outcomes, outcomeNames, outcomes } from '../../../findings/outcomes.ts';
 import type { Placeholder, Requirement, Risk, Sentence } from '../../model/code.ts';
 import { conjuncts } from '../../model/conjuncts.ts';
 import type { Expression as ExpressionNode, OutcomeUse, Requires, Risks, Sentence as SentenceNode } from '../generated/ast.ts';

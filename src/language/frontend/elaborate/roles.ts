@@ -1,5 +1,5 @@
-import type { Fix } from '../../../base/finding.ts';
 import { listed } from '../../../base/units.ts';
+import type { Fix } from '../../../findings/finding.ts';
 import type { Expression as ExpressionNode, Run, RunAlternative, Runs } from '../generated/ast.ts';
 import { didYouMean, nearest } from '../suggestions.ts';
 import { spanOf, spanOfProperty, textOf } from '../syntax.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { withLineFeeds } from '../../../base/source.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { maxSyntaxErrors } from '../limits.ts';
 import { parseText } from '../parser.ts';
 import { type Tokens, tokenize } from '../syntax/lexer.ts';

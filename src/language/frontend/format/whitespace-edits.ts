@@ -1,4 +1,4 @@
-import type { TextEdit } from '../../../base/finding.ts';
+import type { TextEdit } from '../../../findings/finding.ts';
 
 /** Computes minimal edits between two texts that differ only in white space, so that the editor keeps its cursors and marks. */
 export function whitespaceEdits(uri: string, before: string, after: string): TextEdit[] {

@@ -1,7 +1,7 @@
 import { isBlank } from '../../../base/csv.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { holdsNames, isHarmless } from '../../../base/headings.ts';
-import type { ValueProblem } from '../../../base/unread.ts';
+import type { ValueProblem } from '../../../findings/unread.ts';
 import { type Fields, fieldKey, findKey, type Meaning } from './fields.ts';
 import { statusFields } from './status.ts';
 

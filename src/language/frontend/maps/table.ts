@@ -1,7 +1,7 @@
 import type { Row } from '../../../base/csv.ts';
 import { type Layout, maxRowsAbove, type RowSource, Table } from '../../../base/table.ts';
 import { listed } from '../../../base/units.ts';
-import type { Unread } from '../../../base/unread.ts';
+import type { Unread } from '../../../findings/unread.ts';
 import type { NetworkMap } from '../../model/network/map.ts';
 import { MapBuilder, type MapOptions } from './builder.ts';
 import { fieldKey, fieldNames } from './fields.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { firstTokenFrom, type Tokens } from './lexer.ts';
 
 const hyphenated = /\b[a-zA-Z_]\w*(?:-\w+)+/g;

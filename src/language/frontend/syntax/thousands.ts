@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 
 const grouped = /(?<=[(\s])[1-9]\d{0,2}(?:,\d{3})+(?=[a-zA-Z/])/;
 

@@ -1,4 +1,4 @@
-import type { Fix } from '../../../base/finding.ts';
+import type { Fix } from '../../../findings/finding.ts';
 import type { Conversion, Expression } from '../../model/code.ts';
 import type { Type } from '../../model/types.ts';
 import { someExpression } from '../../model/walk.ts';

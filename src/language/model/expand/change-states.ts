@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { isSpan } from '../../../base/source.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Expression, ProtocolCode } from '../code.ts';
 import { isDomain } from '../domains.ts';
 import { deploymentEnvironment, systemEnvironment } from '../environment.ts';

@@ -1,7 +1,7 @@
-import type { Fix } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
 import { durationLiteral, formatCount, formatDuration, formatRate } from '../../../base/units.ts';
+import type { Fix } from '../../../findings/finding.ts';
 import { Attributes, allRead, checked } from '../attributes.ts';
 import type { Bounds } from '../bounds.ts';
 import { bounds } from '../bounds.ts';

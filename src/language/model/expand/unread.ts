@@ -1,5 +1,5 @@
 import type { Span } from '../../../base/source.ts';
-import { describeUnread, type Unread, type ValueProblem } from '../../../base/unread.ts';
+import { describeUnread, type Unread, type ValueProblem } from '../../../findings/unread.ts';
 import type { LinkAttributes, Network, NodeGroup, System } from '../system.ts';
 import type { SystemCode } from '../system-code.ts';
 import { walkExpression } from '../walk.ts';

@@ -1,6 +1,6 @@
 import { WeakMemo } from '../../../base/memo.ts';
 import type { Span } from '../../../base/source.ts';
-import type { Unread } from '../../../base/unread.ts';
+import type { Unread } from '../../../findings/unread.ts';
 import type { Coordinates } from './distance.ts';
 
 /** The contents of a map's file. Nodes are positions in `names`. */

@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
 import { counted, listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Judge } from '../judge.ts';
 import { signerFindings, signerGaps } from '../signers/check.ts';
 import { sizeFindings } from '../size.ts';

@@ -1,7 +1,7 @@
 import type { WhatIfMap } from '../../../analysis/services/what-if-map.ts';
 import { plainHeadline } from '../../../analysis/views/overview/headlines.ts';
 import type { Headline, OverviewCell, SystemOverview } from '../../../analysis/views/overview/system-overview.ts';
-import type { Statement, StatementKind } from '../../../base/statement.ts';
+import type { Statement, StatementKind } from '../../../findings/statement.ts';
 import type { ShownAudit } from '../audit.ts';
 import type { Application } from './application.ts';
 import { singlePointsCode } from './check.ts';

@@ -1,7 +1,7 @@
-import type { Finding } from '../../../base/finding.ts';
 import { printableLine } from '../../../base/printable.ts';
-import type { Statement, StatementKind } from '../../../base/statement.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import type { Statement, StatementKind } from '../../../findings/statement.ts';
 import { citation, citedLabel } from '../../../output/report/citation.ts';
 import { renderFinding } from '../../../output/report/finding-text.ts';
 import { allFindings, type Report } from '../../../output/report/report.ts';

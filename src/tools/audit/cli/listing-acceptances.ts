@@ -2,9 +2,9 @@ import { isPlaceholderReason } from '../../../analysis/harms/accept-lines.ts';
 import { acceptedFor } from '../../../analysis/views/summary/accepted-gaps.ts';
 import { acceptedInListings } from '../../../apps/api/configuration.ts';
 import { UsageError } from '../../../apps/api/exit-code.ts';
-import { auditGapNames } from '../../../base/gap-names.ts';
 import { matchedBy, type NamedItem, nameIn, writeName } from '../../../base/item-names.ts';
-import { failsStrict, type Statement } from '../../../base/statement.ts';
+import { auditGapNames } from '../../../findings/gap-names.ts';
+import { failsStrict, type Statement } from '../../../findings/statement.ts';
 import { listingReader } from '../listings/reader.ts';
 import type { InputFile } from '../reader.ts';
 

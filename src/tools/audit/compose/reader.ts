@@ -1,7 +1,7 @@
-import type { AuditGapName } from '../../../base/gap-names.ts';
 import type { Span } from '../../../base/source.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
 import { enumerated, listed } from '../../../base/units.ts';
+import type { AuditGapName } from '../../../findings/gap-names.ts';
 import { checkTopology } from '../application/check.ts';
 import { callsByAddress } from '../facts.ts';
 import type { InputFile } from '../input.ts';

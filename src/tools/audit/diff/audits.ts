@@ -1,9 +1,9 @@
 import { compareValues, leastDifference } from '../../../analysis/scorecard/compare.ts';
 import { lastWhere } from '../../../base/bisect.ts';
-import type { Finding } from '../../../base/finding.ts';
-import type { Statement } from '../../../base/statement.ts';
 import { counted, enumerated } from '../../../base/units.ts';
 import { inBoth, sides, type Versions } from '../../../base/versions.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import type { Statement } from '../../../findings/statement.ts';
 import type { Library } from '../../../language/frontend/library.ts';
 import { type Change, type Effect, type LocalChange, paired, type Uncompared } from '../../../pipeline/diff/change.ts';
 import { figuresOf, findingChanges, type Growth, type KnownFinding } from '../../../pipeline/diff/findings.ts';

@@ -17,11 +17,11 @@ import { fixAction } from '../../../../language-server/features/code-actions.ts'
 import { type LinesOf, toDiagnostic, toRange } from '../../../../language-server/host/convert.ts';
 import type { UriMapper } from '../../../../language-server/host/uris.ts';
 import { DebouncedQueue } from '../../../../language-server/state/debounced-queue.ts';
-import type { Finding } from '../../../base/finding.ts';
-import { gapId } from '../../../base/gap-names.ts';
 import { LineIndex } from '../../../base/source.ts';
-import type { Statement } from '../../../base/statement.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
+import type { Finding } from '../../../findings/finding.ts';
+import { gapId } from '../../../findings/gap-names.ts';
+import type { Statement } from '../../../findings/statement.ts';
 import {
   hasWorkload,
   isManifest,

@@ -2,7 +2,7 @@ import { host } from '#host';
 import { readTerraformFolders } from '#terraform-folders';
 import type { UriMapper } from '../../../../language-server/host/uris.ts';
 import type { Configuration } from '../../../../language-server/state/configuration.ts';
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { isSpecification } from '../../../language/frontend/library.ts';
 import type { Workspace } from '../../../language/frontend/workspace.ts';
 import { manifestLimits } from '../../../output/editor-api/manifests.ts';

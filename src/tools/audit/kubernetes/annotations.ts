@@ -1,4 +1,4 @@
-import { isOutcome, outcomeNames } from '../../../base/outcomes.ts';
+import { isOutcome, outcomeNames } from '../../../findings/outcomes.ts';
 import { catalogue, entryNamed } from '../catalogue.ts';
 import type { Resource } from './documents.ts';
 

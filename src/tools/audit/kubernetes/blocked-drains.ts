@@ -1,6 +1,6 @@
-import type { Finding, Fix } from '../../../base/finding.ts';
 import { once } from '../../../base/once.ts';
 import { counted, listed } from '../../../base/units.ts';
+import type { Finding, Fix } from '../../../findings/finding.ts';
 import type { Judge } from '../judge.ts';
 import { type AuditStatement, assumedAt, clause, uncheckedAt } from '../statements.ts';
 import { type Budget, type Budgets, evictedOf } from './budgets.ts';

@@ -1,6 +1,6 @@
-import type { Finding, Fix } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
 import { counted, listed } from '../../../base/units.ts';
+import type { Finding, Fix } from '../../../findings/finding.ts';
 import { entryOf, stopsOf } from '../catalogue.ts';
 import type { Judge, Loss, Share, Verdict } from '../judge.ts';
 import { consequence, neededText, numbersOf, stoppedText } from '../words.ts';

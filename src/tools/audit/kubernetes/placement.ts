@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { counted, listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { copiesOf, withRacks } from '../catalogue.ts';
 import type { Proviso } from '../cluster.ts';
 import { anyOf, exactly, indicesOf, type Judge, type Loss, type Verdict } from '../judge.ts';

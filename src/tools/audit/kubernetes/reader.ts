@@ -1,8 +1,8 @@
-import type { Finding } from '../../../base/finding.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Span } from '../../../base/source.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
 import { listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { checkTopology } from '../application/check.ts';
 import type { Edge, Part } from '../application/topology.ts';
 import { isAuxiliary } from '../application/topology.ts';

@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
 import { counted } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { type CatalogueEntry, officialServerOf, stopsText } from '../catalogue.ts';
 import type { Member } from '../cluster.ts';
 import { endpointOf, listAddresses } from '../locations.ts';

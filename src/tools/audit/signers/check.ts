@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Cluster } from '../cluster.ts';
 import { type AuditStatement, clause, uncheckedAt } from '../statements.ts';
 import type { Signer } from './signer.ts';

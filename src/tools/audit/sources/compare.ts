@@ -1,9 +1,9 @@
-import { type Finding, type Fix, fixedFinding, type Severities } from '../../../base/finding.ts';
-import { type GapId, gapId } from '../../../base/gap-names.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
-import { distinct, type Statement } from '../../../base/statement.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
 import { listed } from '../../../base/units.ts';
+import { type Finding, type Fix, fixedFinding, type Severities } from '../../../findings/finding.ts';
+import { type GapId, gapId } from '../../../findings/gap-names.ts';
+import { distinct, type Statement } from '../../../findings/statement.ts';
 import type { CheckedFile } from '../../../language/frontend/check-file.ts';
 import { expand } from '../../../language/model/expand/expand.ts';
 import { hasSources } from '../../../language/model/sources.ts';

@@ -1,5 +1,5 @@
-import type { Finding, Fix } from '../../../base/finding.ts';
 import { counted, listed } from '../../../base/units.ts';
+import type { Finding, Fix } from '../../../findings/finding.ts';
 import { nearest } from '../../../language/frontend/suggestions.ts';
 import type { SpreadFlaw } from '../facts.ts';
 import type { MissingCall } from './calls.ts';

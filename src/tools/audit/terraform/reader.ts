@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { listed } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import { availabilityOf } from '../availability.ts';
 import { stopsOf } from '../catalogue.ts';
 import type { Cluster, SurvivedLoss } from '../cluster.ts';

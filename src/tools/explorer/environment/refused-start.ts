@@ -1,5 +1,5 @@
-import type { Finding } from '../../../base/finding.ts';
 import { isScripted } from '../../../execution/simulator/network/scripted-order.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';

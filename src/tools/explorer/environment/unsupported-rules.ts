@@ -1,4 +1,4 @@
-import type { Finding } from '../../../base/finding.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import { widthOf } from '../states/budgets.ts';
 

@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
 import type { Span } from '../../../base/source.ts';
 import { formatCount } from '../../../base/units.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { AdversaryCode, ProtocolCode } from '../../../language/model/code.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import { accessOf } from '../../../language/model/network/access.ts';

@@ -5,7 +5,7 @@
  * is violated if a fair run keeps one of its obligations open forever. Such a run either stops in a quiescent state, which is checked
  * during the search, or ends in a fair cycle, which is looked for afterwards (`fair-cycles.ts`).
  */
-import { type OpenItem, openItem } from '../../../base/gap-names.ts';
+import { type OpenItem, openItem } from '../../../findings/gap-names.ts';
 import type { Obligation, Obligations } from '../properties/obligations.ts';
 import type { StateSet } from '../states/state-set.ts';
 import type { MessageFilter } from '../transitions/state-builder.ts';

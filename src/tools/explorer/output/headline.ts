@@ -1,11 +1,11 @@
 /* Chooses the run that the result of an exploration shows, and explains it in the result's first lines. */
 
-import type { Fact } from '../../../base/explanation/explanation.ts';
 import { remark } from '../../../execution/simulator/cause/evidence.ts';
 import { causeOf } from '../../../execution/simulator/cause/find-cause.ts';
 import type { RunResult, ScenarioResult, Violation } from '../../../execution/simulator/result.ts';
 import { summarize } from '../../../execution/simulator/summary/summarize.ts';
 import { EventKind } from '../../../execution/simulator/trace/trace.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { ExplorationResult } from '../explore.ts';
 import type { Counterexample } from '../search/violations.ts';

@@ -1,8 +1,9 @@
 /* Turns the result of an exploration into verdicts, findings, and the sentences that say exactly what was proved. */
-import type { Finding, Label, TextEdit } from '../../../base/finding.ts';
+
 import type { Span } from '../../../base/source.ts';
 import { counted, formatCount, formatDuration } from '../../../base/units.ts';
 import type { ExplorationReport, ScenarioResult, Verdict } from '../../../execution/simulator/result.ts';
+import type { Finding, Label, TextEdit } from '../../../findings/finding.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import type { System } from '../../../language/model/system.ts';
 import { forgesSignedMessages } from '../environment/signatures.ts';

@@ -1,7 +1,7 @@
-import { type OpenItem, openItem } from '../../../base/gap-names.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
 import { enumerated } from '../../../base/units.ts';
 import { canRelay, hasRelays } from '../../../execution/simulator/network/relays.ts';
+import { type OpenItem, openItem } from '../../../findings/gap-names.ts';
 import { listDuctedLinks } from '../../../language/model/cut-links.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import type { Budget, System } from '../../../language/model/system.ts';

@@ -3,11 +3,11 @@
  * fault is never injected. This file finds such cases, so that the result can list them as not checked.
  */
 
-import { type OpenItem, openItem } from '../../../base/gap-names.ts';
 import { isLibraryUri } from '../../../base/source.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
 import { enumerated, formatDuration, listed } from '../../../base/units.ts';
 import { limitsUnder } from '../../../execution/simulator/verdicts/product-limits.ts';
+import { type OpenItem, openItem } from '../../../findings/gap-names.ts';
 import { isRefusable } from '../../../language/model/answers.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';

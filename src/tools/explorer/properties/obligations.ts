@@ -1,5 +1,5 @@
-import type { OpenItem } from '../../../base/gap-names.ts';
 import { type CompiledProperty, type CompiledResponse, type Program, RuntimeFailure } from '../../../compiler/program.ts';
+import type { OpenItem } from '../../../findings/gap-names.ts';
 import { CannotExplore } from '../environment/cannot-explore.ts';
 import type { StepCache } from '../nodes/step-cache.ts';
 import type { Properties } from './properties.ts';

@@ -1,6 +1,6 @@
-import type { Finding } from '../../../base/finding.ts';
 import { formatCount } from '../../../base/units.ts';
 import type { Program } from '../../../compiler/program.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import type { System } from '../../../language/model/system.ts';
 import { membersOf } from '../environment/explored-code.ts';

@@ -1,6 +1,6 @@
-import { type OpenItem, openItem } from '../../../base/gap-names.ts';
 import { listed } from '../../../base/units.ts';
 import { canRelay, hasRelays } from '../../../execution/simulator/network/relays.ts';
+import { type OpenItem, openItem } from '../../../findings/gap-names.ts';
 import type { Budget } from '../../../language/model/budget.ts';
 import type { Exploration } from '../../../language/model/exploration.ts';
 import type { System } from '../../../language/model/system.ts';

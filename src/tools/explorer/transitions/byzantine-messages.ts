@@ -1,6 +1,6 @@
-import { type OpenItem, openItem } from '../../../base/gap-names.ts';
 import { counted, enumerated, integerRanges } from '../../../base/units.ts';
 import type { CallHandle, Payload, Program } from '../../../compiler/program.ts';
+import { type OpenItem, openItem } from '../../../findings/gap-names.ts';
 import type { FieldType, Type } from '../../../language/model/types.ts';
 import type { Value } from '../../../language/model/values.ts';
 import { CannotExplore } from '../environment/cannot-explore.ts';

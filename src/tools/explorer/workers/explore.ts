@@ -1,7 +1,7 @@
 import { countedMessages } from '../../../analysis/checks/lint/counted-messages.ts';
-import type { Finding } from '../../../base/finding.ts';
 import { isLibraryUri } from '../../../base/source.ts';
 import type { ScenarioResult } from '../../../execution/simulator/result.ts';
+import type { Finding } from '../../../findings/finding.ts';
 import type { System } from '../../../language/model/system.ts';
 import { defaultLimits, type RunLimits, type RunReport, type RunRequest } from '../../../pipeline/api.ts';
 import { PreparedSystem } from '../../../pipeline/prepared-system.ts';

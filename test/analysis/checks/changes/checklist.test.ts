@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isOpenPromise } from '../../../../src/base/mark.ts';
+import { isOpenPromise } from '../../../../src/findings/mark.ts';
 import { summaryOf } from '../../../../src/pipeline/summary.ts';
 import { cluster, crash } from './cases.ts';
 import { checked } from './support.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Finding, Fix } from '../../../../src/base/finding.ts';
+import type { Finding, Fix } from '../../../../src/findings/finding.ts';
 import { renderChecklist } from '../../../../src/output/report/checklist.ts';
 import { RunningCode } from '../../../../src/stored/running-code.ts';
 import { told } from '../../../support/told.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Finding, Fix } from '../../../../src/base/finding.ts';
 import { sampleKey } from '../../../../src/execution/simulator/verdicts/metrics.ts';
+import type { Finding, Fix } from '../../../../src/findings/finding.ts';
 import { nodeLibrary } from '../../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import { checkFile } from '../../../../src/pipeline/check.ts';

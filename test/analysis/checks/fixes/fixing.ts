@@ -1,4 +1,4 @@
-import type { Fix } from '../../../../src/base/finding.ts';
+import type { Fix } from '../../../../src/findings/finding.ts';
 import { nodeLibrary } from '../../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import type { CheckReport } from '../../../../src/pipeline/api.ts';

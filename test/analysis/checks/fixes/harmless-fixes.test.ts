@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { Facts } from '../../../../src/analysis/facts/facts.ts';
 import { evaluateRequirement } from '../../../../src/analysis/rules/evaluate.ts';
-import type { Finding } from '../../../../src/base/finding.ts';
+import type { Finding } from '../../../../src/findings/finding.ts';
 import type { Requirement } from '../../../../src/language/model/code.ts';
 import type { Budget, Deployment, System } from '../../../../src/language/model/system.ts';
 import type { CheckedSystem } from '../../../../src/pipeline/api.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../../../src/base/finding.ts';
+import type { Finding } from '../../../../src/findings/finding.ts';
 import { findingsOf } from '../findings-of.ts';
 
 /** A quick fix of the lint leaves code without errors, and without its finding. */

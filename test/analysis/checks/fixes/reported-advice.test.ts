@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { listNotes } from '../../../../src/findings/words/findings.ts';
 import { summaryOf } from '../../../../src/pipeline/summary.ts';
-import { listNotes } from '../../../../src/words/findings.ts';
 import { applied, checked } from './fixing.ts';
 
 const errorsOf = (...given: Parameters<typeof checked>) => checked(...given).findings.filter(({ severity }) => severity === 'error');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { argumentFixes, type FixCandidate } from '../../../../src/analysis/fixes/candidates.ts';
-import { withEdits } from '../../../../src/base/edits.ts';
+import { withEdits } from '../../../../src/findings/edits.ts';
 import { formatText } from '../../../../src/language/frontend/format/format.ts';
 import { exampleFile } from '../../../../src/language/frontend/product-comment.ts';
 import { findRange, isInRange, leavesRange } from '../../../../src/language/model/setting-ranges.ts';

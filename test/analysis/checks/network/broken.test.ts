@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cardSections } from '../../../../src/analysis/views/datasheet/index.ts';
-import type { Finding, Fix } from '../../../../src/base/finding.ts';
+import type { Finding, Fix } from '../../../../src/findings/finding.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import { expand } from '../../../../src/language/model/expand/expand.ts';
 import { checkFile } from '../../../../src/pipeline/check.ts';

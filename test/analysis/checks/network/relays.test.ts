@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Finding, Fix } from '../../../../src/base/finding.ts';
+import type { Finding, Fix } from '../../../../src/findings/finding.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import { checkFile } from '../../../../src/pipeline/check.ts';
 

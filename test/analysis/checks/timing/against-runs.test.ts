@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { legParts, pairGroups } from '../../../../src/analysis/facts/pairs.ts';
-import type { Finding } from '../../../../src/base/finding.ts';
 import { Work } from '../../../../src/base/work.ts';
 import { sampleKey } from '../../../../src/execution/simulator/verdicts/metrics.ts';
+import type { Finding } from '../../../../src/findings/finding.ts';
 import { nodeLibrary } from '../../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import type { System } from '../../../../src/language/model/system.ts';

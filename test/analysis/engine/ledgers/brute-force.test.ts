@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { Engine, isRisk } from '../../../../src/analysis/engine/index.ts';
 import { longestPause } from '../../../../src/analysis/facts/pause-times.ts';
 import { worstPause } from '../../../../src/analysis/facts/worst-pause.ts';
-import type { Fix } from '../../../../src/base/finding.ts';
+import type { Fix } from '../../../../src/findings/finding.ts';
 import { noFaults } from '../../../../src/theory/quorums/fault-sets.ts';
 import { casesOf } from '../../../support/tries.ts';
 import { analyze, check } from '../commands.ts';

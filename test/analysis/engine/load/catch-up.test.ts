@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../../src/base/random.ts';
-import type { DurationMeasure } from '../../../../src/base/replay.ts';
+import type { DurationMeasure } from '../../../../src/findings/replay.ts';
 import { fileWith, replaysOf, resultsOf } from '../../../support/replays.ts';
 import { casesOf } from '../../../support/tries.ts';
 import { loadOf, systemOf } from './support.ts';

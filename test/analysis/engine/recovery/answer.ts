@@ -1,4 +1,4 @@
-import { failsStrict } from '../../../../src/base/statement.ts';
+import { failsStrict } from '../../../../src/findings/statement.ts';
 import { summaryOf } from '../../../../src/pipeline/summary.ts';
 import { check } from '../commands.ts';
 

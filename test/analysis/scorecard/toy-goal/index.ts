@@ -1,8 +1,8 @@
 import type { GoalKind } from '../../../../src/analysis/scorecard/goal-kind.ts';
 import type { Figure, Scorecard } from '../../../../src/analysis/scorecard/scorecard.ts';
 import { componentAt, neededBy } from '../../../../src/analysis/services/graph.ts';
-import type { Replay } from '../../../../src/base/replay.ts';
-import { verdictOn } from '../../../../src/base/verdict.ts';
+import type { Replay } from '../../../../src/findings/replay.ts';
+import { verdictOn } from '../../../../src/findings/verdict.ts';
 import type { Service } from '../../../../src/language/model/service.ts';
 
 export const budgetSyntax = {

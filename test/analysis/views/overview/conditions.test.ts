@@ -6,7 +6,7 @@ import { Engine } from '../../../../src/analysis/engine/engine.ts';
 import { modelOf, nodeBudget } from '../../../../src/analysis/rules/fault-models.ts';
 import { answersTo } from '../../../../src/analysis/services/what-if-answers.ts';
 import type { WhatIfMap } from '../../../../src/analysis/services/what-if-map.ts';
-import { failsStrict } from '../../../../src/base/statement.ts';
+import { failsStrict } from '../../../../src/findings/statement.ts';
 import { nodeLibrary } from '../../../../src/language/frontend/node-library.ts';
 import { mappedOverview } from '../../../../src/pipeline/mapped-overview.ts';
 import { audit } from '../../../../src/tools/audit/audit.ts';

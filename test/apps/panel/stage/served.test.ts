@@ -3,7 +3,7 @@
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { listCallers } from '../../../../src/apps/panel/stage/served/callers.ts';
-import type { Served, ServedRow, Step } from '../../../../src/base/served-rows.ts';
+import type { Served, ServedRow, Step } from '../../../../src/findings/served-rows.ts';
 import type { ComparisonView } from '../../../../src/output/editor-api/comparison-view.ts';
 import type { RunView } from '../../../../src/output/editor-api/view-model.ts';
 import { generatorSeed, tries } from '../../../support/tries.ts';

@@ -7,10 +7,10 @@ import { arrangeSpread } from '../../../../src/apps/panel/stage/spread/arrange.t
 import { findMemberAt } from '../../../../src/apps/panel/stage/spread/layout.ts';
 import { readPlot } from '../../../../src/apps/panel/stage/spread/plot.ts';
 import { listStreaks, traceDots } from '../../../../src/apps/panel/stage/spread/shapes.ts';
-import type { Arrivals } from '../../../../src/base/explanation/arrivals.ts';
-import type { Explanation, Fact } from '../../../../src/base/explanation/explanation.ts';
-import { noTrigger } from '../../../../src/base/explanation/trigger.ts';
 import { Random } from '../../../../src/base/random.ts';
+import type { Arrivals } from '../../../../src/findings/explanation/arrivals.ts';
+import type { Explanation, Fact } from '../../../../src/findings/explanation/explanation.ts';
+import { noTrigger } from '../../../../src/findings/explanation/trigger.ts';
 
 const ruler = (text: string, font: string) => text.length * Number(/(\d+)px/.exec(font)![1]) * (font.startsWith('600') ? 0.68 : 0.6);
 

@@ -2,12 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Cause } from '../../../../src/execution/simulator/cause/cause.ts';
 import type { ScenarioResult } from '../../../../src/execution/simulator/result.ts';
+import { writeCause } from '../../../../src/findings/words/cause.ts';
 import { emptyLibrary } from '../../../../src/language/frontend/library.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import type { SystemCode } from '../../../../src/language/model/system-code.ts';
 import { defaultLimits } from '../../../../src/pipeline/api.ts';
 import { runExplorations } from '../../../../src/tools/explorer/workers/explore.ts';
-import { writeCause } from '../../../../src/words/cause.ts';
 import { checkedFile } from '../../../support/library.ts';
 import { plantedText } from '../../../support/planted.ts';
 import { runScenarios } from '../../../support/run-scenarios.ts';

@@ -1,7 +1,7 @@
 /** Explanations and verdicts claim no more than the run shows. */
 import { expect, test } from 'vitest';
+import { writeCause } from '../../../../src/findings/words/cause.ts';
 import { defaultLimits } from '../../../../src/pipeline/api.ts';
-import { writeCause } from '../../../../src/words/cause.ts';
 import { checkedFile } from '../../../support/library.ts';
 import { runScenarios } from '../../../support/run-scenarios.ts';
 

@@ -1,7 +1,7 @@
 /* No built-in passes over a plain number where a share is meant, or over an argument that it doesn't use. */
 import { describe, expect, test } from 'vitest';
-import { withEdits } from '../../../../src/base/edits.ts';
 import { compileDeployment } from '../../../../src/compiler/compile.ts';
+import { withEdits } from '../../../../src/findings/edits.ts';
 import { expectationEntries } from '../../../../src/language/frontend/elaborate/metrics.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import { domainAttributes, groupAttributes, zoneAttributes } from '../../../../src/language/model/builtins/attributes.ts';

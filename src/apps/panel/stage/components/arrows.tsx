@@ -1,7 +1,7 @@
 // The arrows between cards, and the legend of both.
 
 import type { VNode } from 'preact';
-import { tones } from '../../../../base/tone.ts';
+import { tones } from '../../../../findings/tone.ts';
 import type { Arrow, Diagram } from '../../../../output/diagram/diagram.ts';
 import { type Point, translate } from '../geometry.ts';
 import { icons, Key } from '../icons.tsx';

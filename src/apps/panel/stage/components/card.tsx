@@ -1,7 +1,7 @@
 // The card of a service, deployment or backup: its name, its status, and its load or lag.
 
 import type { VNode } from 'preact';
-import type { Tone } from '../../../../base/tone.ts';
+import type { Tone } from '../../../../findings/tone.ts';
 import type { Box } from '../../../../output/diagram/diagram.ts';
 import type { Reading } from '../../../../output/diagram/story.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';

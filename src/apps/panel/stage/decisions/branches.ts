@@ -1,8 +1,8 @@
 // The two branches of a fork: what they decide, how they differ, and who is behind them.
 
-import { findFact } from '../../../../base/explanation/explanation.ts';
 import { counted } from '../../../../base/units.ts';
 import { shortenHashes, type ValueTree } from '../../../../base/value-tree.ts';
+import { findFact } from '../../../../findings/explanation/explanation.ts';
 import { findQuorum } from '../figure/footage.ts';
 import type { Film } from '../film.ts';
 import { lookOfCamp } from '../icons.tsx';

@@ -1,6 +1,6 @@
 // What the rules that choose a picture know of a film.
 
-import { type Fact, type FactOf, findFact } from '../../../../base/explanation/explanation.ts';
+import { type Fact, type FactOf, findFact } from '../../../../findings/explanation/explanation.ts';
 import type { Box, Votes } from '../../../../output/diagram/diagram.ts';
 import type { SystemView } from '../../../../output/editor-api/system-view.ts';
 import type { PlayedRun, TopologyView } from '../../../../output/editor-api/view-model.ts';

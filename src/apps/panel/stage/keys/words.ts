@@ -1,8 +1,8 @@
 // What the words and the pictures say about lost keys.
 
 import { counted, formatCount, formatInstant } from '../../../../base/units.ts';
+import { agree } from '../../../../findings/words/grammar.ts';
 import { nameNodes } from '../../../../output/editor-api/band-words.ts';
-import { agree } from '../../../../words/grammar.ts';
 import type { Film } from '../film.ts';
 import type { SpanLane } from '../served/head.tsx';
 import { listLossSpells, listLostAt } from './losses.ts';

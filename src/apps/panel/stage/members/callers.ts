@@ -1,9 +1,9 @@
 // The callers that stand outside the members, and what the words or the run say about them.
 
-import { findFact } from '../../../../base/explanation/explanation.ts';
 import { nodeLabel } from '../../../../base/node-label.ts';
-import { countSteps, findStep, type ServedRow, stepCount } from '../../../../base/served-rows.ts';
 import { counted, formatCount } from '../../../../base/units.ts';
+import { findFact } from '../../../../findings/explanation/explanation.ts';
+import { countSteps, findStep, type ServedRow, stepCount } from '../../../../findings/served-rows.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import { listWrongAnswers } from '../account.ts';
 import { bandsAt } from '../faults.ts';

@@ -1,6 +1,6 @@
 // When the members explain a harm best.
 
-import type { Fact } from '../../../../base/explanation/explanation.ts';
+import type { Fact } from '../../../../findings/explanation/explanation.ts';
 import { bandsAt } from '../faults.ts';
 import { type Footage, hasOnePart, isAboutLinks, type Rank } from '../figure/footage.ts';
 import { agreesWithFacts } from './sides.ts';

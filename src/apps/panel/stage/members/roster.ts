@@ -1,7 +1,7 @@
 // Who the members are, what they weigh, and how they are grouped. None of this changes while a film plays.
 
-import { findFact } from '../../../../base/explanation/explanation.ts';
 import { WeakMemo } from '../../../../base/memo.ts';
+import { findFact } from '../../../../findings/explanation/explanation.ts';
 import type { Box, Votes } from '../../../../output/diagram/diagram.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import type { Target } from '../fault-lines.ts';

@@ -1,6 +1,6 @@
 // On which side each member stands under some faults, and what counts there.
 
-import { findFact } from '../../../../base/explanation/explanation.ts';
+import { findFact } from '../../../../findings/explanation/explanation.ts';
 import { bandsAt, Faults, silent } from '../faults.ts';
 import type { Footage } from '../figure/footage.ts';
 import type { Member } from './layout.ts';

@@ -1,9 +1,9 @@
 // The turns that a member misses, as strips that span the run along the bottom of its tile.
 
 import type { VNode } from 'preact';
-import type { MemberTurns } from '../../../../base/explanation/turn-facts.ts';
 import { formatCount } from '../../../../base/units.ts';
-import { countMissed } from '../../../../words/turns.ts';
+import type { MemberTurns } from '../../../../findings/explanation/turn-facts.ts';
+import { countMissed } from '../../../../findings/words/turns.ts';
 import { listMissedTurns } from '../account.ts';
 import type { Film } from '../film.ts';
 import type { Box } from '../geometry.ts';

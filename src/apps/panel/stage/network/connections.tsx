@@ -1,7 +1,7 @@
 // The connections of the layer that has split, in place of the links, and the members that they leave out.
 
 import type { VNode } from 'preact';
-import type { LayerHistory } from '../../../../base/explanation/layer-history.ts';
+import type { LayerHistory } from '../../../../findings/explanation/layer-history.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import { ofFacts } from '../fact-mark.tsx';
 import type { Film } from '../film.ts';

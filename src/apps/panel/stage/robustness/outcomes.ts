@@ -1,6 +1,6 @@
 // What each fault model leaves of a network, with the facts that tell it.
 
-import { findFact } from '../../../../base/explanation/explanation.ts';
+import { findFact } from '../../../../findings/explanation/explanation.ts';
 import type { RobustnessCase } from '../../../../output/editor-api/system-view.ts';
 import type { Film } from '../film.ts';
 

@@ -1,8 +1,8 @@
 // What is left of a network as more and more nodes fail, with its goal, its fault models and its fix.
 
 import type { VNode } from 'preact';
-import { findFact } from '../../../../base/explanation/explanation.ts';
 import { counted, formatRatio, formatShareDown } from '../../../../base/units.ts';
+import { findFact } from '../../../../findings/explanation/explanation.ts';
 import { hasHubs } from '../../../../theory/graphs/has-hubs.ts';
 import { CaptionRoom } from '../captions.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';

@@ -1,4 +1,4 @@
-import type { Explanation, Fact, Outcome } from '../../../../base/explanation/explanation.ts';
+import type { Explanation, Fact, Outcome } from '../../../../findings/explanation/explanation.ts';
 import { countSteps, type Served } from '../../../../output/editor-api/call-counts.ts';
 import type { Footage, Rank } from '../figure/footage.ts';
 

@@ -3,7 +3,7 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { nodeLabel } from '../../../../base/node-label.ts';
-import { findStep } from '../../../../base/served-rows.ts';
+import { findStep } from '../../../../findings/served-rows.ts';
 import { describePeriod, groupBands } from '../../../../output/editor-api/band-words.ts';
 import type { FaultPeriod, ServedRow, Served as Summary } from '../../../../output/editor-api/call-counts.ts';
 import type { BandView } from '../../../../output/editor-api/view-model.ts';

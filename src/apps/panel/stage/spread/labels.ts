@@ -1,9 +1,9 @@
 // The texts of a spread, the most important first. One that finds no free place is left out.
 
-import type { HopPart } from '../../../../base/explanation/hops.ts';
 import { counted, formatBandwidth, formatCount, formatRatio, formatShareDown, formatTime } from '../../../../base/units.ts';
-import { hopPartWords } from '../../../../words/run-facts.ts';
-import { phraseTime } from '../../../../words/run-figures.ts';
+import type { HopPart } from '../../../../findings/explanation/hops.ts';
+import { hopPartWords } from '../../../../findings/words/run-facts.ts';
+import { phraseTime } from '../../../../findings/words/run-figures.ts';
 import type { Box, Point } from '../geometry.ts';
 import { countUpTo } from '../sorted.ts';
 import { axisDrop, fonts, type Layout, neverGap, type PlacedBand, type Ruler, rowHeight } from './layout.ts';

@@ -1,10 +1,10 @@
 // What the picture of a spread tells, read from the explanation and the run. Times are in ms of the run.
 
-import type { Arrivals } from '../../../../base/explanation/arrivals.ts';
-import { findFact } from '../../../../base/explanation/explanation.ts';
-import { type Hop, type HopPart, hopParts, sumHops } from '../../../../base/explanation/hops.ts';
-import type { Limit } from '../../../../base/explanation/run-facts.ts';
 import { nodeLabel } from '../../../../base/node-label.ts';
+import type { Arrivals } from '../../../../findings/explanation/arrivals.ts';
+import { findFact } from '../../../../findings/explanation/explanation.ts';
+import { type Hop, type HopPart, hopParts, sumHops } from '../../../../findings/explanation/hops.ts';
+import type { Limit } from '../../../../findings/explanation/run-facts.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import type { Footage } from '../figure/footage.ts';
 import type { Wave } from '../wave.ts';

@@ -1,6 +1,6 @@
 // The pool of workers that a run fills, and what it does at some time.
 
-import { findFact } from '../../../../base/explanation/explanation.ts';
+import { findFact } from '../../../../findings/explanation/explanation.ts';
 import type { PoolCaller, PoolNeed, WorkerPool } from '../../../../output/editor-api/scene.ts';
 import type { Footage, Rank } from '../figure/footage.ts';
 

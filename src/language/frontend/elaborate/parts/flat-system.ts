@@ -1,6 +1,6 @@
-import type { Finding } from '../../../../base/finding.ts';
 import { contains, type Span, writtenSpan } from '../../../../base/source.ts';
 import { uniqueBy } from '../../../../base/unique-by.ts';
+import type { Finding } from '../../../../findings/finding.ts';
 import type { Constants } from '../../../model/parts.ts';
 import { textKey } from '../../../model/span-key.ts';
 import type { SystemCode } from '../../../model/system-code.ts';

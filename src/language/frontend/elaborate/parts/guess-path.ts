@@ -1,4 +1,4 @@
-import type { Finding } from '../../../../base/finding.ts';
+import type { Finding } from '../../../../findings/finding.ts';
 import { didYouMean } from '../../suggestions.ts';
 import type { Frame } from './frames.ts';
 

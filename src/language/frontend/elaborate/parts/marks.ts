@@ -1,4 +1,4 @@
-import type { ArgumentSlot } from '../../../../base/argument-slot.ts';
+import type { ArgumentSlot } from '../../../../findings/argument-slot.ts';
 import type { Type } from '../../../model/types.ts';
 import type { Const, Domain, Expression, Parenthesized } from '../../generated/ast.ts';
 

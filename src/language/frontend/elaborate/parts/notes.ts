@@ -1,6 +1,6 @@
 import type { AstNode } from 'langium';
-import type { Finding, FindingCode } from '../../../../base/finding.ts';
 import type { Span } from '../../../../base/source.ts';
+import type { Finding, FindingCode } from '../../../../findings/finding.ts';
 import { textKey } from '../../../model/span-key.ts';
 import type { Type } from '../../../model/types.ts';
 import type * as ast from '../../generated/ast.ts';

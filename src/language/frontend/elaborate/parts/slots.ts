@@ -1,5 +1,5 @@
-import type { ArgumentSlot } from '../../../../base/argument-slot.ts';
 import { spanAfter, spanNear } from '../../../../base/source.ts';
+import type { ArgumentSlot } from '../../../../findings/argument-slot.ts';
 import type * as ast from '../../generated/ast.ts';
 import { spanOf, spanOfProperty, textOf } from '../../syntax.ts';
 import type { Frame } from './frames.ts';

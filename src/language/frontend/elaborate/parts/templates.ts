@@ -1,7 +1,7 @@
 import type { AstNode } from 'langium';
-import type { Finding } from '../../../../base/finding.ts';
 import { contains } from '../../../../base/source.ts';
 import { listed } from '../../../../base/units.ts';
+import type { Finding } from '../../../../findings/finding.ts';
 import { fingerprintOf } from '../../../model/fingerprint.ts';
 import type { Constants } from '../../../model/parts.ts';
 import { textKey } from '../../../model/span-key.ts';

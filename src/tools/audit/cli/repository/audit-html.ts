@@ -1,7 +1,7 @@
 import type { ReportedSystem } from '../../../../apps/cli/html-report.ts';
 import { htmlOf } from '../../../../apps/cli/html-report.ts';
-import type { Statement } from '../../../../base/statement.ts';
 import { counted } from '../../../../base/units.ts';
+import type { Statement } from '../../../../findings/statement.ts';
 import type { Library } from '../../../../language/frontend/library.ts';
 import { Workspace } from '../../../../language/frontend/workspace.ts';
 import type { SystemCode } from '../../../../language/model/system-code.ts';

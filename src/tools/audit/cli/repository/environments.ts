@@ -1,8 +1,8 @@
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Finding } from '../../../../base/finding.ts';
-import type { Statement } from '../../../../base/statement.ts';
 import { listed } from '../../../../base/units.ts';
+import type { Finding } from '../../../../findings/finding.ts';
+import type { Statement } from '../../../../findings/statement.ts';
 import type { Library } from '../../../../language/frontend/library.ts';
 import { observedCalls } from '../../application/observed.ts';
 import type { Audit } from '../../audit.ts';

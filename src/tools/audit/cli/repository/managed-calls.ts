@@ -1,5 +1,5 @@
-import type { Statement } from '../../../../base/statement.ts';
 import { uniqueBy } from '../../../../base/unique-by.ts';
+import type { Statement } from '../../../../findings/statement.ts';
 import type { Audit } from '../../audit.ts';
 import type { InputFile } from '../../input.ts';
 import { SourceInventory } from '../../sources/inventory.ts';

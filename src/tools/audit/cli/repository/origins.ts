@@ -1,7 +1,7 @@
 import { isMap, isNode, isScalar, isSeq, parseAllDocuments } from 'yaml';
-import type { Finding } from '../../../../base/finding.ts';
 import { getOrInsert } from '../../../../base/get-or-insert.ts';
 import type { Span } from '../../../../base/source.ts';
+import type { Finding } from '../../../../findings/finding.ts';
 import type { InputFile } from '../../input.ts';
 
 /** A scalar in a YAML file. */

@@ -5,9 +5,9 @@ import { acceptedFor } from '../../../../analysis/views/summary/accepted-gaps.ts
 import { acceptedUnread } from '../../../../apps/api/configuration.ts';
 import { UsageError } from '../../../../apps/api/exit-code.ts';
 import { displayPath } from '../../../../apps/api/files.ts';
-import { gapId } from '../../../../base/gap-names.ts';
-import type { Sentence, Statement } from '../../../../base/statement.ts';
 import { counted, listed } from '../../../../base/units.ts';
+import { gapId } from '../../../../findings/gap-names.ts';
+import type { Sentence, Statement } from '../../../../findings/statement.ts';
 import { readableNames } from '../../terraform/source/folders.ts';
 import { isBehindPlan, type UnreadFormat } from '../../unread.ts';
 import { isWithin } from './delivered-folders.ts';

@@ -1,0 +1,44 @@
+import { counted, formatNumber, formatRatio, type Unit } from '../../base/units.ts';
+import type { FigureSummary } from '../figure-summary.ts';
+
+export interface Scale {
+  readonly symbol: string;
+  /** In the unit of the model. */
+  readonly size: number;
+}
+
+function listSteps(symbols: readonly string[]): Scale[] {
+  return symbols.map((symbol, at) => ({ symbol, size: 1_000 ** at }));
+}
+
+const scales: Readonly<Record<Unit, readonly Scale[]>> = {
+  duration: listSteps(['ns', 'us', 'ms', 's']),
+  rate: listSteps(['/s']),
+  size: listSteps(['B', 'KB', 'MB', 'GB', 'TB']),
+  bandwidth: listSteps(['bps', 'kbps', 'Mbps', 'Gbps', 'Tbps']),
+  ratio: [{ symbol: '%', size: 0.01 }],
+  number: listSteps(['']),
+};
+
+/** The largest unit of which a value has at least one. */
+export function chooseScale(value: number, unit: Unit): Scale {
+  const fitting = scales[unit].findLast(({ size }) => size <= Math.abs(value));
+  return fitting ?? scales[unit].at(unit === 'duration' && value === 0 ? -1 : 0)!;
+}
+
+/** `277 ± 35ms`, or `never in 2 of 6 runs`. */
+export function describeEstimate({ value, margin, unit, runs, missing, infinite }: FigureSummary): string {
+  if (value !== null) return formatEstimate(value, margin, unit);
+  const lacks = [infinite > 0 && `${unit === 'duration' ? 'never' : 'infinite'} in ${infinite}`, missing > 0 && `no value in ${missing}`];
+  return `${lacks.filter(Boolean).join(', ')} of ${counted(runs, 'run')}`;
+}
+
+/** The interval keeps two digits if it starts with 1 to 3, and else one. Whole units are never rounded away. */
+function formatEstimate(value: number, margin: number | null, unit: Unit): string {
+  const { size, symbol } = chooseScale(value, unit);
+  if (margin === null) return unit === 'ratio' ? formatRatio(value) : `${formatNumber(value / size)}${symbol}`;
+  if (margin <= 1e-9 * Math.abs(value)) return `${formatNumber(value / size)} ± 0${symbol}`;
+  const [digits = 0, exponent = 0] = (margin / size).toExponential().split('e').map(Number);
+  const decimals = Math.min(20, Math.max(0, (digits < 4 ? 1 : 0) - exponent));
+  return `${(value / size).toFixed(decimals)} ± ${(margin / size).toFixed(decimals)}${symbol}`;
+}
