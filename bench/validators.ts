@@ -1,7 +1,7 @@
 // The CPU time of `dsys check` in a new process, for 2,500 imported validators with 400 operators, 19 providers and 5 clients.
 import { join } from 'node:path';
-import { readValidators, wholeSet } from '../src/platforms/import/validators.ts';
-import { writeValidators } from '../src/platforms/import/write-validators.ts';
+import { readValidators, wholeSet } from '../src/readers/import/validators.ts';
+import { writeValidators } from '../src/readers/import/write-validators.ts';
 import { cpuTimeOf } from './promela.ts';
 import { percentile, report } from './report.ts';
 

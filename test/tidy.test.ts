@@ -41,7 +41,7 @@ const layers: readonly (readonly string[])[] = [
   below('src/analysis', 'harms replay goals scorecard fixes'),
   below('src/analysis', 'checks views design'),
   ['src/execution'],
-  ['src/language/frontend', 'src/language/project', 'src/platforms'],
+  ['src/language/frontend', 'src/language/project', 'src/readers'],
   ['src/stored', 'src/pipeline'],
   ['src/output'],
   below('src/apps', 'debugger panel extension'),
@@ -56,7 +56,8 @@ const keptApart: readonly (readonly [RegExp, RegExp, reason: string])[] = [
     /^src.findings.words/,
     'data has no sentences',
   ],
-  [/^src.language/, /^src.(compiler|analysis|execution|platforms|theory.(?!delays))/, 'the language needs no engine'],
+  [/^src.language/, /^src.(compiler|analysis|execution|theory.(?!delays))/, 'the language needs no engine'],
+  [/^src.readers/, /^src.(compiler|analysis|execution|language.(?!model))/, 'other formats need no parser and no engine'],
   [/^src.execution/, /^src.analysis.(harms|replay|goals|scorecard|fixes|checks|views|design)/, 'runs judge without the checks'],
   [/^src.stored/, /^src.pipeline/, 'reading a file runs nothing'],
   [/^src.apps.(debugger|panel|extension)/, /^src.(compiler|language|pipeline|output.report)/, 'the editor asks its server'],
@@ -66,9 +67,7 @@ const product = ['src', 'language-server'].flatMap(sources);
 
 /** These compute, and know nothing of their surroundings. */
 const core = [
-  ...below('src', 'base findings language/model theory analysis compiler execution/simulator execution/history platforms/import').flatMap(
-    sources,
-  ),
+  ...below('src', 'base findings language/model theory analysis compiler execution/simulator execution/history readers').flatMap(sources),
   ...below('src/tools', 'explorer prover')
     .flatMap(sources)
     .filter((file) => !/^src.tools.\w+.(cli|editor|workers|checkpoint)\b/.test(file)),

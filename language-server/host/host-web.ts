@@ -7,9 +7,9 @@ import {
 } from 'vscode-languageserver/browser';
 import { bundledLibrary, bundledPages } from '../../src/language/frontend/bundled.ts';
 import { isSpecification } from '../../src/language/frontend/library.ts';
-import { isDataFile } from '../../src/language/frontend/maps/formats.ts';
 import { type FileText, type FileTexts, fileNotifications, type WantedFile } from '../../src/output/editor-api/web-start.ts';
 import { setScript } from '../../src/pipeline/workers/threads-web.ts';
+import { isDataFile } from '../../src/readers/maps/formats.ts';
 import type { Host } from './host.ts';
 import { start } from './web-start.ts';
 

@@ -7,10 +7,10 @@ import {
   type TextDocumentChangeEvent,
   WatchKind,
 } from 'vscode-languageserver';
-import { mapExtensions } from '../../src/language/frontend/maps/formats.ts';
 import { configName } from '../../src/language/project/config.ts';
 import { isYamlFile } from '../../src/output/editor-api/manifests.ts';
 import { programEndings } from '../../src/output/editor-api/messages.ts';
+import { mapExtensions } from '../../src/readers/maps/formats.ts';
 import type { SharedServices } from './server-services.ts';
 
 /** Turns the editor's notifications into changes of the workspace. */

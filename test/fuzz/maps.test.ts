@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { readDemands } from '../../src/language/frontend/demands/read-demands.ts';
-import { MapError } from '../../src/language/frontend/maps/map-error.ts';
-import { readMap } from '../../src/language/frontend/maps/read-map.ts';
+import { readDemands } from '../../src/readers/demands/read-demands.ts';
+import { MapError } from '../../src/readers/maps/map-error.ts';
+import { readMap } from '../../src/readers/maps/read-map.ts';
 import { lab, samples } from '../language/frontend/maps/samples.ts';
 import { fuzz, mutatedBytes, mutatedFiles } from '../support/mutations.ts';
 

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { keywords } from '../../src/language/frontend/syntax/tokens.ts';
-import { ImportError, type ImportedNetwork, trustedOnly } from '../../src/platforms/import/network.ts';
-import { readStellar } from '../../src/platforms/import/stellar.ts';
-import { readUniqueNodeLists } from '../../src/platforms/import/unique-node-lists.ts';
-import { writeNetwork } from '../../src/platforms/import/write.ts';
+import { ImportError, type ImportedNetwork, trustedOnly } from '../../src/readers/import/network.ts';
+import { readStellar } from '../../src/readers/import/stellar.ts';
+import { readUniqueNodeLists } from '../../src/readers/import/unique-node-lists.ts';
+import { writeNetwork } from '../../src/readers/import/write.ts';
 import { expectPlainSource } from '../support/generated-source.ts';
 import { awkwardTexts, fuzz, mutatedFiles, resultOrError } from '../support/mutations.ts';
 

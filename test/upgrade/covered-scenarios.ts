@@ -1,10 +1,10 @@
 /* The tests of today's shipped files run their scenarios, so a released scenario only has to run once its file has changed. */
 import { posix } from 'node:path';
 import type { AstNode } from 'langium';
-import { maxSyntaxErrors } from '../../src/language/frontend/limits.ts';
 import { parseText } from '../../src/language/frontend/parser.ts';
 import { tokenize } from '../../src/language/frontend/syntax/lexer.ts';
 import { textOf } from '../../src/language/frontend/syntax.ts';
+import { maxSyntaxErrors } from '../../src/readers/limits.ts';
 
 type Read = (path: string) => string | undefined;
 

@@ -1,5 +1,5 @@
 import { formatText } from '../../language/frontend/format/format.ts';
-import { maxFileLength } from '../../language/frontend/limits.ts';
+import { maxFileLength } from '../../readers/limits.ts';
 
 export const tooLarge = `the .dsys file would be over ${maxFileLength / 1024} KiB`;
 

@@ -1,6 +1,6 @@
 import { LineIndex, type Span } from '../../base/source.ts';
+import { maxFileLength, maxSyntaxErrors } from '../../readers/limits.ts';
 import { readGap } from './format/comments.ts';
-import { maxFileLength, maxSyntaxErrors } from './limits.ts';
 import { tokenize } from './syntax/lexer.ts';
 
 /** A comment `// expect finding DS4012 because REASON`. It applies to its own line if that has code, or else to the next code line. */

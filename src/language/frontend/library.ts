@@ -1,5 +1,5 @@
 import { isLibraryUri, LIBRARY_SCHEME } from '../../base/source.ts';
-import { isDataFile } from './maps/formats.ts';
+import { isDataFile } from '../../readers/maps/formats.ts';
 
 export { isLibraryUri, LIBRARY_SCHEME };
 

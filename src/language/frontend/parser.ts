@@ -1,7 +1,7 @@
 import { LineIndex, type Span } from '../../base/source.ts';
 import type { Finding } from '../../findings/finding.ts';
+import { maxFileLength, maxFindings, maxNesting, maxSyntaxErrors } from '../../readers/limits.ts';
 import type { Expression, File, Reply, Return } from './generated/ast.ts';
-import { maxFileLength, maxFindings, maxNesting, maxSyntaxErrors } from './limits.ts';
 import { lexicalFinding, slipFinding, strayFinding, syntaxFinding, unclosedFinding } from './messages.ts';
 import { findBraceSlip } from './syntax/brace-slips.ts';
 import { closeEarlier, matchBrackets } from './syntax/brackets.ts';

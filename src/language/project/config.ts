@@ -1,7 +1,7 @@
 import schema from '../../../library/dsys.schema.json' with { type: 'json' };
 import { duplicateKey, jsonMistake } from '../../base/json-mistake.ts';
 import type { Severities } from '../../findings/finding.ts';
-import { maxFileLength } from '../frontend/limits.ts';
+import { maxFileLength } from '../../readers/limits.ts';
 import { firstViolation, type Schema, type SchemaViolation } from './validate.ts';
 
 export const configName = 'dsys.json';

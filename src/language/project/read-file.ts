@@ -1,8 +1,8 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { decodeText } from '../../base/decode-text.ts';
-import { mapTooLarge, maxFileLength, maxMapBytes } from '../frontend/limits.ts';
-import { isDataFile } from '../frontend/maps/formats.ts';
+import { mapTooLarge, maxFileLength, maxMapBytes } from '../../readers/limits.ts';
+import { isDataFile } from '../../readers/maps/formats.ts';
 
 /** The descriptor of standard input. */
 export const standardInput = 0;

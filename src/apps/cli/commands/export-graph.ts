@@ -1,6 +1,5 @@
 import { fileURLToPath } from 'node:url';
 import { counted } from '../../../base/units.ts';
-import { maxMapSize } from '../../../language/frontend/limits.ts';
 import { isSelected } from '../../../language/model/alternative.ts';
 import { expand } from '../../../language/model/expand/expand.ts';
 import type { SystemCode } from '../../../language/model/system-code.ts';
@@ -8,6 +7,7 @@ import type { GraphFormat } from '../../../output/report/exports/formats.ts';
 import { graphWriters } from '../../../output/report/exports/graph.ts';
 import { errorsIn } from '../../../pipeline/check.ts';
 import { exportedGraph } from '../../../pipeline/exported-graph.ts';
+import { maxMapSize } from '../../../readers/limits.ts';
 import { Checker, suggestion } from '../../api/checker.ts';
 import { ExitCode, UsageError } from '../../api/exit-code.ts';
 import { singleFile } from '../../api/files.ts';

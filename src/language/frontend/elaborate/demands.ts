@@ -1,12 +1,12 @@
 import { WeakMemo } from '../../../base/memo.ts';
+import type { DemandReading } from '../../../readers/demands/builder.ts';
+import { readDemands } from '../../../readers/demands/read-demands.ts';
+import { mapFormatOf } from '../../../readers/maps/formats.ts';
+import { MapError } from '../../../readers/maps/map-error.ts';
 import { trafficAttributes, trafficFileAttributes } from '../../model/builtins/traffic-attributes.ts';
 import type { DemandCode, SystemCode } from '../../model/system-code.ts';
-import type { DemandReading } from '../demands/builder.ts';
-import { readDemands } from '../demands/read-demands.ts';
 import type { Traffic } from '../generated/ast.ts';
 import { isTable } from '../library.ts';
-import { mapFormatOf } from '../maps/formats.ts';
-import { MapError } from '../maps/map-error.ts';
 import { spanOf } from '../syntax.ts';
 import { elaborateAttributes } from './attributes.ts';
 import type { SystemContext } from './system-context.ts';

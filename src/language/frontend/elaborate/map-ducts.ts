@@ -1,8 +1,8 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import type { Span } from '../../../base/source.ts';
+import { keyOfName } from '../../../readers/maps/duct-names.ts';
 import type { DomainCode } from '../../model/system-code.ts';
 import type { Domain, NodeGroup } from '../generated/ast.ts';
-import { keyOfName } from '../maps/duct-names.ts';
 import { reservedWords } from '../syntax/tokens.ts';
 import { NODES } from '../types/type.ts';
 import { builtinDeclaration, type Declaration } from './context.ts';

@@ -1,12 +1,12 @@
 import { Memo, WeakMemo } from '../../../base/memo.ts';
 import { listed } from '../../../base/units.ts';
+import type { MapOptions } from '../../../readers/maps/builder.ts';
+import { mapExtensions, mapFormatOf } from '../../../readers/maps/formats.ts';
+import { MapError } from '../../../readers/maps/map-error.ts';
+import { readMap } from '../../../readers/maps/read-map.ts';
 import { mapAttributes } from '../../model/builtins/attributes.ts';
 import type { MapCode, NetworkMap } from '../../model/network/map.ts';
 import type { Attribute, Expression, NodeGroup, SystemMember } from '../generated/ast.ts';
-import type { MapOptions } from '../maps/builder.ts';
-import { mapExtensions, mapFormatOf } from '../maps/formats.ts';
-import { MapError } from '../maps/map-error.ts';
-import { readMap } from '../maps/read-map.ts';
 import { nameSpanOf, spanOf, spanOfProperty, textOf } from '../syntax.ts';
 import { valueDeclaration } from './attributes.ts';
 import type { Elaboration } from './context.ts';

@@ -1,6 +1,6 @@
 import { withLineFeeds } from '../../../base/source.ts';
 import type { Finding } from '../../../findings/finding.ts';
-import { maxSyntaxErrors } from '../limits.ts';
+import { maxSyntaxErrors } from '../../../readers/limits.ts';
 import { parseText } from '../parser.ts';
 import { type Tokens, tokenize } from '../syntax/lexer.ts';
 import { commentAt, readGap } from './comments.ts';

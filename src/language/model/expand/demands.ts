@@ -1,13 +1,13 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { nodeLabel } from '../../../base/node-label.ts';
-import { isTotal } from '../../../base/table.ts';
 import { counted, listed } from '../../../base/units.ts';
 import { Attributes } from '../attributes.ts';
 import { trafficAttributes, trafficFileAttributes } from '../builtins/traffic-attributes.ts';
 import { type DemandFile, type DemandPairs, type Demands, maxDemands } from '../demands.ts';
 import type { System, SystemNode } from '../system.ts';
 import type { DemandCode } from '../system-code.ts';
+import { isTotal } from '../totals.ts';
 import type { ExpandContext } from './context.ts';
 
 type Columns = Readonly<Record<'from' | 'to' | 'rate', number[]>>;

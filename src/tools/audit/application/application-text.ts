@@ -4,7 +4,7 @@ import { commentText } from '../../../base/source-text.ts';
 import { strongComponents } from '../../../base/strong-components.ts';
 import { uniqueBy } from '../../../base/unique-by.ts';
 import { PRODUCTS_PATH } from '../../../language/frontend/library.ts';
-import { Identifiers } from '../../../platforms/import/identifiers.ts';
+import { Identifiers } from '../../../readers/import/identifiers.ts';
 import { asDeployed } from '../catalogue.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Judge } from '../judge.ts';

@@ -1,7 +1,7 @@
 import { commentText, stringLiteral } from '../../../base/source-text.ts';
 import { counted, enumerated } from '../../../base/units.ts';
 import { isOutcome } from '../../../findings/outcomes.ts';
-import { Identifiers } from '../../../platforms/import/identifiers.ts';
+import { Identifiers } from '../../../readers/import/identifiers.ts';
 import type { Application } from '../application/application.ts';
 import type { Printing } from '../application/application-text.ts';
 import { applicationText, importLines } from '../application/application-text.ts';

@@ -1,7 +1,7 @@
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { commentText, stringLiteral } from '../../../base/source-text.ts';
 import { counted } from '../../../base/units.ts';
-import { Identifiers } from '../../../platforms/import/identifiers.ts';
+import { Identifiers } from '../../../readers/import/identifiers.ts';
 import { importLines } from '../application/application-text.ts';
 import type { Cluster, Member } from '../cluster.ts';
 import type { Instances, SourceFacts } from '../facts.ts';

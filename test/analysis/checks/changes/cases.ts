@@ -1,5 +1,5 @@
-import { readValidators, wholeSet } from '../../../../src/platforms/import/validators.ts';
-import { writeValidators } from '../../../../src/platforms/import/write-validators.ts';
+import { readValidators, wholeSet } from '../../../../src/readers/import/validators.ts';
+import { writeValidators } from '../../../../src/readers/import/write-validators.ts';
 
 export const crash = 'crash 1 of s';
 export const zoneLoss = 'outage 1 of [a, b, c]';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { coalitionLists } from '../../../../src/analysis/views/overview/coalition-words.ts';
-import { readValidators, wholeSet } from '../../../../src/platforms/import/validators.ts';
-import { writeValidators } from '../../../../src/platforms/import/write-validators.ts';
+import { readValidators, wholeSet } from '../../../../src/readers/import/validators.ts';
+import { writeValidators } from '../../../../src/readers/import/write-validators.ts';
 import { analyze, check } from '../commands.ts';
 
 const imported = (...files: string[]) => writeValidators(wholeSet(files.map(readValidators)), 'file');

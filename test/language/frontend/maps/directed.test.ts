@@ -1,9 +1,9 @@
 /* A graph that declares its links directed keeps their directions, and Shadow's graphs keep their figures. */
 import { expect, test } from 'vitest';
-import type { MapFormat } from '../../../../src/language/frontend/maps/formats.ts';
-import { readMap } from '../../../../src/language/frontend/maps/read-map.ts';
 import type { NetworkMap } from '../../../../src/language/model/network/map.ts';
 import { checkFile } from '../../../../src/pipeline/check.ts';
+import type { MapFormat } from '../../../../src/readers/maps/formats.ts';
+import { readMap } from '../../../../src/readers/maps/read-map.ts';
 import { linksOf, load, uri } from './samples.ts';
 
 const graphml = (usual: string, own = ''): string =>

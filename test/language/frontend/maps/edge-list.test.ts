@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { MapOptions } from '../../../../src/language/frontend/maps/builder.ts';
-import { MapError } from '../../../../src/language/frontend/maps/map-error.ts';
-import { readMap } from '../../../../src/language/frontend/maps/read-map.ts';
+import type { MapOptions } from '../../../../src/readers/maps/builder.ts';
+import { MapError } from '../../../../src/readers/maps/map-error.ts';
+import { readMap } from '../../../../src/readers/maps/read-map.ts';
 import { casesOf } from '../../../support/tries.ts';
 import { linksOf } from './samples.ts';
 

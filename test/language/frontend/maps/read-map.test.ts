@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { MapOptions } from '../../../../src/language/frontend/maps/builder.ts';
-import { type MapFormat, mapFormatOf } from '../../../../src/language/frontend/maps/formats.ts';
-import { MapError } from '../../../../src/language/frontend/maps/map-error.ts';
-import { readMap } from '../../../../src/language/frontend/maps/read-map.ts';
 import type { NetworkMap } from '../../../../src/language/model/network/map.ts';
+import type { MapOptions } from '../../../../src/readers/maps/builder.ts';
+import { type MapFormat, mapFormatOf } from '../../../../src/readers/maps/formats.ts';
+import { MapError } from '../../../../src/readers/maps/map-error.ts';
+import { readMap } from '../../../../src/readers/maps/read-map.ts';
 import { lab, linksOf, samples } from './samples.ts';
 
 function read(format: MapFormat, text: string, options?: MapOptions): string {

@@ -1,9 +1,9 @@
 import { emptyLibrary } from '../../../../src/language/frontend/library.ts';
-import type { MapFormat } from '../../../../src/language/frontend/maps/formats.ts';
 import { Workspace } from '../../../../src/language/frontend/workspace.ts';
 import { expand } from '../../../../src/language/model/expand/expand.ts';
 import type { NetworkMap } from '../../../../src/language/model/network/map.ts';
 import type { System } from '../../../../src/language/model/system.ts';
+import type { MapFormat } from '../../../../src/readers/maps/formats.ts';
 
 /** The line a – b – c in each format, with one reversed link and one self-loop. */
 export const samples: Readonly<Record<Exclude<MapFormat, 'containerlab'>, string>> = {

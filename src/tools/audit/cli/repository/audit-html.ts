@@ -10,7 +10,7 @@ import type { SourceLocator } from '../../../../output/report/sources.ts';
 import { failureOf } from '../../../../output/report/statements.ts';
 import { checkSystem, reportOf } from '../../../../pipeline/check.ts';
 import { mappedOverview } from '../../../../pipeline/mapped-overview.ts';
-import { Identifiers } from '../../../../platforms/import/identifiers.ts';
+import { Identifiers } from '../../../../readers/import/identifiers.ts';
 import { applicationText, importLines } from '../../application/application-text.ts';
 import type { CheckedApplication } from '../../application/check.ts';
 import { singlePointsCode } from '../../application/check.ts';
