@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { explore } from '../src/tools/explorer/explore.ts';
-import { ringElection, twoPhaseCommit } from '../test/execution/explorer/known-models.ts';
+import { ringElection, twoPhaseCommit } from '../test/tools/explorer/known-models.ts';
 import { prepare } from './dsys.ts';
 import { cpuTimeOf, ewd840InPromela, ewd998InPromela, hasSpin, ringInPromela, spin } from './promela.ts';
 import { report } from './report.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { explore } from '../src/tools/explorer/explore.ts';
 import { BreadthFirstSearch } from '../src/tools/explorer/search/bfs.ts';
 import { setUp } from '../src/tools/explorer/search/setup.ts';
-import { plainSearch } from '../test/execution/explorer/plain-search.ts';
+import { plainSearch } from '../test/tools/explorer/plain-search.ts';
 import { prepare } from './dsys.ts';
 import { explorePaxos, paxos, proposals } from './paxos.ts';
 import { secondsOf } from './process.ts';

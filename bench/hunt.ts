@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Exploration } from '../src/language/model/exploration.ts';
 import { explore } from '../src/tools/explorer/explore.ts';
 import { statesOf } from '../src/tools/explorer/hunt/middle.ts';
-import { leaderChanges } from '../test/execution/explorer/known-models.ts';
+import { leaderChanges } from '../test/tools/explorer/known-models.ts';
 import { type Prepared, prepare } from './dsys.ts';
 import { percentile, report } from './report.ts';
 

@@ -74,18 +74,15 @@ const others = [
   'vscode',
 ];
 
-const stages = ['analysis', 'apps', 'execution', 'language', 'output', 'pipeline', 'platforms', 'stored'];
-
-/** The tests of `src/tools` are with the stage that each tool extends. */
-const ofTools = ['execution/explorer', 'execution/programs', 'execution/prover', 'execution/recorded', 'platforms/audit'];
-const mirrored = foldersIn('src').filter((folder) => folder !== 'tools');
+const stages = ['analysis', 'apps', 'execution', 'language', 'output', 'pipeline', 'readers', 'stored', 'tools'];
+const mirrored = foldersIn('src');
 
 test('the folders of `test` mirror those of `src`', () => {
   expect(foldersIn('test').filter((folder) => !others.includes(folder))).toEqual(mirrored);
   const strays = stages.flatMap((stage) =>
     foldersIn(`test/${stage}`).flatMap((part) => (foldersIn(`src/${stage}`).includes(part) ? [] : `${stage}/${part}`)),
   );
-  expect(strays).toEqual(ofTools);
+  expect(strays).toEqual([]);
 });
 
 test('the quick suite has tests of every part', () => {

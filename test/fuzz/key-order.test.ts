@@ -8,9 +8,9 @@ import { readStellar } from '../../src/readers/import/stellar.ts';
 import { readUniqueNodeLists } from '../../src/readers/import/unique-node-lists.ts';
 import { isFields } from '../../src/tools/audit/object-text.ts';
 import { readCalls } from '../../src/tools/recorded/read.ts';
-import { audited, captured } from '../platforms/audit/audited.ts';
-import { apart, budget, cluster, set, together } from '../platforms/audit/manifests.ts';
 import { casesOf } from '../support/tries.ts';
+import { audited, captured } from '../tools/audit/audited.ts';
+import { apart, budget, cluster, set, together } from '../tools/audit/manifests.ts';
 
 const stored = (name: string): string => readFileSync(new URL(`../released/stored/${name}`, import.meta.url), 'utf8');
 const jsonLines = (text: string): unknown[] =>

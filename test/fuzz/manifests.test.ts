@@ -4,9 +4,9 @@ import { stringify } from 'yaml';
 import type { Finding } from '../../src/findings/finding.ts';
 import { ManifestError, resourcesOf } from '../../src/tools/audit/kubernetes/documents.ts';
 import { InputError } from '../../src/tools/audit/reader.ts';
-import { audited, findingsIn, imported } from '../platforms/audit/manifests.ts';
 import { expectPlainSource } from '../support/generated-source.ts';
 import { awkwardTexts, fuzz, mutatedFiles, resultOrError } from '../support/mutations.ts';
+import { audited, findingsIn, imported } from '../tools/audit/manifests.ts';
 
 const uri = 'file:///manifest.yaml';
 const zone = 'topology.kubernetes.io/zone';

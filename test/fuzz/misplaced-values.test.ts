@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readCalls } from '../../src/tools/recorded/read.ts';
-import { audited, captured } from '../platforms/audit/audited.ts';
+import { audited, captured } from '../tools/audit/audited.ts';
 
 const plan = captured('aws-plan.txt');
 const withObjectAt = (wanted: string): string => JSON.stringify(JSON.parse(plan), (key, value) => (key === wanted ? {} : value));

@@ -7,13 +7,13 @@ import { UsageError } from '../../src/apps/api/exit-code.ts';
 import { AuditInput } from '../../src/tools/audit/cli/audit-input.ts';
 import { auditEnvironments } from '../../src/tools/audit/cli/repository/environments.ts';
 import { Judge } from '../../src/tools/audit/judge.ts';
-import { library } from '../platforms/audit/manifests.ts';
-import { repository } from '../platforms/audit/repository.ts';
 import { fuzz, mutatedFiles, resultOrError } from '../support/mutations.ts';
+import { library } from '../tools/audit/manifests.ts';
+import { repository } from '../tools/audit/repository.ts';
 
 const judge = new Judge(library);
 const yaml = (value: unknown): string => stringify(value, { aliasDuplicateObjects: false });
-const storefront = readFileSync(new URL('../platforms/audit/reported/infrastructure/argo/base/storefront.yaml', import.meta.url), 'utf8');
+const storefront = readFileSync(new URL('../tools/audit/reported/infrastructure/argo/base/storefront.yaml', import.meta.url), 'utf8');
 const deployed = {
   '.git/HEAD': '',
   'apps/kustomization.yaml': 'resources: [storefront.yaml]',

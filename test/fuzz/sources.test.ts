@@ -7,14 +7,14 @@ import { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { SourceFacts } from '../../src/tools/audit/facts.ts';
 import { auditModel } from '../../src/tools/audit/sources/compare.ts';
 import { SourceInventory } from '../../src/tools/audit/sources/inventory.ts';
-import { audited } from '../platforms/audit/audited.ts';
 import { fuzz, mutatedFiles } from '../support/mutations.ts';
+import { audited } from '../tools/audit/audited.ts';
 import { mutatedTokens } from './mutated-tokens.ts';
 
 const uri = 'file:///shop.dsys';
 const workspace = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
 const drift = (name: string): string =>
-  readFileSync(new URL(`../platforms/audit/reported/infrastructure/drift/${name}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../tools/audit/reported/infrastructure/drift/${name}`, import.meta.url), 'utf8');
 const listOf = (name: string): unknown => ({ kind: 'List', items: parseAllDocuments(drift(name)).map((each) => each.toJS()) });
 const factsOf = (...texts: string[]): readonly SourceFacts[] => audited(...texts).facts();
 

@@ -7,9 +7,9 @@ import { BlankCampaignFile, CampaignFileError } from '../../src/stored/campaign/
 import { readCampaignFile } from '../../src/stored/campaign/campaign-store.ts';
 import { TraceFileError, TraceReader } from '../../src/stored/trace/trace-reader.ts';
 import { CannotResume } from '../../src/tools/explorer/search/checkpoint.ts';
-import { exploredText, OftenSaved, savedIn } from '../execution/explorer/kit.ts';
 import { outcomesIn } from '../support/campaigns.ts';
 import { generatorSeed, tries } from '../support/tries.ts';
+import { exploredText, OftenSaved, savedIn } from '../tools/explorer/kit.ts';
 
 /* Whatever happens to a stored file, its reader returns data that was really written, or an input error. */
 

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { captured } from '../platforms/audit/audited.ts';
-import { auditedSource, expressions } from '../platforms/audit/hcl.ts';
 import { awkwardTexts, fuzz, mutatedBytes } from '../support/mutations.ts';
+import { captured } from '../tools/audit/audited.ts';
+import { auditedSource, expressions } from '../tools/audit/hcl.ts';
 
 const module = `variable "size" {\n  type = object({ zones = optional(set(string), ["a"]) })\n  nullable = false\n  default = {}\n}
 resource "aws_db_instance" "a" {

@@ -112,8 +112,7 @@ test('a folder beyond the limits is not checked', async () => {
 test.each(['plan.json', 'infra/main.tf'])(
   "a manifest shows the goal that it breaks in its environment's model with %s, and the fix restores it",
   async (terraform) => {
-    const drift = (name: string) =>
-      readFileSync(new URL(`../platforms/audit/reported/infrastructure/drift/${name}`, import.meta.url), 'utf8');
+    const drift = (name: string) => readFileSync(new URL(`../tools/audit/reported/infrastructure/drift/${name}`, import.meta.url), 'utf8');
     const uri = folder({
       'dsys.json': JSON.stringify({ environments: { live: ['shop.dsys', 'below', terraform.replace(/\/.*/, '')] } }),
       'shop.dsys': drift('shop.dsys'),

@@ -12,7 +12,7 @@ import { checkFile } from '../../src/pipeline/check.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 export const library = nodeLibrary(import.meta.url);
-/** The files whose protocols have handlers. Those in `maelstrom/` need a program, so `test/execution/programs` runs them. */
+/** The files whose protocols have handlers. Those in `maelstrom/` need a program, so `test/tools/programs` runs them. */
 export const runnableFiles = library.list().filter((path) => !/^(maelstrom|parts)\//.test(path));
 const readText = (uri: string) => (existsSync(new URL(uri)) ? readFileSync(new URL(uri), 'utf8') : undefined);
 /** Of all files, so that what they import is read once. */

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { catalogue, entryNamed } from '../../../src/tools/audit/catalogue.ts';
-import { apart, audited, budget, imported, set, together } from '../../platforms/audit/manifests.ts';
 import { casesOf } from '../../support/tries.ts';
+import { apart, audited, budget, imported, set, together } from '../../tools/audit/manifests.ts';
 import { check } from './commands.ts';
 
 const read = (name: string) => readFileSync(new URL(`reported/${name}.yaml`, import.meta.url), 'utf8');

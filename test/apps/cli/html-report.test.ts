@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { SystemsView } from '../../../src/output/editor-api/system-view.ts';
-import { cluster, set } from '../../platforms/audit/manifests.ts';
+import { cluster, set } from '../../tools/audit/manifests.ts';
 import { folderWith, Package } from './dsys.ts';
 
 const hostile = "</script><!--<script>alert(1)</script><img src=x onerror=alert(1)>&amp;'";

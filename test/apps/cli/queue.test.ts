@@ -8,10 +8,10 @@ import { Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readCampaignFile } from '../../../src/stored/campaign/campaign-store.ts';
-import { nodeWith } from '../../execution/programs/support.ts';
 import { twoServers } from '../../pipeline/two-servers.ts';
 import { freePort, hasRedis, RedisServer } from '../../support/redis.ts';
 import { isSample } from '../../support/tries.ts';
+import { nodeWith } from '../../tools/programs/support.ts';
 import { type Outcome, Package, type RunSettings } from './dsys.ts';
 
 /* Campaigns on several machines give the report and the file of one, whatever happens to workers, server and controller. */

@@ -9,7 +9,7 @@ import type { SavedProgress } from '../../../src/pipeline/saved-progress.ts';
 import { checkOrigin, originOf } from '../../../src/tools/explorer/cli/exploration-origin.ts';
 import { SavedExploration } from '../../../src/tools/explorer/cli/saved-exploration.ts';
 import { type StepChange, stepChanges, stepChangesSince, stepSemanticsVersion } from '../../../src/tools/explorer/search/step-semantics.ts';
-import { exploredText, OftenSaved, outcomeOf } from '../../execution/explorer/kit.ts';
+import { exploredText, OftenSaved, outcomeOf } from '../../tools/explorer/kit.ts';
 import { Package } from './dsys.ts';
 
 /* A saved exploration resumes after an upgrade, unless the model or the step semantics changed. Then its files stay untouched. */

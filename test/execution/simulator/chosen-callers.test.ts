@@ -8,7 +8,7 @@ import { defaultLimits } from '../../../src/pipeline/api.ts';
 import { check } from '../../analysis/engine/commands.ts';
 import { uncheckedSystems } from '../../support/library.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
-import { nodeWith, simulate, systemWith } from '../programs/support.ts';
+import { nodeWith, simulate, systemWith } from '../../tools/programs/support.ts';
 
 const timed = 'rate: 10/s, arrival: constant, timeout: 500ms';
 

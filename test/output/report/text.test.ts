@@ -6,7 +6,7 @@ import { renderScenario } from '../../../src/output/report/scenario-text.ts';
 import { SourceLocator } from '../../../src/output/report/sources.ts';
 import { coloured, plain } from '../../../src/output/report/style.ts';
 import { renderCards, renderSummary } from '../../../src/output/report/text.ts';
-import { reportOf } from '../../execution/explorer/kit.ts';
+import { reportOf } from '../../tools/explorer/kit.ts';
 import { broad, failing, passing, places, report, requirement, wide } from './made-up-report.ts';
 
 const repeat = 'dsys run systems/bank.dsys Crash --seed 4 --runs 1';

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import type { Audit } from '../../../src/tools/audit/audit.ts';
 import { auditChanges, type DataFile } from '../../../src/tools/audit/diff/audits.ts';
-import { apart, library, set } from '../../platforms/audit/manifests.ts';
+import { apart, library, set } from '../../tools/audit/manifests.ts';
 
 // Each version words every statement differently, and all statements of one version read the same.
 vi.mock(import('../../../src/tools/audit/audit.ts'), async (importOriginal) => {

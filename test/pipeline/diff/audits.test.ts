@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { inOrder } from '../../../src/pipeline/diff/change.ts';
 import { auditChanges } from '../../../src/tools/audit/diff/audits.ts';
-import { apart, budget, cluster, library, set, together } from '../../platforms/audit/manifests.ts';
+import { apart, budget, cluster, library, set, together } from '../../tools/audit/manifests.ts';
 
 const filesOf = (side: string, texts: string[]) =>
   texts.map((text, at) => ({ uri: `file:///${side}/${at}.yaml`, path: `${at}.yaml`, text }));
@@ -10,7 +10,7 @@ const linesOf = (old: string[], now: string[]): string =>
   inOrder(auditChanges({ old: filesOf('old', old), now: filesOf('now', now) }, library).changes)
     .map(({ effect, text }) => `${effect}: ${text}`)
     .join('\n');
-const captured = (name: string): string => readFileSync(new URL(`../../platforms/audit/captured/${name}`, import.meta.url), 'utf8');
+const captured = (name: string): string => readFileSync(new URL(`../../tools/audit/captured/${name}`, import.meta.url), 'utf8');
 
 const safe = together(set({ spec: apart }), budget('maxUnavailable: 1'));
 const five = (evicted: number): string => together(set({ spec: apart, replicas: 5 }), budget(`maxUnavailable: ${evicted}`));

@@ -8,8 +8,8 @@ import { expect, test } from 'vitest';
 import { parseAllDocuments, stringify } from 'yaml';
 import { auditChanges } from '../../../src/tools/audit/diff/audits.ts';
 import { Judge } from '../../../src/tools/audit/judge.ts';
-import { library } from '../../platforms/audit/manifests.ts';
 import { someOf } from '../../support/tries.ts';
+import { library } from '../../tools/audit/manifests.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: the edits reach into YAML of any shape.
 type Item = any;
@@ -97,7 +97,7 @@ const real = [
   'patroni/docker-compose.yml',
 ];
 const applications = [
-  ...['plain-application.yaml', 'compose-only/compose.yaml'].map((path) => `../../platforms/audit/reported/repositories/${path}`),
+  ...['plain-application.yaml', 'compose-only/compose.yaml'].map((path) => `../../tools/audit/reported/repositories/${path}`),
   ...real.map((path) => `../../../../shared/real/applications/${path}`),
 ];
 const judge = new Judge(library);

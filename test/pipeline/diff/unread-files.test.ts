@@ -2,8 +2,8 @@
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { folderWith, Package } from '../../apps/cli/dsys.ts';
-import { captured } from '../../platforms/audit/audited.ts';
-import { set } from '../../platforms/audit/manifests.ts';
+import { captured } from '../../tools/audit/audited.ts';
+import { set } from '../../tools/audit/manifests.ts';
 
 let dsys: Package;
 beforeAll(() => {

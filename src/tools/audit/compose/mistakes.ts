@@ -1,7 +1,7 @@
 import type { Span } from '../../../base/source.ts';
 import { child, fieldsOf, isVolumeName, listOf, mountOf, type Tree } from './tree.ts';
 
-/* The inconsistencies for which Compose refuses a project. test/platforms/audit/compose-oracle.test.ts compares them with its answers. */
+/* The inconsistencies for which Compose refuses a project. test/tools/audit/compose-oracle.test.ts compares them with its answers. */
 
 interface Mistake {
   readonly at: Span;

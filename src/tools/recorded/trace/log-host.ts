@@ -29,7 +29,7 @@ const maxRefusing = 8;
 
 /**
  * The host of a log replay. It records what a handler does, so that this can be compared with the log. The links are the simulator's own;
- * time, random numbers and crashes come from the log. `test/execution/recorded/simulated-logs.test.ts` compares it with the simulator.
+ * time, random numbers and crashes come from the log. `test/tools/recorded/simulated-logs.test.ts` compares it with the simulator.
  */
 export class LogHost extends HonestHost implements Host {
   fuel = 0;

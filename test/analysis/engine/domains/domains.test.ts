@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { EventKind } from '../../../../src/execution/simulator/trace/trace.ts';
 import { defaultLimits } from '../../../../src/pipeline/api.ts';
 import { summaryOf } from '../../../../src/pipeline/summary.ts';
-import { checked, exploredText } from '../../../execution/explorer/kit.ts';
 import { runScenarios } from '../../../support/run-scenarios.ts';
+import { checked, exploredText } from '../../../tools/explorer/kit.ts';
 
 const protocol = `protocol P {
   message Hi

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { EventKind } from '../../../../src/execution/simulator/trace/trace.ts';
 import { defaultLimits } from '../../../../src/pipeline/api.ts';
-import { exploredText } from '../../../execution/explorer/kit.ts';
 import { changesOf } from '../../../pipeline/diff/compare.ts';
 import { runScenarios } from '../../../support/run-scenarios.ts';
+import { exploredText } from '../../../tools/explorer/kit.ts';
 import { check, plan } from '../commands.ts';
 
 const chain = (lines: string, stakes: readonly number[] = [30, 25, 20, 15, 10]) => `import CometBFT from "dsys/products"

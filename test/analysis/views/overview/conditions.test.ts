@@ -10,7 +10,7 @@ import { failsStrict } from '../../../../src/findings/statement.ts';
 import { nodeLibrary } from '../../../../src/language/frontend/node-library.ts';
 import { mappedOverview } from '../../../../src/pipeline/mapped-overview.ts';
 import { audit } from '../../../../src/tools/audit/audit.ts';
-import { audited } from '../../../platforms/audit/audited.ts';
+import { audited } from '../../../tools/audit/audited.ts';
 import { check } from '../../engine/commands.ts';
 
 const read = (name: string) => readFileSync(new URL(`reported/${name}`, import.meta.url), 'utf8');

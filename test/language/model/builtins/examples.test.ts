@@ -70,7 +70,7 @@ describe('questions of requirements', () => {
 const expectations = entries({ violated, reachable, ...criteria, ...metrics, ...statistics });
 
 describe('expectations', () => {
-  // `anomalies` needs a program, so test/execution/programs/workloads.test.ts runs its example.
+  // `anomalies` needs a program, so test/tools/programs/workloads.test.ts runs its example.
   it.each(expectations.filter(([name]) => name !== 'anomalies'))('%s', (_, { example }) => {
     const system = systemOf(store, { system: tested(example) });
     const programs = system.deployments.map(({ index }) => compileDeployment(system, index));

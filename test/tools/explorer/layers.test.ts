@@ -11,8 +11,8 @@ const imports = new Map(
     .filter((file) => file.endsWith('.ts'))
     .map((file) => file.replaceAll('\\', '/'))
     .map((file) => {
-      const targets = [...read(file).matchAll(/from '(\.[^']+)'/g)].map(([, path]) => posix.join(file, '..', path!));
-      return [file, targets.filter((target) => !target.startsWith('..'))];
+      const targets = [...read(file).matchAll(/from '(\.[^']+)'/g)].map(([, path]) => posix.join(file, '../../execution', path!));
+      return [file, targets.filter((target) => !target.startsWith('../../execution'))];
     }),
 );
 
