@@ -6,9 +6,9 @@ import { join } from 'node:path';
 /** Below `src`, with the ending of the JavaScript that they describe. Both module systems can import CommonJS. */
 const files = {
   'apps/api/index': 'cjs',
-  'base/recovery-row': 'cjs',
-  'base/repair': 'cjs',
-  'base/replay': 'cjs',
+  'findings/recovery-row': 'cjs',
+  'findings/repair': 'cjs',
+  'findings/replay': 'cjs',
   'base/units': 'cjs',
   'output/report/json-report': 'cjs',
   'apps/langium/index': 'js',
