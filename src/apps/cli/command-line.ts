@@ -4,7 +4,7 @@ import { thorough } from '../../pipeline/api.ts';
 import { UsageError } from '../api/exit-code.ts';
 import { toolVersion } from '../api/installation.ts';
 import { afterHelp, commandsByTask, helpStyle, introduction, maxHelpWidth, showHelpAfterError } from './help.ts';
-import { formatAndFile, fraction, integer, positive, rate, readShares, shard, time, twoNames } from './option-values.ts';
+import { formatAndFile, fraction, integer, positive, rate, readShares, shard, svgFile, time, twoNames } from './option-values.ts';
 import {
   type AnalyzeOptions,
   type CommonOptions,
@@ -112,7 +112,7 @@ const ownCommands: Commands = {
       .option('--shard <i/n>', 'run every n-th seed, starting with the i-th; `dsys merge` combines the shards', shard);
     reported(shrinking(command).optionsGroup('Report:'), [...documentFormats, 'csv'])
       .option('--coverage', 'show what the runs covered and what they missed', false)
-      .option('--plot <file>', plotHelp)
+      .option('--plot <file>', plotHelp, svgFile)
       .optionsGroup('Traces:')
       .option('--trace <file>', 'save the events of one run for `dsys export`; in a folder, those of each failing seed')
       .addOption(
@@ -164,7 +164,7 @@ const ownCommands: Commands = {
             .option('--system <name>', 'show only this system')
             .option('--deployment <protocol>', 'show only the details of deployments of this protocol')
             .option('--cut-sets <n>', 'list the cut sets of services up to this size (with --verbose: 2)', integer(1, 6))
-            .option('--plot <file>', 'plot the latency of services against their traffic, as SVG')
+            .option('--plot <file>', 'plot the latency of services against their traffic, as SVG', svgFile)
             .option('--columns <a,b>', columnsHelp)
             .option('--compare', 'show a column for each system, and for each value if --set names a const several times')
             .option('--effort <n>', 'how hard to search; the editor uses 1 as you type', integer(1), thorough)
@@ -233,7 +233,7 @@ const ownCommands: Commands = {
           .option('--spare <n>', 'how many nodes can fail during an operation without causing a retry', integer(0, 10), 0)
           .optionsGroup('Output:')
           .option('--fix', 'replace the quorums in the file', false)
-          .option('--plot <file>', 'plot the trade-offs, as SVG')
+          .option('--plot <file>', 'plot the trade-offs, as SVG', svgFile)
           .option('--effort <n>', 'how hard to search', integer(1), thorough)
           .addOption(new Option('--format <format>', 'output format').choices(['text', 'json']).default('text')),
       ),
@@ -288,7 +288,7 @@ const ownCommands: Commands = {
       .argument('<campaign...>', 'files written by `dsys run --campaign`')
       .option('--spec <file>', 'the .dsys file (default: the one named in the first campaign file)')
       .option('--out <file>', 'also save the combined campaign')
-      .option('--plot <file>', plotHelp)
+      .option('--plot <file>', plotHelp, svgFile)
       .action(async (paths: string[], options: MergeOptions) => (await import('./commands/merge.ts')).merge(terminal, paths, options));
   },
 

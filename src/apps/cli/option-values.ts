@@ -13,6 +13,11 @@ export function fraction(text: string): number {
   return every;
 }
 
+export function svgFile(path: string): string {
+  if (/\.(png|jpe?g|pdf|eps)$/i.test(path)) throw new InvalidArgumentError('Plots are SVG, so give the file the ending .svg.');
+  return path;
+}
+
 /** `chrome=run.json`, `sarif=dsys.sarif`. */
 export function formatAndFile<Name extends string>(formats: readonly Name[], example: string) {
   return (text: string, before: readonly { readonly format: Name; readonly path: string }[]) => {

@@ -1,4 +1,4 @@
-import { counted, formatNumber, formatRatio, type Unit } from '../../base/units.ts';
+import { counted, formatNumber, formatRatio, roundTo, type Unit } from '../../base/units.ts';
 import type { FigureSummary } from '../figure-summary.ts';
 
 export interface Scale {
@@ -26,11 +26,20 @@ export function chooseScale(value: number, unit: Unit): Scale {
   return fitting ?? scales[unit].at(unit === 'duration' && value === 0 ? -1 : 0)!;
 }
 
-/** `277 ± 35ms`, or `never in 2 of 6 runs`. */
-export function describeEstimate({ value, margin, unit, runs, missing, infinite }: FigureSummary): string {
+/** `277 ± 35ms`, `0.95 (0.75 to 1)`, or `never in 2 of 6 runs, else 12s`. */
+export function describeEstimate({ value, margin, interval, meanOfOthers, unit, runs, missing, infinite }: FigureSummary): string {
+  if (value !== null && interval) return `${formatNumber(value)} (${interval.map((bound) => roundTo(bound, 2)).join(' to ')})`;
   if (value !== null) return formatEstimate(value, margin, unit);
   const lacks = [infinite > 0 && `${unit === 'duration' ? 'never' : 'infinite'} in ${infinite}`, missing > 0 && `no value in ${missing}`];
-  return `${lacks.filter(Boolean).join(', ')} of ${counted(runs, 'run')}`;
+  const others = meanOfOthers === undefined ? '' : `, else ${formatEstimate(meanOfOthers, null, unit)}`;
+  return `${lacks.filter(Boolean).join(', ')} of ${counted(runs, 'run')}${others}`;
+}
+
+/** How the figures come from these seeds, as sentences. */
+export function describeMethod(figures: readonly FigureSummary[], seeds: string): string {
+  const percentiles = figures.filter(({ isPercentile }) => isPercentile).length;
+  if (percentiles > 0 && percentiles === figures.length) return `Percentiles over ${seeds}.`;
+  return `Means of ${seeds}, with 95% intervals.${percentiles > 0 ? ' A percentile of time_to is over the seeds instead.' : ''}`;
 }
 
 /** The interval keeps two digits if it starts with 1 to 3, and else one. Whole units are never rounded away. */

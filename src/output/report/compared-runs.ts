@@ -6,7 +6,7 @@ import { listed } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
 import { shareOfFailed } from '../../execution/simulator/summary/failed-calls.ts';
 import type { FaultPeriod } from '../../execution/simulator/summary/summary.ts';
-import { hasPromise, notCheckedIn, resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
+import { hasMeasures, hasPromise, notCheckedIn, resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { ComparedFailure, ComparedProtocol, ComparisonView } from '../editor-api/comparison-view.ts';
 import type { ScenarioReport } from './report.ts';
 import { chartTable, describeLoad, formatFigure, isLeastLoad, listRunTables, listTableRows, type RunColumn } from './run-table.ts';
@@ -26,7 +26,7 @@ export function listComparisons(reports: readonly ScenarioReport[], overviews: r
       protocols: table.columns.map((column) => describeProtocol(column, bounded)),
       failures: listFailures(checked),
       measure: table.columns.some(({ search }) => search) ? 'load' : describeMeasure(bounded),
-      chart: firsts.some(({ cell, figures }) => cell || figures?.some(({ isMeasure }) => isMeasure)) ? chartTable(table) : null,
+      chart: firsts.some((first) => first.cell || hasMeasures(first)) ? chartTable(table) : null,
       faults: listSharedFaults(firsts),
       table: listTableRows(table),
       assumed: joinNotes(own, (report) => [

@@ -287,6 +287,12 @@ export interface Figure extends Numbers<'runs' | 'missing' | 'infinite' | 'worst
   readonly value: number | null;
   /** Half the width of the mean's 95% interval. */
   readonly margin: number | null;
+  /** In place of a margin, for an event that each run has at most once: the 95% interval of its probability. */
+  readonly interval?: readonly [low: number, high: number];
+  /** Set if the value is a percentile over the runs. */
+  readonly isPercentile?: true;
+  /** If only some runs have a finite value, their mean. */
+  readonly meanOfOthers?: number;
   readonly goal: number | null;
   /** Why the first of the `missing` runs has no value. */
   readonly doubt?: string;

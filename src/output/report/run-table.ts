@@ -8,7 +8,7 @@ import { type CellSearch, joinSchedules, listLoadSearches } from '../../executio
 import { roundedText } from '../../execution/simulator/summary/limit.ts';
 import { chartStudy, type StudyColumn } from '../../execution/simulator/summary/study-charts.ts';
 import { sweepSummary } from '../../execution/simulator/summary/sweep.ts';
-import { hasPromise, resultOfScenario, resultOfVerdict } from '../../execution/simulator/verdicts/not-checked.ts';
+import { hasMeasures, hasPromise, resultOfScenario, resultOfVerdict } from '../../execution/simulator/verdicts/not-checked.ts';
 import type { ChartSheet } from '../../findings/chart.ts';
 import type { ZoneCalls } from '../../findings/explanation/run-facts.ts';
 import { type Coordinate, describeCell } from '../../findings/figure-summary.ts';
@@ -45,6 +45,7 @@ type Cell = readonly [label: string, text: string];
 const marks = { holds: '✓', breaks: '✗', 'not-checked': '?' } as const;
 const words = { holds: 'holds', breaks: 'fails', 'not-checked': 'not checked' } as const;
 const maxZoneRows: number = 6;
+const maxActionLength: number = 40;
 
 /** @param isWanted which results get one. */
 export function listRunTables(reports: readonly ScenarioReport[], isWanted: (report: ScenarioReport) => boolean = isTabled): RunTable[] {
@@ -74,7 +75,7 @@ export function listTableRows({ title, columns }: RunTable): string[][] {
     return [...Map.groupBy(entries, ({ label }) => label)].flatMap(([label, same]) =>
       [...Map.groupBy(same, ({ cell }) => cell && describeCell(cell)).values()].map((row, at) => [
         at === 0 ? label : '',
-        ...constants.map((name) => (row[0]!.cell ? (row[0]!.cell.find(({ constant }) => constant === name)?.text ?? '') : 'all')),
+        ...constants.map((name) => nameValue(row[0]!, name)),
         ...columns.map((_, column) => row.findLast((entry) => entry.at === column)?.text ?? '–'),
       ]),
     );
@@ -82,20 +83,25 @@ export function listTableRows({ title, columns }: RunTable): string[][] {
   return [[seeds > 1 ? `${title}, ${seeds} seeds` : title, ...constants, ...columns.map((column) => column.title)], ...rows];
 }
 
+function nameValue({ cell }: Entry, name: string): string {
+  return cell ? (cell.find(({ constant }) => constant === name)?.text ?? '') : 'all';
+}
+
 function listSections(all: readonly ScenarioResult[], seeds: number): ((column: RunColumn) => Entry[])[] {
   const keyOf = (result: ScenarioResult): string => describeCell(listCoordinates(result));
   const failing = new Set(all.filter(({ failedCalls }) => failedCalls?.failed).map(keyOf));
-  const hasMeasures = all.some((result) => listMeasureCells(result, seeds).length > 0);
-  const zones = hasMeasures ? new Set<string>() : chooseZoneRows(all);
+  const isStudy = all.some(hasMeasures);
+  const zones = isStudy ? new Set<string>() : chooseZoneRows(all);
   // Beside measures, an expectation that holds everywhere takes one row.
   const verdicts = all.flatMap((result) => result.verdicts.map((verdict) => ({ verdict, result })));
   const unmet = new Set(
     verdicts.filter(({ verdict, result }) => resultOfVerdict(verdict, result) !== 'holds').map(({ verdict }) => verdict.text),
   );
-  const isFolded = ({ text }: Verdict): boolean => hasMeasures && !unmet.has(text);
+  const isFolded = ({ text }: Verdict): boolean => isStudy && !unmet.has(text);
   return [
-    ({ result, results }) => [{ label: 'result', text: describeResult(result, results) }],
+    ({ result, results }) => [{ label: 'result', text: describeResult(result, results), cell: [] }],
     forEachCell((result) => listMeasureCells(result, seeds)),
+    forEachCell(listIdleActions),
     forEachCell((result) => (failing.has(keyOf(result)) ? [[failedCallsLabel, describeFailedCalls(result.failedCalls)]] : [])),
     ({ results }) =>
       listLoadSearches(results).flatMap((each) => listSearchCells(each).map(([label, text]) => ({ label, text, cell: each.cell }))),
@@ -132,7 +138,7 @@ export function chartTable({ title, columns }: RunTable): ChartSheet | null {
 
 /** What `--plot` draws: the scenarios with `vary` or `measure` lines. */
 export function chartScenarios(reports: readonly ScenarioReport[]): ChartSheet[] {
-  const isStudy = ({ result }: ScenarioReport): boolean => Boolean(result.cell ?? result.figures?.some(({ isMeasure }) => isMeasure));
+  const isStudy = ({ result }: ScenarioReport): boolean => result.cell !== undefined || hasMeasures(result);
   return listRunTables(reports, isStudy).flatMap((table) => chartTable(table) ?? []);
 }
 
@@ -150,6 +156,16 @@ function listMeasureCells({ figures = [] }: ScenarioResult, seeds: number): Cell
       figure.text,
       `${describeEstimate(figure)}${figure.runs < seeds && figure.value !== null ? ` (${counted(figure.runs, 'run')})` : ''}`,
     ]);
+}
+
+/** The actions that some runs of a study's cell have left out. */
+function listIdleActions(result: ScenarioResult): Cell[] {
+  const idle = hasMeasures(result) ? result.verdicts.filter(({ kind, passed }) => kind === 'when' && passed) : [];
+  return idle.map((verdict) => [shorten(nameLine(verdict)), verdict.detail]);
+}
+
+function shorten(line: string): string {
+  return line.length > maxActionLength ? `${line.slice(0, maxActionLength - 1)}…` : line;
 }
 
 /** Whether a higher load than the one that a search has found may hold too. */

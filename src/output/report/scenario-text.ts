@@ -77,7 +77,8 @@ function measureLines(report: ScenarioReport): string[] {
   if (isTabled(report)) return [];
   const measures = (report.result.figures ?? []).filter(({ isMeasure }) => isMeasure);
   const rows = measures.map((figure) => [figure.text, `${describeEstimate(figure)}${figure.doubt ? `: ${figure.doubt}` : ''}`]);
-  return tableLines(rows, 8, Infinity);
+  const notes = report.result.verdicts.filter(({ kind, isNote }) => kind === 'when' && isNote);
+  return [...tableLines(rows, 8, Infinity), ...notes.map(({ text, detail }) => `  ${printable(`\`${text}\` ${detail}.`)}`)];
 }
 
 function stopLines({ stopped, isStale }: ScenarioResult, style: Style): string[] {

@@ -37,6 +37,23 @@ const folder = folderWith({
   'full.dsys': system('Near', 'vary load in [20/s, 900/s]  measure p99(latency(Ask)), success(Ask)'),
   'search.dsys': system('Near', 'vary size in [2, 3]  vary load in 20/s..900/s  expect success(Ask) >= 99%'),
   'names.dsys': system('Near', 'vary label in ["=1+1", "<b>&\\"x,"]  measure messages'),
+  'rare.dsys': `protocol Coin {
+  var heads = false  event Won  operation Mark()
+  on start { heads = random(0..9) < 6 }
+  on op: Mark { emit Won  reply }
+}
+system S {
+  const bad = 0
+  node v[3]
+  channel v -- v with (latency: 1ms)
+  run Coin on v
+  scenario T (duration: 1s, seeds: 12) {
+    vary bad in [0, 1]
+    crash(any([v[1], v[2]], bad))
+    at 500ms when members.first.heads call Mark() from v[0] to v[0]
+    measure count(Won), mean(time_to(Won)), p50(time_to(Won))
+  }
+}`,
   'huge.dsys': system('Near', 'vary size in 1..1000  vary delay in [1ms, 2ms]  measure messages'),
 });
 afterAll(() => {
@@ -82,6 +99,26 @@ test('the rows are those of single runs, for any number of workers and shards', 
   const single = csvParse(await csvOf('run', 'one.dsys', '--set', 'size=4', '--set', 'delay=4ms', '--seed', '2', '--runs', '1'));
   expect([...single]).toEqual(csvParse(whole).filter((row) => row.size === '4' && row['delay [s]'] === '0.004' && row.seed === '2'));
   expect(single).toHaveLength(1);
+});
+
+test('an event that only some runs have gets the interval of a probability, also in a cell without faults', async () => {
+  const { code } = await run('run', 'rare.dsys', '--report', 'json=r.json');
+  const { scenarios } = JSON.parse(read('r.json')) as Report;
+  expect([code, scenarios.length]).toEqual([0, 2]);
+  for (const { runs, figures, verdicts, result } of scenarios) {
+    const wins = runs.filter((each) => each.figures!['count(Won)'] === 1).length;
+    const [count, mean, median] = figures!;
+    const choose = (n: number, k: number): number => (k === 0 ? 1 : (choose(n - 1, k - 1) * n) / k);
+    const atMost = (most: number, p: number) =>
+      Array.from({ length: most + 1 }, (_, k) => choose(12, k) * p ** k * (1 - p) ** (12 - k)).reduce((a, b) => a + b);
+    expect([result, wins > 0 && wins < 12]).toEqual(['holds', true]);
+    expect(count).toMatchObject({ value: wins / 12, margin: null });
+    expect(atMost(wins - 1, count!.interval![0])).toBeCloseTo(0.975, 5);
+    expect(atMost(wins, count!.interval![1])).toBeCloseTo(0.025, 5);
+    expect(mean).toMatchObject({ value: null, infinite: 12 - wins, meanOfOthers: expect.closeTo(5e8, -8) });
+    expect(median!.isPercentile).toBe(true);
+    expect(verdicts.filter(({ text }) => text.startsWith('when'))).toHaveLength(1);
+  }
 });
 
 test('a sweep past saturation promises nothing', async () => {

@@ -4,7 +4,7 @@ import { uniqueBy } from '../../../base/unique-by.ts';
 import { counted, formatQuantity, formatRatio } from '../../../base/units.ts';
 import type { ChartAxis, ChartPoint, ChartSeries, ChartSheet, LineChart } from '../../../findings/chart.ts';
 import { type Coordinate, describeCell, type FigureSummary } from '../../../findings/figure-summary.ts';
-import { describeEstimate } from '../../../findings/words/estimates.ts';
+import { describeEstimate, describeMethod } from '../../../findings/words/estimates.ts';
 import { formatLoad, nameBottleneck } from '../../../findings/words/load-search.ts';
 import type { LoadSearchReport, ScenarioResult } from '../result.ts';
 import { frequency } from '../verdicts/frequency.ts';
@@ -81,7 +81,7 @@ class Study {
     );
     const points = cells.map(({ place, figure }): ChartPoint => {
       const { value, margin, worstSeed } = figure;
-      const interval = value !== null && margin ? ([value - margin, value + margin] as const) : undefined;
+      const interval = value !== null && margin ? ([value - margin, value + margin] as const) : figure.interval;
       return { ...locate(place, describeEstimate(figure), worstSeed), y: value, interval };
     });
     const values = points.flatMap(({ y }) => y ?? []);
@@ -160,11 +160,12 @@ function listNotes({ placed, series }: Study, charts: readonly LineChart[]): str
   const counts = placed.map(({ result }) => result.seeds.count);
   const [fewest, most] = [Math.min(...counts), Math.max(...counts)];
   const points = charts.flatMap((chart) => chart.points);
+  const figures = placed.flatMap(({ result }) => result.figures ?? []);
   const seeds = `${fewest < most ? `${fewest} to ` : ''}${counted(most, 'seed')}`;
   return [
-    most === 1 ? 'One seed for each point.' : `Means of ${seeds}. The bars are 95% intervals.`,
+    most === 1 ? 'One seed for each point.' : describeMethod(figures, seeds),
     points.some(({ isHollow }) => isHollow) && 'Hollow points fail.',
-    points.some(({ y }) => y === null) && 'At ↑, some run has no finite value, so there is no mean.',
+    points.some(({ y }) => y === null) && 'At ↑, the figure has no finite value, because some runs have none.',
     series.length > maxSeries && `Only ${maxSeries} of ${series.length} series are drawn; --set chooses among them.`,
   ].filter((note) => note !== false);
 }

@@ -1,6 +1,6 @@
 import type { Explanation, Outcome, Subject } from '../../../findings/explanation/explanation.ts';
 import { noTrigger } from '../../../findings/explanation/trigger.ts';
-import { describeEstimate } from '../../../findings/words/estimates.ts';
+import { describeEstimate, describeMethod } from '../../../findings/words/estimates.ts';
 import { describeFailedCalls } from '../../../findings/words/failed-calls.ts';
 import { toSentence } from '../../../findings/words/grammar.ts';
 import { writeHeadline } from '../../../findings/words/headline.ts';
@@ -102,8 +102,9 @@ function describeScope(results: readonly ScenarioResult[]): string {
   const [seeds = 0, other] = new Set(results.map((result) => result.seeds.count));
   if (other !== undefined) return '';
   if (seeds === 1) return 'One seed for each value.';
-  if (!results.some(({ figures }) => figures?.some(({ isMeasure }) => isMeasure))) return `The worst of ${seeds} seeds for each value.`;
-  return `Means of ${seeds} seeds, with 95% intervals.${results.some(hasExpectation) ? ' An expectation shows its worst run.' : ''}`;
+  const measures = results.flatMap(({ figures = [] }) => figures.filter(({ isMeasure }) => isMeasure));
+  if (measures.length === 0) return `The worst of ${seeds} seeds for each value.`;
+  return `${describeMethod(measures, `${seeds} seeds`)}${results.some(hasExpectation) ? ' An expectation shows its worst run.' : ''}`;
 }
 
 /** Rates that are too high are no failure of a search. */

@@ -1,4 +1,4 @@
-import { studentMargin } from '../../../base/confidence.ts';
+import { clopperPearson, studentMargin } from '../../../base/confidence.ts';
 import { NumberList } from '../../../base/number-list.ts';
 import type { FigureSummary } from '../../../findings/figure-summary.ts';
 import { findUnit } from '../../../language/model/figure.ts';
@@ -20,6 +20,8 @@ export class FigureTally {
   private runs: number = 0;
   private missing: number = 0;
   private infinite: number = 0;
+  private zeros: number = 0;
+  private ones: number = 0;
   private mean: number = 0;
   private squares: number = 0;
   private doubt: string | undefined;
@@ -52,6 +54,8 @@ export class FigureTally {
       this.infinite += 1;
       return;
     }
+    this.zeros += Number(value === 0);
+    this.ones += Number(value === 1);
     const deviation = value - this.mean;
     this.mean += deviation / (this.runs - this.missing - this.infinite);
     this.squares += deviation * (value - this.mean);
@@ -76,14 +80,20 @@ export class FigureTally {
     };
   }
 
-  private estimate(): Pick<FigureSummary, 'value' | 'margin'> {
-    const { all, runs, figure } = this;
-    if (this.missing > 0) return { value: null, margin: null };
-    if (all && figure.value.kind === 'metric' && spreadsOverRuns(figure.value.metric)) {
-      const value = statistic(all.values.toSorted(), figure.value.metric.statistic);
-      return { value: Number.isFinite(value) ? value : null, margin: null };
+  private estimate(): Pick<FigureSummary, 'value' | 'margin' | 'interval' | 'isPercentile' | 'meanOfOthers'> {
+    const { all, runs, missing, infinite, mean, ones } = this;
+    const metric = this.figure.value.kind === 'metric' ? this.figure.value.metric : undefined;
+    if (all && metric && spreadsOverRuns(metric)) {
+      const value = statistic(all.values.toSorted(), metric.statistic);
+      return { value: missing === 0 && Number.isFinite(value) ? value : null, margin: null, isPercentile: true };
     }
-    if (this.infinite > 0) return { value: null, margin: null };
-    return { value: this.mean, margin: runs < 2 ? null : studentMargin(runs, this.squares, confidence) };
+    if (missing + infinite > 0) return { value: null, margin: null, ...(missing + infinite < runs && { meanOfOthers: mean }) };
+    if (runs < 2) return { value: mean, margin: null };
+    // Student's t would claim certainty if all runs agree, and leave the range from 0 to 1 if most do.
+    if (metric?.kind === 'count' && this.zeros + ones === runs) {
+      const { low, high } = clopperPearson(ones, runs, confidence);
+      return { value: ones / runs, margin: null, interval: [low, high] };
+    }
+    return { value: mean, margin: studentMargin(runs, this.squares, confidence) };
   }
 }

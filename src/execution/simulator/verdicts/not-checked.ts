@@ -27,8 +27,14 @@ export function resultOfScenario(result: ScenarioResult): Result['kind'] {
   if (passed && explored?.isIdle) return 'not-checked';
   if (explored) return passed ? 'holds' : stopped === 'no' ? 'breaks' : 'not-checked';
   if (findings.some(({ severity }) => severity === 'error') || (!passed && stopped === 'no')) return 'breaks';
-  const isUnchecked = verdicts.length > 0 && verdicts.every(({ notChecked }) => notChecked !== undefined);
+  // A study has its figures also in a cell where an action has nothing to do, such as that without attackers.
+  const claims = hasMeasures(result) ? verdicts.filter(({ kind }) => kind !== 'when') : verdicts;
+  const isUnchecked = claims.length > 0 && claims.every(({ notChecked }) => notChecked !== undefined);
   return stopped !== 'no' || isUnchecked ? 'not-checked' : 'holds';
+}
+
+export function hasMeasures({ figures = [] }: ScenarioResult): boolean {
+  return figures.some(({ isMeasure }) => isMeasure);
 }
 
 /** Whether a scenario has promised something that its runs have judged, rather than only run or measured. */

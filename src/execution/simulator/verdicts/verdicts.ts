@@ -403,25 +403,21 @@ function lateVerdicts(system: System, { actions, calls, duration }: Scenario): V
   });
 }
 
-/** A verdict for each `when` that never came true. Its action was not tested, which is reported but is not a failure. */
-function unmetVerdicts({ actions, calls }: Scenario, outcomes: readonly TalliedOutcome[]): Verdict[] {
+/**
+ * A verdict for each `when` that never came true. Its action was not tested, which is reported but is not a failure. If it came true in
+ * only some runs of a study, the means mix two kinds of run, which gets a note.
+ */
+function unmetVerdicts({ actions, calls, measures = [] }: Scenario, outcomes: readonly TalliedOutcome[]): Verdict[] {
   const whole = outcomes.filter(({ result }) => !result.error);
-  if (whole.length === 0) return [];
-  return [...actions, ...calls].flatMap(({ when, span }): Verdict[] => {
-    const place = when && spanKey(when.condition.span);
-    if (!place || !whole.every(({ unmet }) => unmet.includes(place))) return [];
-    const text = `when ${when.text.replace(/\s+/g, ' ')}`;
-    return [
-      {
-        text,
-        span,
-        kind: 'when',
-        passed: true,
-        notChecked: 'it never came true, so its action never ran',
-        detail: `never came true in ${counted(seedsOf(whole), 'run')}`,
-        seed: null,
-      },
-    ];
+  return [...actions, ...calls].flatMap(({ when, span }): Verdict | [] => {
+    if (!when) return [];
+    const place = spanKey(when.condition.span);
+    const [runs, idle] = [seedsOf(whole), seedsOf(whole.filter(({ unmet }) => unmet.includes(place)))];
+    if (idle === 0) return [];
+    const verdict = { text: `when ${when.text.replace(/\s+/g, ' ')}`, span, kind: 'when', passed: true, seed: null } as const;
+    if (idle < runs)
+      return measures.length > 0 ? { ...verdict, isNote: true, detail: `came true in only ${runs - idle} of ${runs} runs` } : [];
+    return { ...verdict, notChecked: 'it never came true, so its action never ran', detail: `never came true in ${counted(runs, 'run')}` };
   });
 }
 

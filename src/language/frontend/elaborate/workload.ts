@@ -160,6 +160,12 @@ export function resolveOffered(
     });
     return null;
   }
+  if (kind === 'events' && runs.some(({ protocol }) => protocol.code.eventualities.some((property) => property.name === name))) {
+    context.error(code, span, `\`${name}\` is a property, and only events are timed and counted`, {
+      help: 'Emit an event instead. For a state of several members, let a `when` line call an operation that emits it.',
+    });
+    return null;
+  }
   const lacking = of ? `\`${of.name}\` has no ${what}` : `no protocol in this system has ${one}`;
   context.error(code, span, `${lacking} \`${name}\``, didYouMean(near, span, known));
   return null;
