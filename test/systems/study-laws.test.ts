@@ -89,3 +89,9 @@ test('a figure has no mean if a member never gets there, or a run has no value',
   ]);
   expect(run(timers('count(Done)'), { runs: 1 })[0]!.figures).toMatchObject([{ value: 4, margin: null }]);
 });
+
+test.each(['== 0', '<= 0', '< 1'])('the worst run of `count(Lost) %s` has the highest count', (bound) => {
+  const [{ runs, verdicts }] = run(`protocol P { event Lost  on start { for i in 0..random(0..50) { emit Lost } } }
+system S { node n  run P on n  scenario T (duration: 1s, seeds: 8) { expect count(Lost) ${bound} } }`) as [ScenarioResult];
+  expect(verdicts[0]!.measured![0]!.value).toBe(Math.max(...runs.map(({ figures }) => figures![0]!)));
+});

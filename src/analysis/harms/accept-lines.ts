@@ -32,7 +32,7 @@ export function adviseRepair({ nodes, groups }: System, some: readonly number[])
     .map((node) => groups[nodes[node]?.group ?? -1])
     .find((group) => group && !group.map && !(group.sizeSpan && group.sizeIsLiteral));
   if (untried) return `Run \`dsys check --fix\` to try other sizes of \`${untried.name}\` and further changes`;
-  return 'No single change is enough. Run `dsys check --fix` to try several together';
+  return 'No quick fix is enough. Run `dsys check --fix` to try several together';
 }
 
 /** Whether the search for fixes can try out more of these nodes. A single node usually needs a partner that someone has to declare. */

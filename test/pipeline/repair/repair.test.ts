@@ -27,7 +27,7 @@ describe('the reported systems', () => {
   });
 
   test.each(['one-zone', 'more-copies-dont-help'])('`check` gives no advice for %s that it has tried in vain', (name) => {
-    expect(check(reported(name), true).errors.map(({ help }) => help)).toContainEqual(expect.stringMatching(/^No single change is enough/));
+    expect(check(reported(name), true).errors.map(({ help }) => help)).toContainEqual(expect.stringMatching(/^No quick fix is enough/));
   });
 
   test('backups that are all too rare for one goal are all taken more often', () => {

@@ -251,7 +251,7 @@ function loadGapText({ graph }: Engine, { measure, limit }: LoadGoal, model: Fau
       ? 'which is too close to the goal'
       : 'but a slightly unluckier mix of requests misses the goal';
   const doubt = {
-    close: closeness,
+    close: gap.error === Infinity ? 'but that is only a rough estimate' : closeness,
     arrivals: 'but less with `arrival: constant`',
     'absent-calls': 'but that counts calls that may not arrive',
   }[gap.kind];

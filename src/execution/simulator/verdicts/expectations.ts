@@ -180,8 +180,9 @@ export function spansRuns(condition: Expression): boolean {
 /** Whether larger values of the first metric make the condition fail: `latency <= 5ms`, not `count >= 10`. */
 export function growsWorse(condition: Expression): boolean {
   if (condition.kind !== 'binary') return condition.kind !== 'metric';
-  const { operator, left } = condition;
+  const { operator, left, right } = condition;
   if (operator === 'and' || operator === 'or') return growsWorse(left);
+  if (operator === '==' && right.kind === 'literal' && right.value === 0) return true;
   const upper = operator === '<' || operator === '<=' || operator === 'in';
   return metricsOf(left).length > 0 ? upper : !upper;
 }

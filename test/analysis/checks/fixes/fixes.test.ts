@@ -531,7 +531,7 @@ system S { node b  node r[3]  faults F { crash 1 of b }  run P on broker: b, rea
   requires liveness available(EveryKey)
 }
 system S { node m[4]  faults F { crash 2 of m }  run P on m }`);
-  expect(copies[0]?.help).toContain('No single change is enough');
+  expect(copies[0]?.help).toContain('No quick fix is enough');
 });
 
 it('a timeout that is too short for the network points to where the delay is written', () => {
