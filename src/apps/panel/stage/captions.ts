@@ -78,11 +78,6 @@ export class CaptionRoom {
   }
 }
 
-export function placeCaptions(requests: readonly CaptionRequest[], discs: readonly Disc[], size: Size): (Caption | null)[] {
-  const room = new CaptionRoom(discs, size);
-  return requests.map((request) => room.place(request));
-}
-
 function listCandidates({ beside, direction, sizes }: CaptionRequest): Caption[] {
   return sizes.flatMap((size, version) =>
     deviations.map((twelfths) => ({ ...placeBeside(beside, direction + (twelfths * Math.PI) / 6, size), version })),

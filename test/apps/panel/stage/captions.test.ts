@@ -1,7 +1,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { placeCaptions } from '../../../../src/apps/panel/stage/captions.ts';
+import { type CaptionRequest, CaptionRoom } from '../../../../src/apps/panel/stage/captions.ts';
 import { casesOf } from '../../../support/tries.ts';
+
+function placeCaptions(requests: readonly CaptionRequest[], ...surroundings: ConstructorParameters<typeof CaptionRoom>) {
+  const room = new CaptionRoom(...surroundings);
+  return requests.map((request) => room.place(request));
+}
 
 const room = { width: 300, height: 200 };
 const between = (min: number, max: number) => fc.integer({ min, max });
