@@ -4,7 +4,7 @@ import type { Fact } from './explanation/explanation.ts';
 import { addAsides, type Explanation, moveExplanation } from './explanation/explanation.ts';
 import type { FindingCode } from './generated/finding-codes.ts';
 import type { OutcomeName, Outcomes } from './outcomes.ts';
-import type { Replay } from './replay.ts';
+import type { Replay, ReplayFault } from './replay.ts';
 import type { Suggestion } from './suggestion.ts';
 
 export type { FindingCode };
@@ -105,6 +105,13 @@ export type Witness =
   | { readonly kind: 'nodes'; readonly nodes: readonly string[] }
   | { readonly kind: 'run'; readonly scenario: string; readonly seed: number; readonly time: number };
 
+export interface WitnessRun {
+  readonly scenario: { readonly name: string; readonly lines: readonly string[] };
+  /** Its faults as source text, and when the first begins, in ns. */
+  readonly actions: readonly string[];
+  readonly start: number;
+}
+
 /**
  * A problem that a check reports. Diagnostics, quick fixes, hovers, code frames, SARIF and JUnit are all rendered from
  * it. It should say what is wrong (`message`), why that matters (`why`), and what to do (`help` and `fixes`).
@@ -153,6 +160,8 @@ export interface Finding {
   readonly variants?: readonly string[];
   readonly labels?: readonly Label[];
   readonly witness?: Witness;
+  /** Set if the witness is a generated run, with what its summary tells. */
+  readonly run?: WitnessRun & { readonly faults: readonly ReplayFault[]; readonly explanation: Explanation | undefined };
   /** Set on a finding about a harm: how a run shows it. */
   readonly replay?: Replay;
   readonly fixes?: readonly Fix[];

@@ -31,6 +31,8 @@ export interface ServedRow {
   readonly open: number;
   /** These by the step in which they began. Only set if one has waited longer than answers usually take, and may get none. */
   readonly openSteps?: readonly number[];
+  /** The answered writes that are gone at the end of the run. Only set if there are any, and the summary tells of them. */
+  readonly lostSteps?: readonly number[];
   /** Of the answered calls. Null without any, or if the row mixes operations or services. */
   readonly p99: number | null;
   /** A line's limit for the latency of these callers, and its statistic of their answered calls. */
@@ -40,6 +42,8 @@ export interface ServedRow {
 export type StepCounts = Readonly<Record<'good' | 'late' | 'failed' | 'total', number>>;
 
 export const stepCount: number = 60;
+/** Callers with a smaller share of failed calls are hardly hurt. */
+export const minHurtShare: number = 0.1;
 
 export function createSteps(): Step[] {
   return Array.from({ length: stepCount }, () => [0, 0, 0]);
@@ -56,7 +60,12 @@ export function addSteps(all: readonly ServedRow['steps'][]): Step[] {
 
 export function addOpenSteps(all: readonly Pick<ServedRow, 'openSteps'>[]): Pick<ServedRow, 'openSteps'> {
   const known = all.flatMap(({ openSteps }) => (openSteps ? [openSteps] : []));
-  return known[0] ? { openSteps: known[0].map((_, at) => known.reduce((sum, counts) => sum + (counts[at] ?? 0), 0)) } : {};
+  return known.length > 0 ? { openSteps: addCounts(known) } : {};
+}
+
+/** The sum for each step. */
+export function addCounts(all: readonly (readonly number[] | undefined)[]): number[] {
+  return Array.from({ length: stepCount }, (_, at) => all.reduce((sum, counts) => sum + (counts?.[at] ?? 0), 0));
 }
 
 export function countSteps(steps: ServedRow['steps']): StepCounts {

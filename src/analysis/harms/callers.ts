@@ -2,19 +2,24 @@ import type { Fact, Subject } from '../../findings/explanation/explanation.ts';
 import type { System } from '../../language/model/system.ts';
 import { groupAndNodeNames } from '../wording/names.ts';
 
-interface Calling {
+export interface Calling {
   readonly workload: string;
   readonly clients: readonly number[];
   /** The names under which a harm can concern these calls. */
   readonly callees: readonly (string | undefined)[];
 }
 
-/** Who calls the subject of a harm, or one of the other services and deployments that it has `affected`, apart from the `spared` workloads. */
-export function explainCallers(system: System, subject: Subject, affected: readonly string[] = [], spared: readonly string[] = []): Fact[] {
+/** Who calls the subject of a harm, or one of the other services and deployments that it has `affected`, and `suffers` from it. */
+export function explainCallers(
+  system: System,
+  subject: Subject,
+  affected: readonly string[] = [],
+  suffers: (calling: Calling) => boolean = () => true,
+): Fact[] {
   const harmed = new Set<string | undefined>([subject.name, ...affected]);
   const isHurt = ({ workload, callees }: Calling): boolean =>
     subject.kind === 'caller' ? workload === subject.name : callees.some((callee) => harmed.has(callee));
-  const hurt = listCalling(system).filter((calling) => isHurt(calling) && !spared.includes(calling.workload));
+  const hurt = listCalling(system).filter((calling) => isHurt(calling) && suffers(calling));
   if (hurt.length === 0) return [];
   const names = [...new Set(hurt.map(({ workload }) => workload))];
   const arePlaced = hurt.every(({ clients }) => clients.length > 0);

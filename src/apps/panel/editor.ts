@@ -1,5 +1,6 @@
 // The page in the editor's panel: receives a run or the system view from the extension, shows it, and reports back.
 
+import { noFailure } from '../../analysis/views/overview/system-overview.ts';
 import {
   type FromPanelBody,
   fromPanel,
@@ -222,6 +223,7 @@ function drawSystems(view: SystemsView): void {
     },
     savePicture,
     runScenario: (uri, system, scenario) => rerun({ uri, system, scenario, seed: undefined }),
+    runWitness: (uri, system, shrunk) => post({ type: 'showShrunk', params: { uri, system, failure: noFailure, row: null, shrunk } }),
     drawn: ({ topology, source }) => {
       pointAt(topology, source?.declarations);
       markInvalid(root, invalid, isStale);

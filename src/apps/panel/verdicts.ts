@@ -41,18 +41,17 @@ export function buildBar(run: RunView, actions: Pick<VerdictActions, 'rerun' | '
     run.variant ?? '',
     run.schedule ? `adversarial order (${run.schedule})` : '',
     formatDuration(run.durationMs * 1e6),
-    run.explored
-      ? (run.explored.claims[0] ?? '')
-      : run.seeds === 1
-        ? `seed ${run.seed}`
-        : `${run.seeds.toLocaleString('en')} seeds, showing seed ${run.seed}`,
+    run.explored?.claims[0] ?? '',
+    !run.explored && (run.seeds === 1 ? `seed ${run.seed}` : `${run.seeds.toLocaleString('en')} seeds`),
   ];
-  const told = facts.filter(Boolean);
+  const told = facts.flatMap((fact) => fact || []);
   const described = told.join(' · ');
   return {
     path: [
       badge(run),
       ...(run.isGenerated ? [] : [h('b', {}, run.scenario)]),
+      // A narrow bar hides the facts, but other seeds have other figures.
+      ...(run.explored || run.seeds === 1 ? [] : [h('span', { class: 'seed' }, `seed ${run.seed}`)]),
       h('span', { class: 'facts', title: described }, ...told.map((fact, at) => h('span', {}, ...withCode(at > 0 ? ` · ${fact}` : fact)))),
     ],
     buttons: [

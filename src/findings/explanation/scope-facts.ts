@@ -5,6 +5,8 @@ export type ScopeFact =
   | { readonly kind: 'single-points'; readonly names: readonly string[] }
   | { readonly kind: 'also-lacks'; readonly name: string; readonly names: readonly string[] }
   | { readonly kind: 'affected'; readonly names: readonly string[] }
+  /** The deployments that run over `name`. */
+  | { readonly kind: 'layers-above'; readonly name: string; readonly names: readonly string[] }
   /** The workloads that call what is harmed, and the nodes on which they run. */
   | { readonly kind: 'callers'; readonly names: readonly string[]; readonly clients: readonly string[] }
   /** One of the demands on the busiest line, with the bits per second that cross it. */

@@ -17,6 +17,7 @@ export const scopeFacts: FactTable<ScopeFact> = {
   },
   'also-lacks': { sentence: ({ name, names }) => `${quote(name)} also needs ${listNames(names)}, of which too few are left` },
   affected: { sentence: ({ names }) => `this also affects ${listed(names)}` },
+  'layers-above': { sentence: ({ name, names }) => `${listed(names)} ${agree(names, 'runs', 'run')} over ${quote(name)}` },
   callers: {
     sentence: ({ names, clients }) =>
       `that puts the ${agree(names, 'workload', 'workloads')} ${listNames(names)}${clients.length > 0 ? ` on ${listNames(clients)}` : ''} at risk`,

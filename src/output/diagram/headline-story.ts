@@ -3,6 +3,7 @@ import { toneOfStatus } from '../../analysis/views/overview/signs.ts';
 import type { ConcreteFailure } from '../../analysis/views/overview/system-overview.ts';
 import type { Fact } from '../../findings/explanation/explanation.ts';
 import { unpackInfinities } from '../../findings/explanation/infinities.ts';
+import { predicateOf } from '../../findings/outcomes.ts';
 import { phrasePredicate } from '../../findings/words/headline.ts';
 import type { Box, Diagram } from './diagram.ts';
 import { type Overview, selectionOf } from './opening.ts';
@@ -35,7 +36,7 @@ export function tellHeadline({ headline, rows, columns }: Overview, map: WhatIfM
     const tone = headline.verdict === 'breaks' ? 'stops' : 'risk';
     if (row?.id === headline.row && status && (headline.verdict === 'holds' || headline.verdict === 'not-checked'))
       return { tone: toneOfStatus[status], text };
-    const harm = headline.harm && headline.explanation ? phrasePredicate(unpackInfinities(headline.explanation.outcome)) : 'misses a goal';
+    const harm = describeHarm(headline);
     if (row?.id === headline.row) return (status ?? 'fine') === 'fine' ? { tone, text: harm, isOut: false } : { tone, text };
     return findPart(box);
   };
@@ -46,6 +47,12 @@ export function tellHeadline({ headline, rows, columns }: Overview, map: WhatIfM
     markNodes(map, 'impaired', [...failure.slow, ...failure.omitting], []),
   ];
   return { start: -1, steps: [], endings: [], tracks, faults, end: 0 };
+}
+
+/** The outcome of a run may have another subject than the headline. */
+function describeHarm({ harm, explanation, run }: Overview['headline']): string {
+  if (harm && run) return predicateOf(harm.outcomes);
+  return harm && explanation ? phrasePredicate(unpackInfinities(explanation.outcome)) : 'misses a goal';
 }
 
 function markNodes(map: WhatIfMap, kind: Fault['kind'], names: readonly string[], zones: readonly string[]): Fault {

@@ -19,7 +19,7 @@ export interface NamedFailures {
 }
 
 export interface Overview {
-  readonly headline: Pick<Headline, 'row' | 'column' | 'verdict' | 'failure' | 'harm' | 'affected'> & {
+  readonly headline: Pick<Headline, 'row' | 'column' | 'verdict' | 'failure' | 'harm' | 'affected' | 'run'> & {
     readonly explanation?:
       | {
           readonly outcome: Outcome;
@@ -70,10 +70,10 @@ export function headlineFailure({ headline, rows, columns }: Overview): Concrete
   return rows.find(({ id }) => id === headline.row)?.cells[columns.findIndex(({ id }) => id === headline.column)]?.failure ?? null;
 }
 
-/** The failure of the headline, if clicks can't make it. */
+/** The failure of the headline, if clicks can't make it, or only a run has found its harm. */
 export function findFailureBeyondMap(overview: Overview, map: WhatIfMap): ConcreteFailure | null {
   const failure = headlineFailure(overview);
-  return failure && failedIn(failure, map) === null ? failure : null;
+  return failure && (overview.headline.run || failedIn(failure, map) === null) ? failure : null;
 }
 
 export interface BrokenCell extends Status {

@@ -6,7 +6,7 @@ import type { Hop } from '../../analysis/services/traffic/hops.ts';
 import type { Jam } from '../../analysis/services/traffic/queues.ts';
 import { visitsOf } from '../../analysis/services/traffic/visits.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
-import { formatSpacedHours } from '../../base/units.ts';
+import { formatShare, formatSpacedHours } from '../../base/units.ts';
 import type { Box, ReadingKind } from './diagram.ts';
 import { type Gauge, lagGauge, loadGauge, noRequests, readingsOver, statedLoadGauge } from './readings.ts';
 import type { Fault, Reading } from './story.ts';
@@ -42,7 +42,10 @@ export class PredictedReadings {
     // The timeline doesn't follow the requests of a service that is down, although they keep arriving.
     if (most === 0 && isService) return { tone: 'unknown', text: '' };
     if (kind === 'backlog') return backlogGauge(jams?.[0], most);
-    return most === 0 ? noRequests : loadGauge(most);
+    if (most === 0) return noRequests;
+    if (!jams?.some(({ cause }) => cause.kind === 'retries')) return loadGauge(most);
+    const plain = Math.max(0, ...nodes.map((node) => utilizations.get(node) ?? 0));
+    return loadGauge(most, `load ${plain > 0 && plain < most ? `${formatShare(plain)}, or ` : ''}${formatShare(most)} with retries`);
   }
 
   private utilizationsAt(time: number): Map<number, number> {

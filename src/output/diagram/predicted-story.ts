@@ -2,6 +2,7 @@ import { type Condition, componentAt, type FailureDomain, hasWorkingSite, isMet 
 import { openEnded } from '../../analysis/services/timeline/incident.ts';
 import { outageAtStart, waitOf } from '../../analysis/services/timeline/steps.ts';
 import { downtimeOf, returnOf } from '../../analysis/services/timeline/timeline.ts';
+import type { Jam } from '../../analysis/services/traffic/queues.ts';
 import { type Answer, failedNodesOf, type Selection, type WhatIfResult } from '../../analysis/services/what-if-answers.ts';
 import type { MapRow, WhatIfMap } from '../../analysis/services/what-if-map.ts';
 import { nodesText } from '../../analysis/wording/service-words.ts';
@@ -118,7 +119,8 @@ class Prediction {
     const jam = this.jams().find(
       ({ from, to, station }) => from <= time && time < to && station.nodes.some((node) => nodes.includes(node)),
     );
-    if (jam && !box.isService) return { tone: jam.to < openEnded ? 'pause' : 'stops', text: jamWords[jam.cause.kind](jam.utilization) };
+    if (jam && !box.isService)
+      return { tone: jam.to < openEnded ? 'pause' : 'stops', text: describeJam(jam, box.readings.includes('load')) };
     const backup = graph.copies?.find((copy) => copy.kind === 'backup' && boxOfCopy(copy) === id);
     if (backup?.kind === 'backup') return hasWorkingSite(backup.sites, this.selection.domains) ? up : { tone: 'stops', text: 'down' };
     const answer = this.answers.get(component);
@@ -173,10 +175,10 @@ class Prediction {
   }
 
   private jamSteps(): Step[] {
-    return this.jams().map(({ from, station, cause, utilization }) => ({
-      time: from,
+    return this.jams().map((jam) => ({
+      time: jam.from,
       tone: 'stops',
-      text: `${nodesText(this.map.graph, station.nodes)}: ${jamWords[cause.kind](utilization)}`,
+      text: `${nodesText(this.map.graph, jam.station.nodes)}: ${describeJam(jam, false)}`,
     }));
   }
 
@@ -241,9 +243,13 @@ class Prediction {
   }
 }
 
-const jamWords: Readonly<Record<WhatIfResult['timeline']['jams'][number]['cause']['kind'], (utilization: number) => string>> = {
-  backlog: () => 'works off a backlog',
-  overload: (utilization) => `overloaded (${formatShare(utilization)})`,
-  cold: (utilization) => `cold cache, load ${formatShare(utilization)}`,
-  retries: (utilization) => `retry storm, load ${formatShare(utilization)}`,
+const jamWords: Readonly<Record<Jam['cause']['kind'], string>> = {
+  backlog: 'works off a backlog',
+  overload: 'overloaded',
+  cold: 'cold cache',
+  retries: 'retry storm',
 };
+
+function describeJam({ cause: { kind }, utilization }: Jam, hasGauge: boolean): string {
+  return hasGauge || kind === 'backlog' ? jamWords[kind] : `${jamWords[kind]}, load ${formatShare(utilization)}`;
+}

@@ -70,9 +70,11 @@ function describeLinks(action: string, { from, to, isOneWay, copy }: FaultReach 
   const ends = [from, to].map((nodes) => nameNodes(nodes, topology));
   const between = isOneWay ? `from ${ends.join(' to ')}` : `between ${ends.join(' and ')}`;
   const condition = linkConditions[action];
+  const verb = action === 'loss' ? 'lose' : action;
   if (copy !== undefined) return `link #${copy} ${between} is ${condition}`;
-  if (from.length * to.length === 1) return `the link ${between} ${condition ? `is ${condition}` : `${action}s messages`}`;
-  return `the links ${between} ${condition ? `are ${condition}` : `${action} messages`}`;
+  if (from.length * to.length === 1) return `the link ${between} ${condition ? `is ${condition}` : `${verb}s messages`}`;
+  const isEach = [from, to].every(({ length }) => length === topology.nodes.length);
+  return `${isEach ? 'all links' : `the links ${between}`} ${condition ? `are ${condition}` : `${verb} messages`}`;
 }
 
 /** A zone, ranges of groups, or else a count. */

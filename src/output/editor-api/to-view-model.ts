@@ -21,6 +21,7 @@ import { mapRunLoads } from './link-loads.ts';
 import type { RunDetails } from './run-details.ts';
 import { buildScene } from './run-scene.ts';
 import { playbackOf } from './run-story.ts';
+import { findVictims } from './run-victims.ts';
 import { noSteps, stepTableOf } from './step-table.ts';
 import { Texts } from './texts.ts';
 import { topologyOfRun } from './topology-view.ts';
@@ -103,6 +104,7 @@ function buildView(system: System, result: ScenarioResult, placeOf: PlaceOf, has
     breach: findBreach(result, trace),
     summary: result.summary && { ...result.summary, explanation: packInfinities(result.summary.explanation) },
     summaryPlaces: result.summary?.links.map(({ span }) => placeOf(span)) ?? [],
+    callers: findVictims(system, result),
     handlers: handlersOf(system, placeOf),
     messageTypes: trace.names,
     eventKinds: eventKindNames,

@@ -44,7 +44,7 @@ export function renderAnalysisJson(report: AnalysisReport, sources: Sources): st
 /** Spans become locations, and indices that mean nothing outside of dsys are left out. */
 function overviewJson(overview: SystemOverview, places: SourceLocator): object {
   const { system, span, headline, others, columns, rows, downtime, accepted, assumed, notChecked } = overview;
-  const headlineJson = ({ span, fix, harm, explanation, otherFixes, affected, quorums, isGoal, ...rest }: Headline): object => ({
+  const headlineJson = ({ span, fix, harm, explanation, otherFixes, affected, quorums, isGoal, run, ...rest }: Headline): object => ({
     ...rest,
     fix: fix && fixJson(fix, places),
     ...locationOf(span, places),

@@ -165,5 +165,12 @@ export function reportWitness(judged: Case, witness: Witness, described: Scenari
       : { help: `${remedy}.` }),
     ...(model && { faultModel: model }),
     witness: { kind: 'run', scenario: run.scenario.name, seed, time: run.start },
+    run: {
+      scenario: run.scenario,
+      actions: run.faults.map((fault) => faultText(fault)),
+      start: firstFault,
+      faults: run.faults,
+      explanation: explanation?.trigger.run?.isHarmless ? undefined : explanation,
+    },
   };
 }

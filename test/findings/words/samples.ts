@@ -205,6 +205,7 @@ export function factSamples(count: number): Fact[] {
     'single-points': [{ names }],
     'also-lacks': [{ name: 'Shop', names }],
     affected: [{ names }],
+    'layers-above': [{ name, names }],
     callers: [
       { names: ['buyers'], clients: ['wallet'] },
       { names: ['buyers', 'staff'], clients: [] },

@@ -11,6 +11,7 @@ import { headlineOf, mentionTwins } from '../../../findings/words/findings.ts';
 import { onOneLine, quote } from '../../../findings/words/grammar.ts';
 import { adviseOnRisk } from '../../harms/accept-lines.ts';
 import { type ConcreteFailure, type FailureColumn, type Headline, noFailure, type OverviewRow } from './system-overview.ts';
+import { tellWitnessRun } from './witness-run.ts';
 
 /** A finding of a run. `lead` says what happened to the system, and the message then becomes the cause. */
 export type ToldFinding = Finding & { readonly lead?: string };
@@ -248,6 +249,7 @@ function problemOf(finding: ToldFinding, { rows, columns, findings }: HeadlineIn
     row: row?.id ?? null,
     column: (column ?? columns.find((_, at) => isSlowdownOf(finding, row?.cells[at]?.failure)))?.id ?? null,
     ...(told && !includesFaults(cell?.failure, told) && { failure: told }),
+    ...tellWitnessRun(finding),
   };
 }
 

@@ -1,7 +1,7 @@
 import type { CopyName } from '../../../base/copy-names.ts';
 import type { Span } from '../../../base/source.ts';
 import type { Explanation } from '../../../findings/explanation/explanation.ts';
-import type { FindingCode, Fix } from '../../../findings/finding.ts';
+import type { FindingCode, Fix, WitnessRun } from '../../../findings/finding.ts';
 import type { OutcomeName } from '../../../findings/outcomes.ts';
 import type { PromiseTable } from '../../../findings/promise-table.ts';
 import type { RecoveryRow } from '../../../findings/recovery-row.ts';
@@ -128,6 +128,8 @@ export interface Headline {
   readonly column: string | null;
   /** The failure that it names, if no column shows it. */
   readonly failure?: ConcreteFailure | undefined;
+  /** The generated run that has found it. */
+  readonly run?: WitnessRun;
 }
 
 export interface FailureColumn {

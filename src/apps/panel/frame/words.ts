@@ -17,6 +17,8 @@ export interface FactLine {
   readonly range?: SourceRange | undefined;
 }
 
+const victimKinds: readonly Fact['kind'][] = ['affected', 'layers-above', 'callers', 'carried', 'wrong-answer'];
+
 export function splitSentences(text: string): string[] {
   return text.split(/(?<=\.) (?=[A-Z])/);
 }
@@ -39,7 +41,7 @@ export function writeFact(fact: Fact): (Node | string)[] {
 }
 
 export function isAboutVictims({ kind }: Fact): boolean {
-  return kind === 'affected' || kind === 'callers' || kind === 'carried' || kind === 'wrong-answer';
+  return victimKinds.includes(kind);
 }
 
 /** Those of the facts that say who is hurt. */

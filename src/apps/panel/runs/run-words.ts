@@ -67,10 +67,12 @@ function tellShownRun(run: RunView, film: Film | null, actions: Actions): HTMLEl
     explanation && facts.length > 0 ? listDetails(explanation).filter((fact) => !facts.includes(fact) && !isAboutVictims(fact)) : undefined;
   const rest = others?.map(describeFact) ?? splitSentences(summary?.detail ?? '');
   const changes = film ? compareWithPrevious(film) : [];
-  const isUnexplained = facts.length === 0 || (run.passed && !cause);
+  const isUnexplained = facts.every(({ kind }) => kind === 'unreached') || (run.passed && !cause);
+  // A headline about a guarantee quotes its rule.
+  const hasRule = cause?.documentation && explanation?.outcome.kind !== 'missed-guarantee' && !summary?.explainsDelay;
   const [remark] = [
     ...changes,
-    ...(cause?.documentation ? [describeRule({ ...cause, step: '' }, actions.reveal)] : []),
+    ...(hasRule ? [describeRule({ ...cause, step: '' }, actions.reveal)] : []),
     ...compareWithPrediction(run),
     ...(isUnexplained ? tellForeseen(run) : []),
     h('p', { class: 'lead' }),
@@ -107,6 +109,7 @@ function fitSentences(sentences: readonly string[], taken: number): string {
 /** The headline of a violation names no fault, so this adds those of its moment. */
 function describeFaults(run: RunView): string {
   if (!run.cause || run.explored || run.cause.explanation?.trigger.faults.length) return '';
+  if (run.cause.explanation?.asides?.some((fact) => fact.kind === 'remark' && fact.remark === 'no-suspect')) return '';
   const groups = groupBands(bandsAt(run, run.cause.timeMs));
   return groups.length === 0 || groups.length > 2 ? '' : `, while ${groups.map((same) => describeBands(same, run.topology)).join(' and ')}`;
 }

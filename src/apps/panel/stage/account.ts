@@ -28,6 +28,9 @@ export class Account {
   /** The nodes that the headline names, and then those of the facts. */
   readonly named: ReadonlySet<number>;
 
+  /** The nodes that the faults of the headline name. */
+  private readonly hit: ReadonlySet<number>;
+
   constructor(
     readonly explanation: Explanation | undefined,
     { nodes }: Pick<TopologyView, 'nodes'>,
@@ -39,6 +42,7 @@ export class Account {
       const own = find(names);
       return { number: at + 1, fact, names, nodes: own.length > 0 ? own : find(fact.nodes ?? fact.links?.flat() ?? []) };
     });
+    this.hit = new Set(find(explanation?.trigger.faults.flatMap(({ names }) => names) ?? []));
     const missing = listMissedTurns(explanation).map(({ members }) => members.map(({ name }) => name));
     const lists = [...(explanation ? listHeadlineNames(explanation) : []), ...missing, ...this.facts.map(({ names }) => names)];
     this.named = new Set(lists.map(find).flatMap((list) => (list.length <= maxNamed + 1 ? list : [])));
@@ -48,12 +52,25 @@ export class Account {
   assignTo(boxes: readonly Box[]): Map<Box | undefined, number[]> {
     const findNamed = (names: readonly (string | undefined)[]): Box | undefined =>
       names.map((wanted) => boxes.find(({ name }) => name === wanted)).find(Boolean);
-    const findBox = ({ names, nodes }: NumberedFact): Box | undefined =>
+    const blamed = boxes.filter((box) => this.isHit(box));
+    const findBox = ({ fact, names, nodes }: NumberedFact): Box | undefined =>
+      blamed.find(({ name }) => fact.kind === 'pile-up' && names.includes(name)) ??
       findNamed(names) ??
       boxes.findLast((box) => box.nodes.includes(nodes[0] ?? -1)) ??
       findNamed([this.explanation?.subject.name]) ??
       boxes[0];
     return new Map([...Map.groupBy(this.facts, findBox)].map(([box, facts]) => [box, facts.map(({ number }) => number)]));
+  }
+
+  /** How much the words blame a box. Later facts are nearer to the root, and of the boxes of one fact, that with the fault is. */
+  weighBlame(box: Box): number {
+    if (box.name === this.explanation?.subject.name) return 0;
+    const { number = 0 } = this.facts.findLast(({ fact, names }) => fact.kind !== 'needs' && names.includes(box.name)) ?? {};
+    return number && number + Number(this.isHit(box)) / 2;
+  }
+
+  private isHit({ nodes }: Box): boolean {
+    return nodes.some((node) => this.hit.has(node));
   }
 
   numbersOf(...kinds: readonly Fact['kind'][]): number[] {
@@ -64,7 +81,9 @@ export class Account {
 /** What users saw while a liveness property broke says more than the property does. */
 export function explainRun({ summary, cause }: Pick<PlayedRun, 'summary' | 'cause'>): Explanation | undefined {
   const summed = unpackInfinities(summary?.explanation);
-  return summary?.isInferred || summary?.explainsDelay ? summed : (cause?.explanation ?? summed);
+  return summary?.isInferred || summary?.explainsDelay || summed?.facts.some(({ kind }) => kind === 'split-layer')
+    ? summed
+    : (cause?.explanation ?? summed);
 }
 
 /** The calls that conflict with each other, if the headline is about a property. */

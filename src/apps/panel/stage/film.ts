@@ -72,8 +72,8 @@ export class Film {
   ) {
     const { topology, scene, durationMs, verdicts } = run;
     this.topology = isMesh(topology) ? { ...topology, complete: true, links: [] } : topology;
-    this.playback = run.playback ? new Playback(run.playback, zeroMs) : null;
     this.account = new Account(explanation, topology);
+    this.playback = run.playback ? new Playback(run.playback, zeroMs, (box) => this.account.weighBlame(box)) : null;
     this.system = system;
     this.previous = previous;
     this.quorums = run.playback?.diagram.boxes.flatMap(({ votes, ...box }) => (votes ? { ...box, votes } : [])) ?? [];
@@ -107,7 +107,7 @@ export class Film {
     const camps = new Map(sides.flatMap(({ nodes }, camp) => nodes.map((node) => [node, camp])));
     const uncamped = camps.size === 0 ? (cause?.sides ?? []) : [];
     const broken = breach?.error ? [breach.error] : uncamped;
-    const culprits = isBroken ? broken.flatMap(({ node }) => (node >= 0 ? node : [])) : [];
+    const culprits = isBroken ? broken.flatMap(({ node }) => (node >= 0 ? node : [])) : this.listToldCulprits();
     this.last = { faults, shown, fork, camps, culprits, isBroken, situation, applied: shown.applied };
     return this.last;
   }
@@ -125,6 +125,12 @@ export class Film {
   sampleAt(timeMs: number): number {
     const { scene, durationMs } = this.run;
     return Math.floor((timeMs / durationMs) * ((scene.inboxes[0]?.lengths.length ?? 1) - 1));
+  }
+
+  /** A prediction only has the words of the run that has broken a property. */
+  private listToldCulprits(): number[] {
+    const facts = this.isPredicted ? this.account.facts : [];
+    return facts.flatMap(({ fact, nodes }) => (fact.kind === 'state' || fact.kind === 'difference' ? nodes : []));
   }
 
   /** If a protocol doesn't show its decisions, the violated invariant tells who disagrees. */

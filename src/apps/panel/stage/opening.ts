@@ -1,6 +1,7 @@
 // The time at which a run opens.
 
 import { findFact } from '../../../findings/explanation/explanation.ts';
+import type { Cause } from '../../../output/diagram/causes.ts';
 import { isOut } from '../../../output/diagram/story.ts';
 import { findFailures } from '../../../output/editor-api/call-counts.ts';
 import type { BandView } from '../../../output/editor-api/view-model.ts';
@@ -25,11 +26,8 @@ function findTellingTime(film: Film): number {
   // What has stopped a wave may be gone by the deadline.
   if (wave && isWaveStuck) return wave.timesMs.at(-1) as number;
   if (violationMs !== null && !isOnlyLate) return violationMs;
-  const rivals = run.summary?.countsLostWrites && run.summary.result === 'breaks' ? playback?.findRivalLeaders() : undefined;
-  if (playback && rivals) return playback.toMs(rivals.time) + run.durationMs / 100;
-  const { outcome, trigger } = film.account.explanation ?? {};
-  const loss = outcome?.kind === 'loses-writes' ? trigger?.faults.at(-1)?.at : undefined;
-  if (loss !== undefined) return Math.min(run.durationMs, loss / 1e6 + run.durationMs / 100);
+  const lossMs = findLossTime(film);
+  if (lossMs !== undefined) return lossMs;
   const worstMs = playback?.hasServices ? playback.findOpeningTime(run.durationMs) : null;
   const told = findToldHarm(film);
   if (told && !wave) return worstMs !== null && showsOnCards(film, told, worstMs) ? worstMs : findMiddle(film, told);
@@ -39,6 +37,21 @@ function findTellingTime(film: Film): number {
   if (violationMs !== null) return violationMs;
   if (wave) return wave.timesMs[Math.floor(wave.timesMs.length * 0.55)] as number;
   return findBusyTime(film);
+}
+
+/** While the writes that will be lost are answered, or else when a rival leads, or just after the fault. */
+function findLossTime(film: Film): number | undefined {
+  const { playback, run } = film;
+  const { outcome, trigger } = film.account.explanation ?? {};
+  const isTold = outcome?.kind === 'loses-writes';
+  const lost = isTold && listCalls(film).find(({ lostSteps }) => lostSteps)?.lostSteps;
+  const losing = lost && findWorstSpell(film, lost);
+  // Writes that a crash loses come before it.
+  if (losing && losing.toMs - losing.fromMs > run.durationMs / 20) return findMiddle(film, losing);
+  const rivals = run.summary?.countsLostWrites && run.summary.result === 'breaks' ? playback?.findRivalLeaders() : undefined;
+  if (playback && rivals) return playback.toMs(rivals.time) + run.durationMs / 100;
+  const fault = isTold ? trigger?.faults.at(-1)?.at : undefined;
+  return fault === undefined ? undefined : Math.min(run.durationMs, fault / 1e6 + run.durationMs / 100);
 }
 
 /** That of the previous run, if a fault still lasts then. */
@@ -106,11 +119,15 @@ function narrowToFault({ run: { bands } }: Film, fromMs: number, toMs: number): 
   return { fromMs: Math.max(fromMs, band?.fromMs ?? 0), toMs: Math.min(toMs, band?.toMs ?? toMs) };
 }
 
-/** Whether cards come first, and the subject's is out at this time of the harm. */
+/** Whether cards come first, and at this time of the harm, the subject's is out, but none for a passing reason of its own. */
 function showsOnCards({ pictures: [first], playback, account }: Film, { fromMs, toMs }: Period, timeMs: number): boolean {
   const box = playback?.diagram.boxes.find(({ name }) => name === account.explanation?.subject.name);
   if (!playback || !box || first !== 'Services') return false;
-  return fromMs <= timeMs && timeMs < toMs && isOut(playback.situationAt(timeMs).statusOf(box.id));
+  const later = playback.situationAt((fromMs + toMs) / 2);
+  const { statusOf, causes } = playback.situationAt(timeMs);
+  const distracts = (cause: Cause): boolean =>
+    cause.box !== box && !cause.victims.includes(box.id) && cause.status.tone === 'stops' && !isOut(later.statusOf(cause.box.id));
+  return fromMs <= timeMs && timeMs < toMs && isOut(statusOf(box.id)) && !causes.some(distracts);
 }
 
 /** A round time, or one with messages if the picture has them. */

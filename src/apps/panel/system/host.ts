@@ -1,4 +1,4 @@
-import type { Fix } from '../../../findings/finding.ts';
+import type { Fix, WitnessRun } from '../../../findings/finding.ts';
 import type { NamedFailures } from '../../../output/diagram/opening.ts';
 import type { ConcreteFailure, Located, SystemView } from '../../../output/editor-api/system-view.ts';
 import type { SourcePlace } from '../../../output/editor-api/view-model.ts';
@@ -12,6 +12,8 @@ export interface SystemHost {
   readonly simulate?: (system: string, failure: ConcreteFailure, row: string | null) => void;
   /** Runs a scenario of the file. */
   readonly runScenario?: (uri: string, system: string, scenario: string) => void;
+  /** Runs one that dsys has written. */
+  readonly runWitness?: (uri: string, system: string, scenario: WitnessRun['scenario']) => void;
   readonly savePicture?: (parts: readonly Element[]) => void;
   readonly drawn?: (system: SystemView) => void;
 }

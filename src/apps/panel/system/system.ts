@@ -108,8 +108,13 @@ function offerPromises({ overview }: SystemView, host: SystemHost, choices: Syst
   return table;
 }
 
-/** An estimate asks for a run of its scenario. */
-function offerRun({ overview: { system, span, headline } }: SystemView, { runScenario }: SystemHost): HTMLElement[] {
+/** A generated run is shown as it was, and an estimate asks for a run of its scenario. */
+function offerRun({ overview: { system, span, headline } }: SystemView, { runScenario, runWitness }: SystemHost): HTMLElement[] {
+  const { run } = headline;
+  if (run && runWitness)
+    return [
+      button({ class: 'link', title: `Run ${run.scenario.name}`, onclick: () => runWitness(span.uri, system, run.scenario) }, 'Simulate'),
+    ];
   const { outcome, subject, arrivals } = headline.explanation ?? {};
   const scenario = outcome?.kind === 'estimated-spread' ? outcome.scenario : subject?.name;
   if (!runScenario || !arrivals || !scenario) return [];

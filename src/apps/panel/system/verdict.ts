@@ -1,6 +1,7 @@
 // The top of the system view: the worst thing that is true, its cause and its fix, followed by the other problems.
 
 import type { Headline } from '../../../analysis/views/overview/system-overview.ts';
+import { formatTime, listed } from '../../../base/units.ts';
 import { dropRanges, type Located, type SystemView } from '../../../output/editor-api/system-view.ts';
 import { buildHeadline, listFacts, writeFact, writeVictims } from '../frame/words.ts';
 import { button, h } from '../shared/dom.ts';
@@ -20,7 +21,7 @@ export function tellVerdict({ overview: { headline, notChecked, rows, promises }
     const [gap] = verdict === 'holds' && !promises ? notChecked : [];
     const more = notChecked.length > 1 ? `, and ${notChecked.length - 1} more` : '';
     const open = gap ? [h('p', { class: 'lead reason' }, ...sentence(`Not checked: ${gap.briefText ?? gap.text}${more}`))] : [];
-    return [title, h('p', { class: 'reason' }, ...causeOf(headline, host)), ...open];
+    return [title, h('p', { class: 'reason' }, ...tellInjected(headline), ...causeOf(headline, host)), ...open];
   }
   const { facts: causes, asides = [] } = dropRanges(explanation);
   const facts = listLeadingFacts(causes);
@@ -34,8 +35,13 @@ export function tellVerdict({ overview: { headline, notChecked, rows, promises }
     ...listFacts(
       facts.map((fact, at) => ({ content: writeFact(fact), range: places[at], aside: places[at] && placeLink(places[at], host) })),
     ),
-    h('p', { class: 'reason' }, scope),
+    h('p', { class: 'reason' }, ...tellInjected(headline), scope),
   ];
+}
+
+function tellInjected({ run }: Located<Headline>): (Node | string)[] {
+  if (!run?.actions.length) return [];
+  return rich(`This happens in a run that injects ${listed(run.actions, 2)} at ${formatTime(run.start)}. `);
 }
 
 /** The first screen has only the leading facts. */

@@ -43,8 +43,8 @@ interface Copy {
   epoch: number;
 }
 
-/** The number of lost writes, or the reason why it is unknown. */
-export type LostWrites = number | string;
+/** The lost writes, or the reason why they are unknown. */
+type LostWrites<Write> = readonly Write[] | string;
 
 export class WriteTracker {
   private readonly empty = new History();
@@ -84,7 +84,7 @@ export class WriteTracker {
   }
 
   /** `calls` are all calls of the operation, answered or not. */
-  lostAmong(calls: readonly MadeCall[]): LostWrites {
+  lostAmong(calls: readonly MadeCall[]): LostWrites<MadeCall> {
     const { program } = this.host;
     const written = calls.map(({ operation, fields }) => this.textOf(program.fieldsOfOperation(operation, fields)[this.store.field]));
     const uses = new Map([...this.initialValues].map((value) => [value, 1]));
@@ -95,18 +95,21 @@ export class WriteTracker {
       return `writes with the same value can't be told apart, so call it with \`${name}: unique\``;
     }
     for (const node of this.copies.keys()) if (!this.kernel.status.isDown(node)) this.stepped(node);
-    return this.guarded(() => this.missingAmong(acknowledged)) ?? `its \`stores\` line failed: ${this.failure}`;
+    const missing = this.guarded(() => this.missingAmong(acknowledged)) ?? `its \`stores\` line failed: ${this.failure}`;
+    if (typeof missing === 'string') return missing;
+    const values = new Set(missing);
+    return calls.filter((_, at) => values.has(written[at] as string));
   }
 
-  private missingAmong(acknowledged: readonly string[]): LostWrites {
-    if (acknowledged.length === 0) return 0;
+  private missingAmong(acknowledged: readonly string[]): LostWrites<string> {
+    if (acknowledged.length === 0) return [];
     const primaries = [...this.copies].filter(([node, { isPrimary }]) => isPrimary && !this.kernel.status.isDown(node));
     if (primaries.length === 0) return 'no primary is up at the end of the run, so it is unknown which copy will survive';
     // A deposed primary may not know it yet. Its data will be replaced by that of the latest one.
     const latest = Math.max(...primaries.map(([, { promotion }]) => promotion));
     const contents = primaries.filter(([, { promotion }]) => promotion === latest).map(([node]) => this.contentOf(node));
     const missing = acknowledged.filter((value) => contents.some(({ values }) => !values.has(value)));
-    if (missing.length === 0) return 0;
+    if (missing.length === 0) return [];
     const successors = [...this.copies].filter(([, { promotion }]) => promotion > latest).map(([node]) => this.contentOf(node));
     if ([...contents, ...successors].some(({ values }) => missing.some((value) => values.has(value)))) {
       return 'the primaries have different data at the end of the run, so it is unknown which copy will survive';
@@ -115,7 +118,7 @@ export class WriteTracker {
     if (wasOverlooked || [...contents, ...successors].some(({ isComplete }) => !isComplete)) {
       return "the versions in its `stores` line don't show which writes the primary has";
     }
-    return missing.length;
+    return missing;
   }
 
   private contentOf(node: number): { readonly values: ReadonlySet<string>; readonly isComplete: boolean } {

@@ -9,7 +9,15 @@ import type { InjectedFault } from './fault-periods.ts';
 import type { ObservedSplit } from './observe-splits.ts';
 
 /** These only describe a harm, so a split says more. */
-const symptoms: readonly Fact['kind'][] = ['expected', 'unreached', 'no-answers', 'outage-period', 'failure-period', 'unanswered'];
+const symptoms: readonly Fact['kind'][] = [
+  'expected',
+  'unreached',
+  'no-answers',
+  'outage-period',
+  'failure-period',
+  'unanswered',
+  'faulty-members',
+];
 
 /** @param deployment the harmed one, if that is known. */
 export function addSplit(run: ObservedRun, explanation: Explanation, deployment: number | undefined): Explanation {

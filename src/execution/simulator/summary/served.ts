@@ -1,7 +1,7 @@
 /* How the callers of each zone were served over time. It is plain data of a bounded size, so a picture needs no trace. Times are in ns. */
 
 import {
-  addOpenSteps,
+  addCounts,
   addSteps,
   countSteps,
   createSteps,
@@ -22,6 +22,8 @@ export interface Called {
   readonly record: CallRecord;
   /** The lines that count or time them, the most important first. */
   readonly lines: readonly CallLine[];
+  /** The writes that were acknowledged, and are gone at the end. */
+  readonly lostRows?: readonly number[] | undefined;
 }
 
 export interface CallLine {
@@ -42,6 +44,7 @@ interface Part {
   readonly steps: Step[];
   /** By the step in which they began. */
   readonly openSteps: number[];
+  readonly lostSteps: number[];
   /** Whether an open call has waited longer than answers usually take. */
   isOverdue: boolean;
   /** The sum of the latencies. */
@@ -98,6 +101,7 @@ function countParts(system: System, called: Called, duration: number, now: numbe
     part.waited += wait * size;
     slowest = Math.max(slowest, wait);
   }
+  for (const row of called.lostRows ?? []) partOf.get(record.sourceOf(row))!.lostSteps[findStep(record.startOf(row), duration)]!++;
   const { steps, waited } = join(parts, {});
   const { good, late } = countSteps(steps);
   const usual = Math.min(slowest, (overdueFactor * waited) / Math.max(1, good + late));
@@ -125,7 +129,7 @@ function listParts({ nodes, zones }: System, called: Called): Part[] {
     const zone = zones[index]?.name;
     return groups.map(([group, members]): Part => {
       const label = { ...(zone !== undefined && { zone }), ...(groups.length > 1 && group !== '' && { group }) };
-      const counts = { steps: createSteps(), openSteps: createSteps().map(() => 0), isOverdue: false, waited: 0 };
+      const counts = { steps: createSteps(), openSteps: addCounts([]), lostSteps: addCounts([]), isOverdue: false, waited: 0 };
       return { called, label, sources: members, goal: findShared(members.map(findGoal)), ...counts };
     });
   });
@@ -168,7 +172,8 @@ function join(parts: readonly Part[], label: Label): Part {
     sources: parts.flatMap(({ sources }) => sources),
     goal: findShared(parts.map(({ goal }) => goal)),
     steps: addSteps(parts.map(({ steps }) => steps)),
-    openSteps: [...(addOpenSteps(parts).openSteps ?? [])],
+    openSteps: addCounts(parts.map(({ openSteps }) => openSteps)),
+    lostSteps: addCounts(parts.map(({ lostSteps }) => lostSteps)),
     isOverdue: parts.some(({ isOverdue }) => isOverdue),
     waited: parts.reduce((sum, { waited }) => sum + waited, 0),
   };
@@ -189,8 +194,18 @@ function toRows(parts: readonly Part[], now: number): ServedRow[] {
 }
 
 function toRow(part: Part): ServedRow {
-  const { called, label, sources, steps, openSteps, isOverdue } = part;
+  const { called, label, sources, steps, openSteps, lostSteps, isOverdue } = part;
+  const lost = lostSteps.some(Boolean) && { lostSteps };
   const open = { open: countOpen(part), ...(isOverdue && countOpen(part) > 0 && { openSteps }) };
   const callers = [...new Set(sources.map(({ caller }) => caller))].filter((caller) => caller >= 0).sort((a, b) => a - b);
-  return { name: called.name, ...label, callers: callers.slice(0, maxCallers), callerCount: callers.length, steps, ...open, p99: null };
+  return {
+    name: called.name,
+    ...label,
+    callers: callers.slice(0, maxCallers),
+    callerCount: callers.length,
+    steps,
+    ...open,
+    ...lost,
+    p99: null,
+  };
 }

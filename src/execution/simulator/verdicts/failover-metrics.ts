@@ -5,7 +5,7 @@ import type { RequestMetric, ServiceMetric } from '../../../language/model/metri
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
 import { findWarmTime } from '../clients/caller-outages.ts';
-import type { Call, Calls, OperationCalls } from '../clients/calls.ts';
+import type { Call, Calls, MadeCall, OperationCalls } from '../clients/calls.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Kernel } from '../kernel.ts';
 import { WriteTracker } from '../monitors/write-tracker.ts';
@@ -88,7 +88,10 @@ function estimate(metric: Exclude<EstimatedMetric, ServiceMetric>, calls: Calls,
   if (metric.kind === 'latency') return measureLatency({ kernel, applied, record }, metric);
   if (made.length === 0)
     return { value: null, doubt: `\`${name}\` was never called${metric.callers ? ` by \`${callersText(metric.callers)}\`` : ''}` };
-  if (kind === 'lost_writes') return lostWritesOf(host, operation, made);
+  if (kind === 'lost_writes') {
+    const { value, doubt } = lostWritesOf(host, operation, made);
+    return { value, doubt };
+  }
   if (kind === 'anomalies') return anomaliesOf(host);
   if (kernel.services?.routes?.unserved.has(deployment))
     return {
@@ -112,7 +115,11 @@ export function findLongestWait(calls: Calls, { awaited, whole }: OperationCalls
 }
 
 /** @param made all calls of the operation. */
-export function lostWritesOf(host: DeploymentHost, operation: number, made: readonly Call[]): Estimate {
+export function lostWritesOf(
+  host: DeploymentHost,
+  operation: number,
+  made: readonly Call[],
+): Estimate & { readonly calls?: readonly MadeCall[] } {
   const { kernel, program } = host;
   const tracker = host.trackers?.find(({ store }) => store.operation === operation);
   const withStore = tracker && kernel.services?.writesLostWith(host, made);
@@ -120,8 +127,8 @@ export function lostWritesOf(host: DeploymentHost, operation: number, made: read
     const doubt = kernel.services?.hasSeveralDisasters
       ? "the other faults may have lost more writes, which isn't tracked across a takeover"
       : null;
-    return { value: withStore.length, doubt };
+    return { value: withStore.length, doubt, calls: withStore };
   }
   const lost = tracker?.lostAmong(made) ?? `\`${program.protocol}\` has no \`stores\` line for \`${program.operations[operation]?.name}\``;
-  return typeof lost === 'number' ? { value: lost, doubt: null } : { value: null, doubt: lost };
+  return typeof lost === 'string' ? { value: null, doubt: lost } : { value: lost.length, doubt: null, calls: lost };
 }

@@ -26,8 +26,10 @@ export class Playback {
   /** The component that the headline is about. */
   readonly subject: number;
   readonly hasServices: boolean;
-  /** Those of the whole story, the worst first. */
-  readonly listCauses: () => readonly TimedCause[] = once(() => listCauses(this.diagram, this.story, boxIdOf(this.subject)));
+  /** Those of the whole story, with those that the words blame first, and then the worst. */
+  readonly listCauses: () => readonly TimedCause[] = once(() =>
+    listCauses(this.diagram, this.story, boxIdOf(this.subject)).sort((a, b) => this.weighBlame(b.box) - this.weighBlame(a.box)),
+  );
   private readonly moments: readonly number[];
   private last: (Situation & { readonly moment: number }) | undefined;
 
@@ -35,6 +37,7 @@ export class Playback {
   constructor(
     { diagram, story, subject }: PlaybackView,
     readonly zeroMs: number,
+    private readonly weighBlame: (box: Box) => number,
   ) {
     // A run and a prediction list the same boxes in different orders.
     const rankOf = ({ component }: Box): number => (component < 0 ? Number.MAX_VALUE : component);
@@ -61,10 +64,19 @@ export class Playback {
     return this.last;
   }
 
-  /** When the worst cause does the most harm, or null if nothing happens. */
+  /** Whether a box is out for only a small part of the story, and back at its end. */
+  isBrieflyOut({ id }: Box): boolean {
+    const { tracks, end } = this.story;
+    const track = tracks[id] ?? [];
+    const time = track.reduce((sum, change, at) => sum + (isOut(change) ? (track[at + 1]?.time ?? Infinity) - change.time : 0), 0);
+    return time > 0 && time < end / 20;
+  }
+
+  /** When the first cause, and all others that the words blame, do the most harm, or null if nothing happens. */
   findOpeningTime(durationMs: number): number | null {
     if (this.story.steps.length === 0) return null;
-    const worst = Math.max(this.listCauses()[0]?.time ?? 0, openingTimeOf(this.story));
+    const told = this.listCauses().filter(({ box }, at) => at === 0 || this.weighBlame(box) > 0);
+    const worst = Math.max(...told.map(({ time }) => time), openingTimeOf(this.story));
     return this.findTimeSoonAfter(this.findLastSetback(worst, worst + durationMs * 1e4), durationMs);
   }
 

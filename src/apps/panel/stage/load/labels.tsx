@@ -6,7 +6,7 @@ import { gaugeAt } from '../../../../theory/paths/gauges.ts';
 import { listLeaving } from '../../../../theory/paths/link-loads.ts';
 import { type CaptionRequest, CaptionRoom } from '../captions.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
-import { along, type Box, type Point } from '../geometry.ts';
+import { along, type Box, distance, type Point } from '../geometry.ts';
 import { measure } from '../page.ts';
 import { arrowOffset, type LoadScene, listCrosses, listLoadFacts } from './lines.tsx';
 
@@ -18,6 +18,11 @@ interface Label extends Omit<CaptionRequest, 'sizes'> {
 }
 
 const maxFigures = 5;
+/** Among more links, no place is clear. */
+const maxAvoided = 40;
+const samples = 40;
+/** In pixels. */
+const clearance = 22;
 /** The square pixels that each node needs if all are to have names. */
 const areaPerName = 6_000;
 
@@ -37,7 +42,12 @@ export function drawLabels(scene: LoadScene): VNode[] {
   const dots = points.map((point) => ({ ...point, radius }));
   const crosses = listCrosses(scene).map((point) => ({ ...point, radius: 8 }));
   const captions = new CaptionRoom([...dots, ...crosses, ...alongDetour], room);
-  const needed = [...figures.slice(0, 1), ...labelDetour(scene), ...[...named].map((node) => labelNode(node, 'strong', scene))];
+  const needed = [
+    ...figures.slice(0, 1),
+    ...labelDetour(scene),
+    ...labelCut(scene),
+    ...[...named].map((node) => labelNode(node, 'strong', scene)),
+  ];
   return [...needed, ...figures.slice(1), ...others.map((node) => labelNode(node, 'dim', scene))].flatMap((label) => {
     if (!layout.isInside(label.beside)) return [];
     const size = { width: measureLabel(label) + markSize * (label.facts?.length ?? 0), height: label.isPill ? 20 : 16 };
@@ -75,9 +85,27 @@ function labelGauge(gauge: number, scene: LoadScene): Label {
   const isAgainstDetour = reading.detour.some((arc) => meter.arcs.from[arc] === to && meter.arcs.to[arc] === from);
   return {
     ...label,
-    ...placeBesideArc(gauge, meter.arcs.copyOf(gauge) % 2 === 0 ? 0.4 : 0.25, isAgainstDetour ? -1 : 1, scene),
+    ...placeBesideArc(gauge, findClearShare(gauge, scene), isAgainstDetour ? -1 : 1, scene),
     text: meter.format(share),
   };
+}
+
+/** How far along an arc its figure can't be taken for that of a link which crosses it. */
+function findClearShare(arc: number, { meter, layout }: LoadScene): number {
+  const usual = meter.arcs.copyOf(arc) % 2 === 0 ? 0.4 : 0.25;
+  if (meter.links.length > maxAvoided) return usual;
+  const others = meter.links.filter((link) => !link.includes(arc)).map(([first = 0]) => layout.curveOf(first));
+  const points = others.flatMap((curve) => Array.from({ length: samples }, (_, at) => along(curve, (at + 0.5) / samples)));
+  const isClear = (share: number): boolean => points.every((point) => distance(point, along(layout.curveOf(arc), share)) > clearance);
+  return [usual, 0.3, 0.2, 0.5].find(isClear) ?? usual;
+}
+
+/** The name that the headline has for the only cut link. */
+function labelCut(scene: LoadScene): Label[] {
+  const [name, ...others] = scene.account?.explanation?.trigger.faults.flatMap(({ kind, names }) => (kind === 'cut' ? names : [])) ?? [];
+  const [cross, ...more] = listCrosses(scene);
+  if (!name || !cross || name.includes(' ') || others.length + more.length > 0) return [];
+  return [{ text: name, look: 'strong', beside: { ...cross, radius: 8 }, direction: -Math.PI / 2 }];
 }
 
 function labelDetour(scene: LoadScene): Label[] {

@@ -9,7 +9,7 @@ import { classes, measure } from '../page.ts';
 import { asButton } from '../picture.ts';
 import type { Column } from './layout.ts';
 import type { Roster } from './roster.ts';
-import { findSpan, formatWeight, type Scene } from './scene.ts';
+import { findSpan, formatWeight, isTally, type Scene } from './scene.ts';
 import { ranks, type Side } from './sides.ts';
 import { sumWeights } from './treemap.ts';
 
@@ -27,8 +27,9 @@ function drawBar(scene: Scene, side: Side, at: number): VNode {
   const columns = all.filter(({ rank }) => rank !== ranks.uncounted);
   const { x, width } = findSpan(all);
   const numbers = scene.marks.get(`side ${at}`) ?? [];
+  const isAside = scene.film.account.facts.length > 0 && !isTally(scene);
   const indent = numbers.length * markSize + (numbers.length > 0 ? 7 : 2);
-  const { has, needs, size } = fitTitle(listTitles(scene, side), width - indent);
+  const { has, needs, size } = fitTitle(listTitles(scene, side), width - indent, isAside ? titleSizes.slice(-1) : titleSizes);
   const isMet = needed !== undefined && side.weight >= needed;
   const look = needed === undefined ? scene.sides.length > 1 && `camp-${findCamp(scene, side, at)}` : isMet && !isHarmed(scene) && 'good';
   const button = roster.box && at === 0 ? asButton(`${roster.box.name}: ${has}${needs}`, { kind: 'box', box: roster.box }, choose) : {};
@@ -113,8 +114,8 @@ function describeSide({ moment, roster, sides, needed }: Scene, side: Side): { r
   return { weight, predicate: areSomeSilent ? agree(weight, 'works', 'work') : agree(weight, 'is up', 'are up') };
 }
 
-function fitTitle(titles: readonly Title[], room: number): Title & { readonly size: number } {
-  const versions = titles.flatMap((title) => titleSizes.map((size) => ({ ...title, size })));
+function fitTitle(titles: readonly Title[], room: number, sizes: readonly number[]): Title & { readonly size: number } {
+  const versions = titles.flatMap((title) => sizes.map((size) => ({ ...title, size })));
   return versions.find(({ has, needs, size }) => measure(has + needs, `600 ${size}px`) <= room) ?? { has: '', needs: '', size: 13 };
 }
 

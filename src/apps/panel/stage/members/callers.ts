@@ -3,11 +3,12 @@
 import { nodeLabel } from '../../../../base/node-label.ts';
 import { counted, formatCount } from '../../../../base/units.ts';
 import { findFact } from '../../../../findings/explanation/explanation.ts';
-import { countSteps, findStep, type ServedRow, stepCount } from '../../../../findings/served-rows.ts';
+import { addCounts, countSteps, findStep, minHurtShare, type ServedRow, stepCount } from '../../../../findings/served-rows.ts';
 import type { TopologyView } from '../../../../output/editor-api/view-model.ts';
 import { listWrongAnswers } from '../account.ts';
 import { bandsAt } from '../faults.ts';
 import type { Film } from '../film.ts';
+import { sum } from '../workers/pool.ts';
 
 export interface Caller {
   readonly name: string;
@@ -31,8 +32,6 @@ interface Party {
 type Fate = Pick<Caller, 'fates' | 'look'>;
 
 const maxCallers = 3;
-/** Callers with a smaller share of failed calls are only marked as a warning. */
-const minHurtShare = 0.1;
 const unknown: Fate = { fates: [], look: 'plain' };
 
 /** The steps whose calls have begun by this time. During a fault, the current one counts too, or a short harm would never show. */
@@ -108,7 +107,12 @@ function countCalls(film: Film, { nodes, rows }: Party, elapsed: number): Fate {
   const wrong = listWrongAnswers(film).filter(({ node }) => nodes.includes(node));
   if (wrong.some(({ at }) => findStep(at, summary?.served?.duration ?? 0) < elapsed))
     return { fates: ['gets a conflicting answer', 'conflicting answer', 'conflict'], look: 'bad' };
-  if (failed > 0) return { fates: ofAll(failed, failed === 1 ? 'fails' : 'fail'), look: failed < minHurtShare * total ? 'warn' : 'bad' };
+  const lost = sum(addCounts(rows.map(({ lostSteps }) => lostSteps)).slice(0, elapsed));
+  const writes = counted(lost, 'write');
+  if (lost > 0) return { fates: [`loses ${writes}${until}`, `loses ${writes}`], look: 'bad' };
+  if (isOnLosingSide(film, nodes, elapsed)) return { fates: ['is on the side that loses', 'its side loses'], look: 'bad' };
+  const isBystander = failed < minHurtShare * total || summary?.explanation?.outcome.kind === 'loses-writes';
+  if (failed > 0) return { fates: ofAll(failed, failed === 1 ? 'fails' : 'fail'), look: isBystander ? 'warn' : 'bad' };
   if (late > 0) return { fates: ofAll(late, 'late'), look: 'warn' };
   const empty = findFact([...(summary?.explanation?.facts ?? []), ...(summary?.explanation?.asides ?? [])], 'empty-answers');
   const isOnlyCaller = summary?.served?.rows.every((row) => row.name !== empty?.name || rows.includes(row));
@@ -117,6 +121,14 @@ function countCalls(film: Film, { nodes, rows }: Party, elapsed: number): Fate {
   // An answer doesn't help if the run fails for what it contains.
   const failsElsewhere = summary?.served?.rows.some(({ steps }) => countSteps(steps).failed > 0);
   return { fates: ofAll(total, 'answered'), look: summary?.result === 'holds' || failsElsewhere ? 'good' : 'plain' };
+}
+
+/** From the fork on. */
+function isOnLosingSide({ account, run, violationMs }: Film, nodes: readonly number[], elapsed: number): boolean {
+  const [loser] = account.facts.find(({ fact }) => fact.kind === 'undone')?.nodes ?? [];
+  if (loser === undefined || violationMs === null || findStep(violationMs, run.durationMs) >= elapsed) return false;
+  const sides = bandsAt(run, violationMs).flatMap(({ reach }) => (reach?.kind === 'sides' ? reach.sides : []));
+  return sides.some((side) => side.includes(loser) && nodes.some((node) => side.includes(node)));
 }
 
 function predictFate({ account: { explanation }, isPredicted }: Film, names: readonly string[]): Fate {

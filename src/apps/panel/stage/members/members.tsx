@@ -17,6 +17,7 @@ import { drawBars, drawQuorums } from './bars.tsx';
 import { countElapsedSteps, listCallers } from './callers.ts';
 import { callerHeight, chainHeight, drawCallers, drawChains, drawCut } from './footer.tsx';
 import { type Column, layOutColumns, type Stack, sideGap } from './layout.ts';
+import { countingKinds } from './rank.ts';
 import { findRoster, type Roster } from './roster.ts';
 import { findSpan, formatWeight, nameStack, placeMarks, type Scene } from './scene.ts';
 import { agreesWithFacts, listMembers, listSides, ranks, type Side } from './sides.ts';
@@ -56,7 +57,7 @@ export function Members(props: PictureProps): VNode {
       <>
         <Figure {...{ size, view, least, draw }} label={`The members of ${film.topology.system}`} />
         <div class="stage-legend">
-          {drawSubjectKey(film)}
+          {drawSubjectKey(film, scene.marks.get('key'))}
           {drawSplitKey(film)}
         </div>
       </>
@@ -80,10 +81,27 @@ function isCountDecisive(
   if (film.topology.complete && faults.bands.some(({ kind, reach }) => kind === 'partition' && reach?.kind === 'links')) return false;
   if (film.account.explanation?.facts.some(({ kind }) => kind === 'too-few')) return true;
   const tone = box && film.playback?.situationAt(timeMs).statusOf(box.id).tone;
+  if (
+    isOfOtherHarm(
+      film,
+      tone === 'stops',
+      sides.every(({ weight }) => weight >= needed),
+    )
+  )
+    return false;
   // Otherwise, the harm of Byzantine nodes is that they do vote.
   if (tone !== 'ok' && tone !== 'stops' && [...counted.keys()].some((node) => faults.conditionOf(node) === 'byzantine')) return false;
   // The verdict knows better, for example if the members have changed.
   return tone !== 'ok' || sides.some(({ weight }) => weight >= needed);
+}
+
+/** If the words count nothing, a quorum explains neither lost writes, nor an outage that goes on although all sides have one. */
+function isOfOtherHarm({ account: { explanation }, isPredicted }: Film, isDown: boolean, isMet: boolean): boolean {
+  if (!explanation || explanation.trigger.run?.isHarmless || explanation.facts.some(({ kind }) => countingKinds.includes(kind)))
+    return false;
+  const { outcome } = explanation;
+  const isOfData = outcome.kind === 'loses-writes' || (outcome.kind === 'harmed' && !outcome.outcomes.includes('stops'));
+  return isOfData || (isMet && (isDown || isPredicted));
 }
 
 function drawScene(scene: Scene, { width, height }: Size, hasChains: boolean): VNode {

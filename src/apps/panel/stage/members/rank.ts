@@ -5,7 +5,7 @@ import { bandsAt } from '../faults.ts';
 import { type Footage, hasOnePart, isAboutLinks, type Rank } from '../figure/footage.ts';
 import { agreesWithFacts } from './sides.ts';
 
-const countingKinds: readonly Fact['kind'][] = ['too-few', 'overlap', 'quorum-lost', 'quorum-split', 'wrong-side', 'targets'];
+export const countingKinds: readonly Fact['kind'][] = ['too-few', 'overlap', 'quorum-lost', 'quorum-split', 'wrong-side', 'targets'];
 
 export function rankMembers(film: Footage): Rank {
   const { topology, account, fork, run } = film;

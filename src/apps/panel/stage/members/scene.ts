@@ -11,10 +11,11 @@ import { measure } from '../page.ts';
 import type { PictureProps } from '../picture.ts';
 import type { Caller } from './callers.ts';
 import type { Column, Stack, Tile } from './layout.ts';
+import { countingKinds } from './rank.ts';
 import type { Roster } from './roster.ts';
 import type { Side } from './sides.ts';
 
-/** `node 3`, `column 1`, `caller app`, `side 0`, `chains` or `loss`. */
+/** `node 3`, `column 1`, `caller app`, `side 0`, `chains`, `loss` or `key`. */
 type Place = string;
 
 export interface Scene extends Pick<PictureProps, 'film' | 'moment' | 'timeMs' | 'selected' | 'choose'> {
@@ -26,6 +27,9 @@ export interface Scene extends Pick<PictureProps, 'film' | 'moment' | 'timeMs' |
   readonly needed: number | undefined;
   readonly marks: ReadonlyMap<Place, readonly number[]>;
 }
+
+/** The mark of a fact about so few nodes can stand on the first. */
+const maxActors = 3;
 
 export function formatWeight({ noun, total }: Roster, weight: number): string {
   return noun ? formatShare(weight / total, 2) : formatCount(weight);
@@ -48,10 +52,18 @@ export function nameStack({ topology, account }: Film, { groups, nodes }: Roster
 export function placeMarks(scene: Omit<Scene, 'marks'>): Scene['marks'] {
   const marks = new Map<Place, number[]>();
   for (const fact of scene.film.account.facts) {
-    const { place = 'side 0' } = listSpots(scene, fact).find((spot) => (marks.get(spot.place)?.length ?? 0) + 1 <= spot.room) ?? {};
+    const { place = isTally(scene) ? 'side 0' : 'key' } =
+      listSpots(scene, fact).find((spot) => (marks.get(spot.place)?.length ?? 0) + 1 <= spot.room) ?? {};
     getOrInsert(marks, place, () => []).push(fact.number);
   }
   return marks;
+}
+
+/** Whether the bar says more than how many members are up, so that it can be a reason. */
+export function isTally({ needed, sides, roster, moment, film }: Omit<Scene, 'marks'>): boolean {
+  const lies = (node: number): boolean => moment.faults.conditionOf(node) === 'byzantine';
+  const isCounted = film.account.facts.some(({ fact }) => countingKinds.includes(fact.kind));
+  return needed !== undefined || sides.length > 1 || isCounted || roster.counted.keys().some(lies);
 }
 
 interface Spot {
@@ -80,7 +92,10 @@ function listSpots(scene: Omit<Scene, 'marks'>, { fact, names, nodes }: Numbered
   const column = columns.find(isTold) ?? columns.findLast(({ group }) => names.includes(group ?? ''));
   const spare = column?.group ? column.width - measure(nameStack(film, roster, column), fonts.strong) - 8 : 0;
   const head = { place: `column ${column && columns.indexOf(column)}`, room: spare / markSize };
-  const tile = nodes.length === 1 ? columns.flatMap(({ tiles }) => tiles).find(isTold) : undefined;
+  const isOfTile = nodes.length === 1 || (!column && nodes.length <= maxActors && !isTally(scene));
+  const tile = columns
+    .flatMap(({ tiles }) => tiles)
+    .find(({ members }) => isOfTile && members.length === 1 && members[0]?.node === nodes[0]);
   return tile && tile.height > 84 ? [head, { place: `node ${nodes[0]}`, room: measureCorner(tile) / markSize }] : [head];
 }
 

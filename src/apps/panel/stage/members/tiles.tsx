@@ -32,7 +32,7 @@ export function drawTiles(scene: Scene): VNode[] {
   const tiles = columns.flatMap((column) => column.tiles);
   const heaviest = tiles.toSorted((a, b) => b.weight - a.weight).filter(({ members }) => members.length === 1);
   const named = new Set([
-    ...heaviest.slice(0, heaviest.length > maxTabStops ? maxNames : maxTabStops),
+    ...heaviest.filter(({ weight }) => heaviest.length <= maxTabStops || weight > (heaviest[maxNames] as Tile).weight),
     ...heaviest.filter((tile) => film.account.named.has(findNode(tile))),
   ]);
   const stops = new Set(heaviest.slice(0, maxTabStops));
@@ -127,7 +127,13 @@ function listRows(scene: Scene, tile: Tile, state: NodeState, isNamed: boolean, 
   const size = isNamed ? (nameSizes.find(fits) ?? (width > 90 ? 12 : undefined)) : undefined;
   if (size === undefined) {
     const index = /\[\d+\]$/.exec(name)?.[0] ?? name;
-    return measure(index) + 3 < width ? [...(height > 60 && width > 36 ? drawSign(state) : []), writeRow(index, 'dim')] : [];
+    const group = name.slice(0, -index.length);
+    const isHeaded = scene.roster.groups.get(findNode(tile))?.name === group;
+    const rows = (isNamed && !isHeaded && group && measure(group) + 6 < width && height > 38 ? [group, index] : [index]).map((text) =>
+      writeRow(text, 'dim'),
+    );
+    const sign = height > 43 + 17 * rows.length && width > 36 ? drawSign(state) : [];
+    return measure(index) + 3 < width ? [...sign, ...rows] : [];
   }
   const title = writeRow(shorten(name, width - 6, `600 ${size}px`), 'name', size);
   const misses = findMisses(scene.film, findNode(tile)).map((each, at) => (at === 0 ? fitMisses(each, width - 8) : describeMisses(each)));
@@ -142,7 +148,11 @@ function listDetails({ film, roster, sides, needed, timeMs }: Scene, node: numbe
   const own = sides.find(({ nodes }) => nodes.has(node));
   const isInMinority = sides.length > 1 && (own?.weight ?? 0) < (needed ?? 0);
   const isShared = roster.quorums.length > 0 && roster.quorums.every((quorum) => quorum.has(node));
+  const told = film.account.facts.flatMap(({ fact, nodes }) =>
+    film.isPredicted && fact.kind === 'state' && nodes.includes(node) ? fact.values : [],
+  );
   return [
+    ...told.map((pair) => pair.join(' = ')),
     role !== undefined && role !== roster.groups.get(node)?.name && role !== group ? role : '',
     lost > 0 ? `${counted(lost, 'key')} lost` : '',
     leads ? `${isInMinority ? 'still ' : ''}leads` : '',

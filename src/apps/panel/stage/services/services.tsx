@@ -79,7 +79,7 @@ export function Services({ film, timeMs, moment, size, view, choose, seek }: Pic
   return (
     <>
       <div class="causes" role="group" aria-label="Causes" aria-busy={!layout}>
-        {tabs.map((each) => drawTab(each, each === cause && !root, whole, () => open(each)))}
+        {tabs.map((each) => drawTab(each, each === cause && !root, playback, () => open(each)))}
         {tabs.length > 0 && causes.length > tabs.length && <span class="key">{`and ${causes.length - tabs.length} more`}</span>}
       </div>
       {layout && (
@@ -154,8 +154,10 @@ function drawGraph({ account, diagram, layout, situation, cause, current, pointe
   );
 }
 
-function drawTab({ box, status, victims, stopped }: Cause, isChosen: boolean, { boxes }: Diagram, open: () => void): VNode {
-  const { look, icon, word } = toneLooks[status.tone];
+function drawTab({ box, status, victims, stopped }: Cause, isChosen: boolean, playback: Playback, open: () => void): VNode {
+  const { boxes } = playback.diagram;
+  const { look, icon, word: state } = toneLooks[status.tone];
+  const word = status.tone === 'stops' && playback.isBrieflyOut(box) ? `briefly ${state}` : state;
   const affected = boxes.filter(({ id, isService }) => isService && victims.includes(id)).length;
   const milder = affected > 0 ? `${word}, affects ${affected}` : word;
   return (

@@ -158,7 +158,7 @@ function labelMissing(sheet: Sheet, { members, facts }: Plot, { right, width, bo
   const middle: Spot = { x: x + room / 2, y: bottom + axisDrop, anchor: 'middle' };
   const highest = missing.reduce((y, { node }) => Math.min(y, (points.get(node) as Point).y), bottom) - dot / 2 - 10;
   const named = (running.length > 0 ? running : missing).slice(0, maxNamed);
-  const more = (running.length || missing.length) - named.length;
+  const more = missing.length - named.length;
   const lines: Wording[] = [
     ...named.map(({ name, node }) => ({ text: name, node, look: 'clear', room })),
     ...(more > 0 ? [{ text: `${formatCount(more)} more`, room }] : []),

@@ -104,7 +104,7 @@ export function placeAxis(plot: Plot, width: number, ruler: Ruler): Axis {
   const ownMs = Math.max(lastMs, reachedMs < Infinity ? reachedMs : 0) - startMs;
   // A far goal, or a much slower run before, would squeeze the dots into one stack.
   const wantedMs = [goalMs ?? 0, previous?.timesMs.at(-1) ?? 0].map((timeMs) => timeMs - startMs);
-  const lengthMs = 1.02 * Math.max(ownMs, ...wantedMs.filter((each) => each <= 5 * ownMs || ownMs === 0)) || 1;
+  const lengthMs = 1.02 * Math.max(ownMs, ...wantedMs.filter((each) => each <= 5 * ownMs || ownMs === 0)) || 1_000;
   const scale = (right - left) / lengthMs;
   return {
     left,

@@ -64,21 +64,25 @@ function drawCalls(lane: LaneOf<'calls'>, track: Track): VNode {
   const oldWidth = measurePrevious(track);
   const before = old?.steps.length === lane.steps.length ? { steps: old.steps, length: oldWidth / width } : undefined;
   const open = sum(lane.openSteps ?? []);
-  const note = [lane.failures > 0 && counted(lane.failures, 'fails', 'fail'), open > 0 && `${formatCount(open)} open`]
-    .filter(Boolean)
-    .join(', ');
+  const lost = sum(lane.lostSteps ?? []);
+  const note = [
+    lost > 0 && `${formatCount(lost)} lost`,
+    lane.failures > 0 && counted(lane.failures, 'fails', 'fail'),
+    open > 0 && `${formatCount(open)} open`,
+  ];
   const oldNote = old?.failures ? `previous run: ${counted(old.failures, 'fails', 'fail')}` : '';
-  const taken = [...findExtent(lane.failed, width), ...findExtent(lane.openSteps ?? [], width), ...findExtent(old?.failed ?? [], oldWidth)];
-  const both = [note, oldNote].filter(Boolean).join(', ');
-  const text = placeBeside(taken, measure(both), width) === null ? note || oldNote : both;
-  const x = placeBeside(taken, measure(text), width);
-  const scale = fitBars([withOpen(lane)], height, before, text === '' ? 0 : noteHeight);
+  const text = [...note, oldNote].filter(Boolean).join(', ');
+  const taken = [lane.failed, lane.openSteps ?? [], lane.lostSteps ?? []].flatMap((counts) => findExtent(counts, width));
+  // Before the failures, it would seem to count the calls of the healthy time.
+  const end = Math.max(...taken, ...findExtent(old?.failed ?? [], oldWidth)) + 6 + measure(text);
+  const above = text !== '' && end > width ? noteHeight : 0;
+  const { base, unit } = fitBars([withOpen(lane)], height - above, before, text === '' ? 0 : noteHeight - above);
+  const wrongSteps = lane.lostSteps?.flatMap((count, at) => (count > 0 ? at : [])) ?? [];
+  const ink = lane.failures + lost > 0 && 'bad';
   return (
     <>
-      <Bars steps={lane.steps} openSteps={lane.openSteps} width={width} before={before} {...scale} />
-      {text && (
-        <Line text={text} x={x ?? width} y={x === null ? 7 : height - 7} room={width} anchor="end" ink={lane.failures > 0 && 'bad'} />
-      )}
+      <Bars steps={lane.steps} openSteps={lane.openSteps} base={base + above} {...{ unit, width, before, wrongSteps }} />
+      {text && <Line text={text} x={Math.min(end, width)} y={above > 0 ? 7 : height - 7} room={width} anchor="end" ink={ink} />}
     </>
   );
 }
@@ -300,9 +304,9 @@ function drawOutages(playback: Playback, durationMs: number, { width, height }: 
   const draw = (sums: readonly number[]): string => barsOf(sums, boxes.length, width, height, top - height);
   return (
     <>
-      {hasPauses && <path class="bars plain" d={draw(out)} />}
+      {hasPauses && <path class="bars warn" d={draw(out)} />}
       <path class="bars bad" d={draw(down)} />
-      {hasPauses && <Line text="gray: paused" x={width - 4} y={8} anchor="end" />}
+      {hasPauses && <Line text="paused" x={width - 4} y={8} anchor="end" ink="warn" />}
     </>
   );
 }

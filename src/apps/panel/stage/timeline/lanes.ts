@@ -2,6 +2,7 @@
 
 import { uniqueBy } from '../../../../base/unique-by.ts';
 import { formatCount, formatTime } from '../../../../base/units.ts';
+import { addCounts } from '../../../../findings/served-rows.ts';
 import { isOut } from '../../../../output/diagram/story.ts';
 import type { CallCounts, Strip } from '../../../../output/editor-api/call-counts.ts';
 import { addOpenSteps, addSteps, countSteps, type ServedRow, type Step } from '../../../../output/editor-api/call-counts.ts';
@@ -19,7 +20,7 @@ import type { Wave } from '../wave.ts';
 import { findPool, type Pool, sum } from '../workers/pool.ts';
 
 export type Lane = { readonly name: string } & (
-  | ({ readonly kind: 'calls'; readonly failures: number } & CallCounts & Pick<ServedRow, 'steps' | 'openSteps'>)
+  | ({ readonly kind: 'calls'; readonly failures: number } & CallCounts & Pick<ServedRow, 'steps' | 'openSteps' | 'lostSteps'>)
   | ({ readonly kind: 'latency' } & Pick<Strip, 'slowest' | 'latencyLimit' | 'fails'>)
   | ({ readonly kind: 'count' } & CountedEvent)
   | { readonly kind: 'leaders'; readonly rows: readonly (readonly Reign[])[] }
@@ -58,7 +59,8 @@ export function listLanes(film: Film): Lane[] {
   const subject = film.account.explanation?.subject.name;
   const findCalls = (wanted: string | undefined): Lane[] => all.filter(({ kind, name }) => name === wanted && kind === 'calls');
   const named = [subject, ...film.account.facts.flatMap(({ names }) => names)].flatMap(findCalls);
-  const wanted = [...named, ...harms, ...kept];
+  const lossy = all.filter((lane) => lane.kind === 'calls' && lane.lostSteps);
+  const wanted = [...lossy, ...named, ...harms, ...kept];
   const usual = wanted.length > 0 ? [] : chooseUsual(all);
   const chosen = [...new Set([...wanted, ...usual, ...all.filter(({ kind }) => kind === 'leaders' || kind === 'stale')])].slice(
     0,
@@ -159,6 +161,7 @@ export function listCalls(film: Film): LaneOf<'calls'>[] {
     name,
     steps: addSteps(own.map(({ steps }) => steps)),
     ...addOpenSteps(own),
+    ...(own.some(({ lostSteps }) => lostSteps) && { lostSteps: addCounts(own.map(({ lostSteps }) => lostSteps)) }),
   }));
   const others = [...scene.requests, ...listStrips(film).filter(({ shows }) => shows === 'calls')].map(({ name, answered, failed }) => ({
     name,
@@ -167,7 +170,7 @@ export function listCalls(film: Film): LaneOf<'calls'>[] {
   return uniqueBy([...summed, ...others], ({ name }) => name).flatMap((calls): LaneOf<'calls'> | [] => {
     const { name, steps } = calls;
     const { failed: failures, total } = countSteps(steps);
-    if (name === '' || (failures === 0 && total < minCalls)) return [];
+    if (name === '' || (failures === 0 && total < minCalls && !('lostSteps' in calls))) return [];
     return {
       kind: 'calls',
       ...calls,

@@ -14,6 +14,8 @@ export interface Mark {
   readonly text: string;
   /** For the left of its sign, where `text` would seem to name an earlier fault. */
   readonly textBefore?: string | undefined;
+  /** If there is no room for `text`. */
+  readonly shortText?: string | undefined;
   /** The end of a fault. */
   readonly untilMs?: number | undefined;
 }
@@ -28,7 +30,7 @@ export function listMarks(film: Film): Mark[] {
   const { verdicts, bands, durationMs, breach } = film.run;
   const groups = groupBands(bands).slice(0, maxMarks);
   const violations = verdicts.flatMap(({ timeMs, broken }): Mark | [] =>
-    timeMs === null ? [] : { timeMs, kind: 'violation', text: `${broken} broken` },
+    timeMs === null ? [] : { timeMs, kind: 'violation', text: `${broken} broken`, shortText: broken },
   );
   const onsets = groups.map(
     (same): Mark => ({
@@ -156,6 +158,7 @@ function placeMarks(marks: readonly Mark[], xOf: (timeMs: number) => number, wid
     const versions = [
       { text: mark.text, textX: 11 },
       { text: before, textX: -5 - measureText(before) },
+      ...(mark.shortText ? [11, -5 - measureText(mark.shortText)].map((textX) => ({ text: mark.shortText as string, textX })) : []),
     ];
     const placed = versions.find(({ text, textX }) => {
       const [from, to] = [x + textX, x + textX + measureText(text)];
