@@ -107,3 +107,91 @@ system Locks {
   run Lock on box
   scenario Go (duration: 3s, seeds: 1) { }
 }`;
+
+/** Only `tills` writes, and only calls of `web` fail. */
+export const orders = `import PrimaryBackup from "dsys/replication/primary_backup"
+system Orders {
+  zone paris, berlin, madrid
+  node db[3] in [paris, berlin, madrid]
+  node till in paris
+  node webshop in berlin
+  channel paris -- berlin + madrid with (latency: 15ms)
+  timing partially_synchronous(delay: 50ms, gst: 0s)
+  run PrimaryBackup(copies: 1) as store on db
+  workload tills on till { call Write(unique) to db[0] with (rate: 5/s, timeout: 1s) }
+  workload web on webshop { call Read() to db[1] with (rate: 5/s, timeout: 1s) }
+  scenario Cut (duration: 15s, seeds: 1) { at 4s partition(paris, berlin + madrid, for: 5s)  expect lost_writes(Write) == 0 }
+}`;
+
+/** It stops although 12 of its 13 nodes are up. `goal` is a line of the system. */
+export const chat = (goal: string = ''): string => `import Flooding from "dsys/broadcast/flooding"
+import PeerDiscovery from "dsys/dht/discovery"
+system Chat {
+  node boot
+  node phone[12]
+  channel nodes -- nodes with (latency: 25ms)
+  timing partially_synchronous(delay: 100ms, gst: 0s)
+  faults BootDown { crash 1 of boot }
+  run PeerDiscovery(boot: boot, target: 3) as peers on nodes
+  run Flooding as room over peers on phone
+  workload posts on phone[0] { call Publish(payload(1KB)) to phone[0] with (rate: 1/s, start: 5s) }
+  ${goal}
+  scenario Cold under BootDown (duration: 20s, seeds: 1) { at 0s crash(boot) }
+}`;
+
+/** Retries carry the overload of `seats` to `front`, which `Browse` needs too, but `Help` doesn't. */
+export const tickets = `system Tickets {
+  node front[3] (capacity: 100/s, cpu: exponential(10ms))
+  node seats[2] (capacity: 60/s, cpu: exponential(15ms))
+  node pages
+  faults Reboot { crash 1 of seats with (for: 10s) }
+  workload fans { call Book with (rate: 90/s, timeout: 1s, retries: 3) }
+  workload browsers { call Browse with (rate: 20/s, timeout: 1s) }
+  workload readers { call Help with (rate: 2/s, timeout: 1s) }
+  service Book { needs serving(front), serving(seats)  requires success >= 95% }
+  service Browse { needs serving(front) }
+  service Help { needs pages }
+  scenario Sale under Reboot (duration: 50s, seeds: 1) { at 15s crash(seats[0], for: 10s)  expect downtime(Book) <= 15s }
+}`;
+
+/** `Asia` stays down, and `Europe` only waits for an election. */
+export const regions = `import Etcd from "dsys/products"
+part Region(zones: List<Zone>) {
+  node api[2] in zones
+  node kv[3] in zones
+  run Etcd as config on kv
+  service Api { needs any(api), config }
+}
+system Stores {
+  zone a, b, c
+  part emea = Region(zones: [a, b, c])
+  part apac = Region(zones: [b, c])
+  service Europe { needs emea.Api }
+  service Asia { needs apac.Api }
+  workload europeans { call Europe with (rate: 5/s, timeout: 1s) }
+  workload asians { call Asia with (rate: 5/s, timeout: 1s) }
+  faults Zone { outage any zone }
+  scenario LoseB under Zone (duration: 90s, seeds: 1) { at 10s outage(b)  expect downtime(Asia) <= 15s }
+}`;
+
+/** Only a generated run finds that a pause outlasts the lease. */
+export const lease = `protocol Lease {
+  message Want()
+  message Grant()
+  timer ask every random(200ms..400ms)
+  timer expire
+  timer release
+  var holds = false
+  var taken = false
+  on timeout ask { if self != members[0] and not holds { send Want() to members[0] } }
+  on m: Want from p { if not taken { taken = true  set expire after 1s  send Grant() to p } }
+  on m: Grant { holds = true  set release after 900ms }
+  on timeout release { holds = false }
+  on timeout expire { taken = false }
+  invariant OneHolder { forall a, b in members: a.holds and b.holds implies a == b }
+}
+system Printers {
+  node worker[4]
+  faults Gc { pause 1 of worker with (for: 2s) }
+  run Lease on worker
+}`;

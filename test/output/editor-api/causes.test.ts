@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { findFact } from '../../../src/findings/explanation/explanation.ts';
-import { coin, gossip, store } from '../../support/contradicting-systems.ts';
+import { chat, coin, gossip, orders, store, tickets } from '../../support/contradicting-systems.ts';
 import { viewOf } from '../../support/run-view.ts';
 
 const explain = (text: string) => viewOf('system.dsys', 1, text).summary!.explanation!;
@@ -39,4 +39,26 @@ test('a fork has its losing side, and the callers that it has deceived', () => {
     { client: 'shop[0]', value: 'true' },
     { client: 'shop[1]', value: 'true' },
   ]);
+});
+
+test('lost writes hurt those who made them, while their primary was cut off', () => {
+  const { summary, callers } = viewOf('system.dsys', 1, orders);
+  const { explanation, served } = summary!;
+  const [lossy, ...others] = served!.rows.filter(({ lostSteps }) => lostSteps);
+  const times = lossy!.lostSteps!.flatMap((count, step) => new Array<number>(count).fill((15 * step) / lossy!.steps.length));
+  expect([lossy!.name, others]).toEqual(['Write', []]);
+  expect(explanation!.outcome).toEqual({ kind: 'loses-writes', count: times.length });
+  expect(times.filter((time) => time < 3.75 || time > 9)).toEqual([]);
+  expect(callers).toEqual([{ kind: 'callers', names: ['tills'], clients: ['till'] }]);
+});
+
+test('an overload also hurts the callers of another service that fails, and no others', () => {
+  expect(viewOf('system.dsys', 1, tickets).callers).toMatchObject([{ names: ['fans', 'browsers'] }]);
+});
+
+test.for([
+  ['', 'missed-guarantee'],
+  ['requires reach(Heard) >= 90%', 'reaches'],
+] as const)('a missed deadline is told by the split below it, and by the goal "%s"', ([goal, kind]) => {
+  expect(explain(chat(goal))).toMatchObject({ outcome: { kind }, facts: [{ kind: 'split-layer', layer: 'peers', largest: 1 }] });
 });

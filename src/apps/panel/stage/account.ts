@@ -92,8 +92,10 @@ export function listWrongAnswers({ run }: { readonly run: PlayedRun }): { readon
   return answers.map(({ client, at = 0 }) => ({ node: run.topology.nodes.findIndex(({ name }) => name === client), at }));
 }
 
+/** Without a quorum, every member misses its turns. */
 export function listMissedTurns(explanation: Explanation | undefined): FactOf<'missed-turns'>[] {
-  return [...(explanation?.facts ?? []), ...(explanation?.asides ?? [])].filter((fact) => fact.kind === 'missed-turns');
+  const { facts = [], asides = [] } = explanation ?? {};
+  return [...facts, ...(facts.some(({ kind }) => kind === 'too-few') ? [] : asides)].filter((fact) => fact.kind === 'missed-turns');
 }
 
 /** A protocol's rule gives way to two facts with a figure about the user's system. A long chain keeps its start and its root. */

@@ -79,7 +79,7 @@ export function explainLatency(run: ObservedRun, operation: ObservedOperation, k
 
 export function explainLostWrites(run: ObservedRun, operation: ObservedOperation): Explanation {
   const outcome: Outcome = { kind: 'loses-writes', count: operation.lostWrites ?? 0 };
-  return explainHarm(run, nameDeployment(run, operation), outcome, { faults: operation.faults, causes: [] });
+  return explainHarm(run, nameDeployment(run, operation), outcome, { faults: operation.faults, causes: [], needsNames: true });
 }
 
 /** For operations of which no call has failed. */

@@ -1,9 +1,21 @@
 // What the pictures state at some moments, against the rows of the run's trace, in the panel of a window of 1366 × 768.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { type FailureScenarioResult, requests } from '../../../../src/output/editor-api/messages.ts';
 import { protocolVersion } from '../../../../src/output/editor-api/panel-messages.ts';
 import type { RunView } from '../../../../src/output/editor-api/view-model.ts';
-import { coin, election, missingKey, shelves, store } from '../../../support/contradicting-systems.ts';
+import {
+  chat,
+  coin,
+  election,
+  lease,
+  missingKey,
+  orders,
+  regions,
+  shelves,
+  store,
+  tickets,
+} from '../../../support/contradicting-systems.ts';
 import { hasBrowser, openPanel, type Panel, uri } from '../browser-panel.ts';
 
 /** Runs in the page, and lists what reaches beyond the window or its own frame. */
@@ -110,6 +122,44 @@ describe.runIf(hasBrowser)('in a small panel', () => {
     expect(await panel.page.locator('.chain.loses .decision.is-undone').count()).toBeGreaterThan(0);
     expect(await panel.page.locator('.chain:not(.loses) .decision.is-undone').count()).toBe(0);
     expect(await panel.page.locator('.caller.bad').count()).toBe(2);
+  });
+
+  test('lost writes mark their writer and their lane, and no quorum is their reason', async () => {
+    await play('lost-writes', orders);
+    expect(await read('.caller.bad title')).toEqual([expect.stringMatching(/^till/)]);
+    expect(await read('.track.of-calls:has(.calls.byzantine)')).toHaveLength(1);
+    expect(await read('.quorum-bar .least, .quorum-bar .bad:not(:empty)')).toEqual([]);
+  });
+
+  test('a count that is met is no reason for a stop, which reaches the layers above', async () => {
+    const { overview } = await panel.showSystem('no-count', chat());
+    expect(await read('.quorum-bar .least, .quorum-bar .fact-mark')).toEqual([]);
+    expect(overview.headline.explanation!.asides).toMatchObject([{ names: ['room'] }, { names: ['posts'] }]);
+  });
+
+  test('the cause that the words blame is chosen, at a time when all that they name is hurt', async () => {
+    await panel.showSystem('blamed-system', tickets);
+    expect(await read('.card.origin .name')).toEqual(['seats']);
+    await play('blamed-run', tickets);
+    expect(await read('.card.origin .name')).toEqual(['seats']);
+    expect((await read('.card.bad .name')).sort()).toEqual(['Book', 'Browse', 'front', 'seats']);
+  });
+
+  test("a run doesn't open during the passing failure of a bystander", async () => {
+    await play('bystander', regions);
+    expect((await read('.card.bad .name')).sort()).toEqual(['Asia', 'apac.Api', 'apac.config']);
+  });
+
+  test('the system view shows the fault and the culprits of a generated run, and plays it', async () => {
+    const { overview } = await panel.showSystem('witness', lease);
+    const [, paused] = /^pause\((.*?),/.exec(overview.headline.run!.actions[0]!)!;
+    expect(await read('.tile.pause text.name')).toEqual([paused]);
+    expect(await read('.tile.culprit')).toHaveLength(2);
+    await press('Simulate');
+    const { params } = await panel.page.evaluate("posted.find(({ type }) => type === 'showShrunk')");
+    const { scenario } = await panel.client.request<FailureScenarioResult>(requests.failureScenario, params);
+    const run = await panel.client.request<RunView>(requests.run, { uri, system: params.system, scenario, shrinks: false });
+    expect(run.cause).toMatchObject({ property: 'OneHolder', explanation: { facts: overview.headline.explanation!.facts } });
   });
 
   test.for([

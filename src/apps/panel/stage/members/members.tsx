@@ -3,6 +3,7 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { counted } from '../../../../base/units.ts';
+import type { Tone } from '../../../../findings/tone.ts';
 import { bandWords } from '../../shared/fault-words.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import type { Condition, Faults } from '../faults.ts';
@@ -81,27 +82,21 @@ function isCountDecisive(
   if (film.topology.complete && faults.bands.some(({ kind, reach }) => kind === 'partition' && reach?.kind === 'links')) return false;
   if (film.account.explanation?.facts.some(({ kind }) => kind === 'too-few')) return true;
   const tone = box && film.playback?.situationAt(timeMs).statusOf(box.id).tone;
-  if (
-    isOfOtherHarm(
-      film,
-      tone === 'stops',
-      sides.every(({ weight }) => weight >= needed),
-    )
-  )
-    return false;
+  const isMet = sides.every(({ weight }) => weight >= needed);
+  if (isOfOtherHarm(film, tone, isMet)) return false;
   // Otherwise, the harm of Byzantine nodes is that they do vote.
   if (tone !== 'ok' && tone !== 'stops' && [...counted.keys()].some((node) => faults.conditionOf(node) === 'byzantine')) return false;
   // The verdict knows better, for example if the members have changed.
   return tone !== 'ok' || sides.some(({ weight }) => weight >= needed);
 }
 
-/** If the words count nothing, a quorum explains neither lost writes, nor an outage that goes on although all sides have one. */
-function isOfOtherHarm({ account: { explanation }, isPredicted }: Film, isDown: boolean, isMet: boolean): boolean {
-  if (!explanation || explanation.trigger.run?.isHarmless || explanation.facts.some(({ kind }) => countingKinds.includes(kind)))
-    return false;
-  const { outcome } = explanation;
-  const isOfData = outcome.kind === 'loses-writes' || (outcome.kind === 'harmed' && !outcome.outcomes.includes('stops'));
-  return isOfData || (isMet && (isDown || isPredicted));
+/** If the words count nothing, a quorum explains neither lost writes, nor a harm that goes on although all sides have one. */
+function isOfOtherHarm({ account: { explanation }, isPredicted }: Film, tone: Tone | undefined, isMet: boolean): boolean {
+  const { outcome, trigger, facts = [] } = explanation ?? {};
+  if (trigger?.run?.isHarmless || facts.some(({ kind }) => countingKinds.includes(kind))) return false;
+  const isOfData = outcome?.kind === 'loses-writes' || (outcome?.kind === 'harmed' && !outcome.outcomes.includes('stops'));
+  const isHarmed = tone === 'stops' || (isPredicted && (tone === 'unsafe' || outcome !== undefined));
+  return isOfData || (isMet && isHarmed);
 }
 
 function drawScene(scene: Scene, { width, height }: Size, hasChains: boolean): VNode {

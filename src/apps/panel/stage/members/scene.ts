@@ -52,7 +52,8 @@ export function nameStack({ topology, account }: Film, { groups, nodes }: Roster
 export function placeMarks(scene: Omit<Scene, 'marks'>): Scene['marks'] {
   const marks = new Map<Place, number[]>();
   for (const fact of scene.film.account.facts) {
-    const { place = isTally(scene) ? 'side 0' : 'key' } =
+    const isOfBar = isTally(scene) && fact.fact.kind !== 'needs';
+    const { place = isOfBar ? 'side 0' : 'key' } =
       listSpots(scene, fact).find((spot) => (marks.get(spot.place)?.length ?? 0) + 1 <= spot.room) ?? {};
     getOrInsert(marks, place, () => []).push(fact.number);
   }
@@ -92,7 +93,7 @@ function listSpots(scene: Omit<Scene, 'marks'>, { fact, names, nodes }: Numbered
   const column = columns.find(isTold) ?? columns.findLast(({ group }) => names.includes(group ?? ''));
   const spare = column?.group ? column.width - measure(nameStack(film, roster, column), fonts.strong) - 8 : 0;
   const head = { place: `column ${column && columns.indexOf(column)}`, room: spare / markSize };
-  const isOfTile = nodes.length === 1 || (!column && nodes.length <= maxActors && !isTally(scene));
+  const isOfTile = nodes.length === 1 || (!column && nodes.length <= maxActors && (fact.kind === 'state' || !isTally(scene)));
   const tile = columns
     .flatMap(({ tiles }) => tiles)
     .find(({ members }) => isOfTile && members.length === 1 && members[0]?.node === nodes[0]);
