@@ -39,17 +39,18 @@ function findTellingTime(film: Film): number {
   return findBusyTime(film);
 }
 
-/** While the writes that will be lost are answered, or else when a rival leads, or just after the fault. */
+/** While the writes that will be lost are answered, but not before a rival leads; or else just after the fault. */
 function findLossTime(film: Film): number | undefined {
   const { playback, run } = film;
   const { outcome, trigger } = film.account.explanation ?? {};
   const isTold = outcome?.kind === 'loses-writes';
   const lost = isTold && listCalls(film).find(({ lostSteps }) => lostSteps)?.lostSteps;
   const losing = lost && findWorstSpell(film, lost);
-  // Writes that a crash loses come before it.
-  if (losing && losing.toMs - losing.fromMs > run.durationMs / 20) return findMiddle(film, losing);
   const rivals = run.summary?.countsLostWrites && run.summary.result === 'breaks' ? playback?.findRivalLeaders() : undefined;
-  if (playback && rivals) return playback.toMs(rivals.time) + run.durationMs / 100;
+  const rivalMs = playback && rivals ? playback.toMs(rivals.time) + run.durationMs / 100 : undefined;
+  // Writes that a crash loses come before it.
+  if (losing && losing.toMs - losing.fromMs > run.durationMs / 20) return Math.max(findMiddle(film, losing), rivalMs ?? 0);
+  if (rivalMs !== undefined) return rivalMs;
   const fault = isTold ? trigger?.faults.at(-1)?.at : undefined;
   return fault === undefined ? undefined : Math.min(run.durationMs, fault / 1e6 + run.durationMs / 100);
 }
