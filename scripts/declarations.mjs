@@ -6,6 +6,7 @@ import { join } from 'node:path';
 /** Below `src`, with the ending of the JavaScript that they describe. Both module systems can import CommonJS. */
 const files = {
   'apps/api/index': 'cjs',
+  'findings/figure-summary': 'cjs',
   'findings/recovery-row': 'cjs',
   'findings/repair': 'cjs',
   'findings/replay': 'cjs',

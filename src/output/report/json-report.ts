@@ -1,3 +1,4 @@
+import type { FigureSummary } from '../../findings/figure-summary.ts';
 import type { RecoveryRow } from '../../findings/recovery-row.ts';
 import type { StoredReplay } from '../../findings/replay.ts';
 
@@ -279,24 +280,7 @@ export interface ListedRun extends Run {
 }
 
 /** An item of a `measure` line, or a side of an expectation, over all runs. */
-export interface Figure extends Numbers<'runs' | 'missing' | 'infinite' | 'worstSeed'> {
-  readonly text: string;
-  readonly unit: 'duration' | 'rate' | 'size' | 'bandwidth' | 'ratio' | 'number';
-  readonly isMeasure: boolean;
-  /** The mean, or for a percentile of `time_to` that percentile. Null if a run lacks a finite value. */
-  readonly value: number | null;
-  /** Half the width of the mean's 95% interval. */
-  readonly margin: number | null;
-  /** In place of a margin, for an event that each run has at most once: the 95% interval of its probability. */
-  readonly interval?: readonly [low: number, high: number];
-  /** Set if the value is a percentile over the runs. */
-  readonly isPercentile?: true;
-  /** If only some runs have a finite value, their mean. */
-  readonly meanOfOthers?: number;
-  readonly goal: number | null;
-  /** Why the first of the `missing` runs has no value. */
-  readonly doubt?: string;
-}
+export type Figure = FigureSummary;
 
 export interface ShownRun extends Run {
   readonly steps: number;

@@ -120,7 +120,7 @@ describe.runIf(hasBrowser)('in the panel', () => {
         figure: null,
         served,
       }));
-      const comparison = { system: 'S', scenario: 'Day', protocols, faults, failures: [], table: [], assumed: [], notChecked: [] };
+      const comparison = { system: 'S', scenario: 'Day', protocols, faults, failures: [], table: [[]], assumed: [], notChecked: [] };
       if (count > 1) await panel.show('compared', { kind: 'comparison', comparison: comparison as unknown as ComparisonView }, false);
       else await panel.show('alone', { kind: 'run', run: { ...run, summary: { ...run.summary!, served } } }, false);
       if (count === 1) await pickServed();
