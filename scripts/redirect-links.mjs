@@ -33,8 +33,6 @@ function findSubstitute(path) {
   if (!existsSync('docs/README.md')) return undefined;
   if (path === 'docs/reference/findings.md') return findings;
   if (path.startsWith('docs/checks/')) return `${findings}#${anchorOf(readFinding(posix.basename(path, '.md')))}`;
-  if (path === 'docs/library/README.md') return 'library';
-  if (path.startsWith('docs/library/')) return path.replace(/^docs\/(.*)\.md$/, '$1.dsys');
   return undefined;
 }
 

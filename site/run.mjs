@@ -6,6 +6,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
+import { buildLibraryPages } from '../scripts/library-pages.mjs';
 import { bundledPackages, noticesFile, noticesOf } from '../scripts/notices.mjs';
 import { npm } from '../scripts/npm.mjs';
 
@@ -59,7 +60,7 @@ async function writePages(texts) {
   const outfile = 'site/.cache/build.mjs';
   await build({ entryPoints: ['site/generator/build.ts'], outfile, bundle: true, platform: 'node', format: 'esm', packages: 'external' });
   const { buildPages } = await import('./.cache/build.mjs');
-  const broken = await buildPages(output, texts);
+  const broken = await buildPages(output, texts, await buildLibraryPages());
   if (broken.length === 0) return;
   process.stderr.write(`${broken.join('\n')}\n\nThe site has broken links. Correct them in the Markdown files of these pages.\n`);
   process.exit(1);

@@ -16,9 +16,9 @@ import { pagePathOf, rootFrom } from './paths.ts';
 const forContributors = /^(CONTRIBUTING\.md|docs\/(architecture|background\/dependencies)\.md|(src|test|bench|language-server)\/)/;
 
 /** Writes the pages into `output`, which already has the scripts and styles. Returns the broken links. */
-export async function buildPages(output: string, texts: BundledTexts): Promise<string[]> {
+export async function buildPages(output: string, texts: BundledTexts, libraryPages: ReadonlyMap<string, string>): Promise<string[]> {
   const markdown = await createMarkdown(texts);
-  const { pages, images } = collectPages(markdown);
+  const { pages, images } = collectPages(markdown, libraryPages);
   const navigation = navigationOf(pages.find(({ file }) => file === indexFile)?.markdown ?? '').map(({ title, links }) => ({
     title,
     links: links.map(({ title, path, fragment }) => ({ title, href: pagePathOf(fileFor(path)) + fragment })),

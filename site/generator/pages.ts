@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import type { MarkdownIt } from 'markdown-it';
+import { linkToLibraryPages } from '../../scripts/library-links.ts';
 import { indexFile } from './navigation.ts';
 import { isExternal, isImage, targetOf } from './paths.ts';
 
@@ -27,7 +28,10 @@ export function fileFor(path: string): string {
 }
 
 /** Links that lead nowhere are left for the check of the finished site. */
-export function collectPages(parser: MarkdownIt): { readonly pages: Page[]; readonly images: string[] } {
+export function collectPages(
+  parser: MarkdownIt,
+  libraryPages: ReadonlyMap<string, string>,
+): { readonly pages: Page[]; readonly images: string[] } {
   const manual = readdirSync('docs', { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
   const files = new Set(['README.md', indexFile, fileFor('examples'), ...manual.map((name) => `docs/${name.replaceAll('\\', '/')}`)]);
   const pages: Page[] = [];
@@ -37,7 +41,7 @@ export function collectPages(parser: MarkdownIt): { readonly pages: Page[]; read
       if (!file.startsWith('..') && existsSync(file)) images.push(file);
       continue;
     }
-    const page = pageOf(file);
+    const page = pageOf(file, libraryPages);
     if (!page) continue;
     pages.push(page);
     for (const token of parser.parse(page.markdown, {}).flatMap(({ children }) => children ?? [])) {
@@ -48,12 +52,15 @@ export function collectPages(parser: MarkdownIt): { readonly pages: Page[]; read
   return { pages, images };
 }
 
-function pageOf(file: string): Page | undefined {
+function pageOf(file: string, libraryPages: ReadonlyMap<string, string>): Page | undefined {
   const folder = posix.dirname(file);
   const isListing = posix.basename(file) === 'README.md' && !file.startsWith('..') && isFolder(folder);
-  const text = readText(file) ?? (isListing ? listingOf(folder) : undefined);
+  const text = libraryPages.get(file) ?? readText(file) ?? (isListing ? listingOf(folder) : undefined);
   if (text === undefined) return undefined;
-  if (file.endsWith('.md')) return { file, title: titleOf(text) ?? file, markdown: text, isSource: false };
+  if (file.endsWith('.md')) {
+    const markdown: string = linkToLibraryPages(file, text, (page) => (libraryPages.has(page) ? page : undefined));
+    return { file, title: titleOf(text) ?? file, markdown, isSource: false };
+  }
   const fence = '~'.repeat(12);
   return { file, title: file, markdown: `# \`${file}\`\n\n${fence}${posix.extname(file).slice(1)}\n${text}\n${fence}\n`, isSource: true };
 }

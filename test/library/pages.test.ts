@@ -1,47 +1,35 @@
-/** The pages in docs/library: which there are. Each is compared with its protocol in the tests of its folder; UPDATE=1 writes them here. */
-import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { describe, expect, it } from 'vitest';
-import { checkedFile, library, libraryFile } from '../support/library.ts';
-import { expectedPage, libraryIndex, pagesFolder, products, writtenPage } from '../support/library-page.ts';
+/** The index of the library, which UPDATE=1 writes, and the pages that are built for the site and the npm package. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { linkToLibraryPages } from '../../scripts/library-links.ts';
+import { libraryFile } from '../support/library.ts';
+import { documentedFiles, libraryIndex, libraryPage, products } from '../support/library-page.ts';
+import { headingsOf } from '../support/links.ts';
 
-const root = fileURLToPath(new URL('../..', import.meta.url));
-const tested = library.list().filter((path) => existsSync(join(root, `test/library-tests/${path}.dsys`)));
-const expectedPages = tested.map((path) => `${path}.md`).sort();
+test('the index lists the library', () => {
+  const index = new URL('../../docs/library/README.md', import.meta.url);
+  if (process.env.UPDATE) writeFileSync(index, libraryIndex());
+  expect(readFileSync(index, 'utf8')).toBe(libraryIndex());
+});
 
-/** The pages of protocols that there are. */
-function pages(): readonly string[] {
-  const names = readdirSync(pagesFolder, { recursive: true, encoding: 'utf8' });
-  return names.filter((name) => name.endsWith('.md') && name !== 'README.md').sort();
-}
+test('the products lead to protocols that have a page', () => {
+  const lost = products.filter(
+    ({ path, protocol }) => !(documentedFiles.includes(path) && libraryFile(path).protocols.some((each) => each.name === protocol)),
+  );
+  expect(products.length).toBeGreaterThan(60);
+  expect(lost).toEqual([]);
+});
 
-function write(file: string, text: string): void {
-  const path = join(pagesFolder, file);
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, text);
-}
+test('a page has the sections of its protocol, and a run that breaks a requirement', () => {
+  const page = libraryPage('consensus/paxos');
+  expect(headingsOf(page)).toEqual(expect.arrayContaining(['paxos', 'parameters', 'properties', 'proved', 'requirements', 'import']));
+  expect(page).toMatch(/Run: \[\w+\.\w+\]\(\S+\/library-tests\/consensus\/paxos\.dsys\)/);
+});
 
-if (process.env.UPDATE) {
-  for (const page of pages()) if (!expectedPages.includes(page)) rmSync(join(pagesFolder, page));
-  for (const path of tested) write(`${path}.md`, expectedPage(path, checkedFile(`test/library-tests/${path}.dsys`)));
-  write('README.md', libraryIndex(tested));
-}
-
-describe('the pages of the library', () => {
-  it('are listed', () => {
-    expect(writtenPage('README.md')).toBe(libraryIndex(tested));
-  });
-
-  it('are where the products lead', () => {
-    const lost = products.filter(
-      ({ path, protocol }) => !(tested.includes(path) && libraryFile(path).protocols.some((each) => each.name === protocol)),
-    );
-    expect(products.length).toBeGreaterThan(60);
-    expect(lost).toEqual([]);
-  });
-
-  it('are those of its files, and no others', () => {
-    expect(pages()).toEqual(expectedPages);
-  });
+test('only the name of a protocol is linked to its page', () => {
+  const page = 'docs/library/consensus/raft.md';
+  const link = (text: string) => linkToLibraryPages('docs/guides/a.md', text, (each) => (each === page ? page : undefined));
+  expect(link('[`Raft`](../../library/consensus/raft.dsys)')).toBe('[`Raft`](../library/consensus/raft.md#raft)');
+  const others = "[Raft's source](../../library/consensus/raft.dsys) [Etcd](../../library/products/etcd.dsys)";
+  expect(link(others)).toBe(others);
 });

@@ -8,7 +8,6 @@ import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { runExplorations } from '../../src/tools/explorer/workers/explore.ts';
 import { silentRoles } from './borders.ts';
 import { checkedFile, library, libraryEntries, libraryParts, listOutside } from './library.ts';
-import { expectedPage, writtenPage } from './library-page.ts';
 import { headlineProblems, wronglyHidden } from './outcomes.ts';
 import { showsLibraryFile } from './products.ts';
 import { scenarioProblems } from './scenario-problems.ts';
@@ -79,10 +78,6 @@ function describeProtocol(path: string): void {
     test('no system whose runs break a guarantee comes out clean', () => {
       const clean = report.systems.filter((each) => expectsBreak(each.code) && isClean(each)).map(({ code }) => `${path} ${code.name}`);
       expect(clean).toEqual(onlyLate.filter((name) => name.startsWith(`${path} `)));
-    });
-
-    test('its page matches it', () => {
-      expect(writtenPage(`${path}.md`)).toBe(expectedPage(path, report));
     });
 
     for (const { protocol, outside } of libraryEntries(path, report)) {

@@ -7,19 +7,29 @@ import type { Property, ProtocolCode } from '../../src/language/model/code.ts';
 import type { ScenarioCode } from '../../src/language/model/system-code.ts';
 import { markdownCell, markdownText } from '../../src/output/report/markdown.ts';
 import { wrapped } from '../../src/output/report/wrap.ts';
-import type { CheckedSystem, CheckReport } from '../../src/pipeline/api.ts';
+import type { CheckedSystem } from '../../src/pipeline/api.ts';
+import { checkSystem } from '../../src/pipeline/check.ts';
 import { explore } from '../../src/tools/explorer/explore.ts';
 import { claimOf } from '../../src/tools/explorer/output/result.ts';
-import { type LibraryEntry, type LibraryPart, libraryEntries, libraryFile, libraryParts, listOutside } from './library.ts';
+import {
+  type LibraryEntry,
+  type LibraryPart,
+  type LibraryTests,
+  library,
+  libraryEntries,
+  libraryFile,
+  libraryParts,
+  listOutside,
+  uncheckedSystems,
+} from './library.ts';
 import { showsLibraryFile } from './products.ts';
 
 /*
- * The pages of docs/library. They are made from the doc comments and declarations of the library, from its tests, which show what
+ * The pages of the library, and their index. They are made from the doc comments and declarations of the library, from its tests, which show what
  * happens outside each requirement, and from docs/reference/products.md.
  */
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-export const pagesFolder = join(root, 'docs/library');
 
 /** A product, and the protocol that models a part of it. */
 export interface Product {
@@ -31,28 +41,32 @@ export interface Product {
 
 /** The products of docs/reference/products.md: in each row of a table, the first cell names one and a link leads to its protocol. */
 function productsIn(page: string): readonly Product[] {
-  const rows = page.matchAll(/^\| \[?([^|\]]+?)(?:\]\([^)]*\))? \|.*?\[(\w+)\]\(\.\.\/library\/([\w/]+)\.md\)/gm);
+  const rows = page.matchAll(/^\| \[?([^|\]]+?)(?:\]\([^)]*\))? \|.*?\[(\w+)\]\(\.\.\/\.\.\/library\/([\w/]+)\.dsys\)/gm);
   return [...rows].map(([, name, protocol, path]) => ({ name, protocol, path }) as Product);
 }
 
 export const products = productsIn(readFileSync(join(root, 'docs/reference/products.md'), 'utf8'));
 
-/** A page as it stands in docs/library. */
-export function writtenPage(file: string): string {
-  const path = join(pagesFolder, file);
-  return existsSync(path) ? readFileSync(path, 'utf8') : 'no page';
+/** The files of the library that have a page, as in an import. */
+export const documentedFiles: readonly string[] = library
+  .list()
+  .filter((path) => existsSync(join(root, `test/library-tests/${path}.dsys`)));
+
+/** The names of the files in examples/ that show a file of the library. */
+function listExamples(path: string): string[] {
+  const names: string[] = readdirSync(join(root, 'examples')).filter((name) => name.endsWith('.dsys'));
+  return names.filter((name) => showsLibraryFile(readFileSync(join(root, 'examples', name), 'utf8'), path)).sort();
 }
 
-/** The page that a file of the library should have; `tests` is the report of the file that tests it. */
-export function expectedPage(path: string, tests: CheckReport): string {
-  const examples = readdirSync(join(root, 'examples')).filter(
-    (name) => name.endsWith('.dsys') && showsLibraryFile(readFileSync(join(root, 'examples', name), 'utf8'), path),
-  );
-  return libraryPage(path, tests, examples.sort(), products);
+/** A page needs only the requirements that each test system breaks. */
+function checkTests(path: string): LibraryTests {
+  const systems = uncheckedSystems(`test/library-tests/${path}.dsys`);
+  return { systems: systems.map((system) => checkSystem(system, { fixes: false, draws: false, timing: false })) };
 }
 
-/** The page of a file of the library. `examples` are the names of files in examples/ that import it. */
-function libraryPage(path: string, tests: CheckReport, examples: readonly string[], products: readonly Product[]): string {
+/** The page of a file of the library. Its links are relative to `docs/library/${path}.md`. */
+export function libraryPage(path: string): string {
+  const tests: LibraryTests = checkTests(path);
   const entries = libraryEntries(path, tests);
   const { protocols, specifications } = libraryFile(path);
   const parts = libraryParts(path);
@@ -69,7 +83,7 @@ function libraryPage(path: string, tests: CheckReport, examples: readonly string
   const links = [
     `- [Source](../../../library/${path}.dsys) and [tests](../../../test/library-tests/${path}.dsys)`,
     '- [How to read this page](../README.md)',
-    ...examples.map((name) => `- Example: [${name}](../../../examples/${name})`),
+    ...listExamples(path).map((name) => `- Example: [${name}](../../../examples/${name})`),
   ];
   const imported = ['```dsys', `import ${names.join(', ')} from "dsys/${path}"`, '```'].join('\n');
   return `${[...sections, ...ofParts, '## Import', imported, links.join('\n')].join('\n\n')}\n`;
@@ -91,16 +105,18 @@ const folders: Readonly<Record<string, string>> = {
   transaction: 'Update several services, shards or ledgers atomically.',
 };
 
-/** docs/library/README.md: all protocols by folder. `paths` are as in an import. */
-export function libraryIndex(paths: readonly string[]): string {
-  const withProtocols = paths.filter((path) => libraryFile(path).protocols.length > 0);
-  const parts = paths.flatMap((path) =>
-    libraryParts(path).map((part) => `| [${part.name}](${path}.md#${part.name.toLowerCase()}) | ${markdownCell(summaryOf(part))} |`),
+/** docs/library/README.md: all protocols by folder, with links to their sources. */
+export function libraryIndex(): string {
+  const withProtocols = documentedFiles.filter((path) => libraryFile(path).protocols.length > 0);
+  const parts = documentedFiles.flatMap((path) =>
+    libraryParts(path).map((part) => `| [${part.name}](../../library/${path}.dsys) | ${markdownCell(summaryOf(part))} |`),
   );
   const sections = [...new Set(withProtocols.map((path) => path.split('/')[0] as string))].map((folder) => {
-    const rows = paths
+    const rows = documentedFiles
       .filter((path) => path.startsWith(`${folder}/`))
-      .flatMap((path) => libraryFile(path).protocols.map((each) => `| [${each.name}](${path}.md) | ${markdownCell(summaryOf(each))} |`));
+      .flatMap((path) =>
+        libraryFile(path).protocols.map((each) => `| [${each.name}](../../library/${path}.dsys) | ${markdownCell(summaryOf(each))} |`),
+      );
     return [`## ${folder}`, folders[folder], table(['protocol', 'what it does'], rows)].join('\n\n');
   });
   return `# Protocol library
@@ -117,7 +133,8 @@ system Bank {
 }
 \`\`\`
 
-Each protocol's page describes its purpose, algorithm, cost and parameters, followed by these sections:
+The comments in each source describe its purpose, algorithm, cost and parameters. The site and the released npm package make a page of
+them, with these further sections:
 
 - **Properties** are checked in every run.
 - **Proved** lists small systems of which the tests [try every possible run](../guides/exploring.md).
@@ -144,7 +161,7 @@ function summaryOf({ documentation }: { readonly documentation: string }): strin
   return /^.*?\.(?= |$)/.exec(bare)?.[0] ?? bare;
 }
 
-function pageOf(entry: LibraryEntry, path: string, products: readonly Product[], tests: CheckReport): string[] {
+function pageOf(entry: LibraryEntry, path: string, products: readonly Product[], tests: LibraryTests): string[] {
   const { protocol } = entry;
   return [
     `# ${protocol.name}`,
@@ -160,7 +177,7 @@ function pageOf(entry: LibraryEntry, path: string, products: readonly Product[],
   ];
 }
 
-function pageOfPart(part: LibraryPart, path: string, tests: CheckReport): string[] {
+function pageOfPart(part: LibraryPart, path: string, tests: LibraryTests): string[] {
   const rows = listOutside(part, tests).map(({ code }) => {
     const link = `[${code.name}](../../../test/library-tests/${path}.dsys)`;
     return `| ${link} | ${markdownCell(flat(code.documentation))} |`;
@@ -183,7 +200,7 @@ function productsOf(products: readonly Product[]): string[] {
 }
 
 /** What is proved of small systems that run the protocol: the tests try every run of them. */
-function proofsOf({ protocol }: LibraryEntry, path: string, tests: CheckReport): string[] {
+function proofsOf({ protocol }: LibraryEntry, path: string, tests: LibraryTests): string[] {
   const proofs = tests.systems.flatMap(({ system }) => {
     if (!system?.explorations.length) return [];
     if (!system.deployments.some((deployment) => system.protocols[deployment.protocol]?.name === protocol.name)) return [];

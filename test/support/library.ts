@@ -18,6 +18,9 @@ const readText = (uri: string) => (existsSync(new URL(uri)) ? readFileSync(new U
 /** Of all files, so that what they import is read once. */
 export const workspace = new Workspace({ readText, library });
 
+/** The checked systems of the file that tests a file of the library. */
+export type LibraryTests = Pick<CheckReport, 'systems'>;
+
 /** A protocol of the library and what its test file says of it. */
 export interface LibraryEntry {
   readonly protocol: ProtocolCode;
@@ -67,12 +70,12 @@ export function libraryParts(path: string): LibraryPart[] {
 }
 
 /** The systems with a copy of a part that expect a finding. */
-export function listOutside({ name }: LibraryPart, tests: CheckReport): CheckedSystem[] {
+export function listOutside({ name }: LibraryPart, tests: LibraryTests): CheckedSystem[] {
   return tests.systems.filter(({ system }) => system?.copies?.some(({ part }) => part === name) && system.expectedFindings.length > 0);
 }
 
 /** What the tests say of the protocols of a file of the library. */
-export function libraryEntries(path: string, tests: CheckReport): readonly LibraryEntry[] {
+export function libraryEntries(path: string, tests: LibraryTests): readonly LibraryEntry[] {
   return libraryFile(path).protocols.map((protocol) => ({
     protocol,
     outside: protocol.requirements.map((_, clause) => outsideOf(protocol.name, clause, tests)),
@@ -83,7 +86,7 @@ export function libraryEntries(path: string, tests: CheckReport): readonly Libra
  * The systems in which a clause of a protocol does not hold under some fault model. Those that say what breaks come first,
  * of these the ones in which the fewest clauses fail.
  */
-function outsideOf(protocol: string, clause: number, tests: CheckReport): readonly CheckedSystem[] {
+function outsideOf(protocol: string, clause: number, tests: LibraryTests): readonly CheckedSystem[] {
   const failing = (system: CheckedSystem): ReadonlySet<number> =>
     new Set(
       system.cards

@@ -11,7 +11,7 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
 }
 
 function overview({ name, path, version, code, protocolPath, covers, omissions }: LibraryProduct): string[] {
-  const protocol = `[${code.name}](../library/${protocolPath}.md)`;
+  const protocol = `[${code.name}](../../library/${protocolPath}.dsys)`;
   return [`[${name}](../../library/${path}.dsys)`, version ?? '', protocol, sentence(covers ?? ''), capital(omissions.join('; '))];
 }
 

@@ -1,5 +1,6 @@
 /* Cuts a surface down to what the user docs teach, because only that is promised. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { documentedFiles, libraryPage } from '../support/library-page.ts';
 import { nesting, parentOf, type Surface } from './record.ts';
 
 const docs = new URL('../../docs/', import.meta.url);
@@ -10,19 +11,20 @@ const undocumentedEntry = /^API > entry \.\/(?!langium)/;
 
 export function keepTaught(surface: Surface): Surface {
   const pages = ['guides/', 'reference/'].flatMap((folder) => readdirSync(new URL(folder, docs)).map((name) => folder + name));
-  const wordsOfManual = new Set(pages.flatMap(listCodeWords));
+  const wordsOfManual = new Set(pages.flatMap((page) => listCodeWords(readFileSync(new URL(page, docs), 'utf8'))));
+  const wordsOfLibrary = new Map(documentedFiles.map((path) => [path, listCodeWords(libraryPage(path))]));
   const taught: Surface = new Map();
   for (const [item, facts] of surface) {
     const parent = parentOf(item);
     if (parent !== '' && !taught.has(parent)) continue;
-    if (isTaught(item, wordsOfManual)) taught.set(item, facts);
+    if (isTaught(item, wordsOfManual, wordsOfLibrary)) taught.set(item, facts);
   }
   return taught;
 }
 
-function isTaught(item: string, wordsOfManual: ReadonlySet<string>): boolean {
+function isTaught(item: string, wordsOfManual: ReadonlySet<string>, wordsOfLibrary: ReadonlyMap<string, readonly string[]>): boolean {
   const [, module, name = ''] = innerName.exec(item) ?? [];
-  if (module) return listCodeWords(`library/${module}.md`).includes(name);
+  if (module) return wordsOfLibrary.get(module)?.includes(name) ?? false;
   if (item.startsWith('JSON of ') && item.includes(nesting)) return isTaughtKey(item, wordsOfManual);
   return !undocumentedEntry.test(item);
 }
@@ -34,8 +36,6 @@ function isTaughtKey(item: string, wordsOfManual: ReadonlySet<string>): boolean 
 
 /** The words in the code blocks and code spans of a page. */
 function listCodeWords(page: string): string[] {
-  const url = new URL(page, docs);
-  if (!existsSync(url)) return [];
-  const code = readFileSync(url, 'utf8').match(/```.*?```|`[^`]+`/gs) ?? [];
+  const code = page.match(/```.*?```|`[^`]+`/gs) ?? [];
   return code.flatMap((text) => text.match(/\w+/g) ?? []);
 }
