@@ -1,11 +1,11 @@
-// The search of docs/guides/choosing.md: three protocols on 100 validators. Also what a higher load adds to a run.
+// The search of docs/guides/validators.md: three protocols on 100 validators. Also what a higher load adds to a run.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cpuTimeOf } from './promela.ts';
 import { report } from './report.ts';
 
 const root = join(import.meta.dirname, '../..');
-const text = /```dsys\n(.*?)```/s.exec(readFileSync(join(root, 'docs/guides/choosing.md'), 'utf8'))![1]!;
+const text = /```dsys\n([^`]*system Five[^`]*)```/.exec(readFileSync(join(root, 'docs/guides/validators.md'), 'utf8'))![1]!;
 
 function measure(flags: string): number {
   const run = `"${process.execPath}" "${join(root, 'dist/cli/dsys.cjs')}" run main.dsys Limit ${flags}`;

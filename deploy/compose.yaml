@@ -1,4 +1,4 @@
-# A queue and workers on one machine, see docs/guides/ci.md.
+# A queue and workers on one machine, see docs/guides/simulation.md.
 services:
   queue:
     image: valkey/valkey:8

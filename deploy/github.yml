@@ -1,4 +1,4 @@
-# .github/workflows/campaign.yml: a campaign in 8 shards, see docs/guides/ci.md.
+# .github/workflows/campaign.yml: a campaign in 8 shards, see docs/guides/simulation.md.
 name: campaign
 on: workflow_dispatch
 permissions:

@@ -1,4 +1,4 @@
-# A campaign in 8 shards, see docs/guides/ci.md.
+# A campaign in 8 shards, see docs/guides/simulation.md.
 default:
   image: node:26
   before_script:

@@ -1,4 +1,4 @@
-# A queue and its workers, see docs/guides/ci.md.
+# A queue and its workers, see docs/guides/simulation.md.
 apiVersion: v1
 kind: Service
 metadata: { name: dsys-queue }

@@ -1,4 +1,4 @@
-# A campaign in 100 shards, without a queue, see docs/guides/ci.md.
+# A campaign in 100 shards, without a queue, see docs/guides/simulation.md.
 apiVersion: batch/v1
 kind: Job
 metadata: { name: dsys-shards }

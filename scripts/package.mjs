@@ -28,8 +28,9 @@ const base = process.env.DSYS_FILES_URL;
 const splitPage = (path) => readFileSync(path, 'utf8').split(/^(?=## )/m);
 const [opening] = splitPage('README.md');
 const [, ...sections] = splitPage('docs/background/marketplace.md');
-const hostPicture = (_, label, path) => (base ? `${label}(${new URL(path, base.replace(/\/*$/, '/'))})\n\n` : '');
-const page = opening.replace(/^(!\[.*\])\((.*)\)\n\n/gm, hostPicture) + sections.join('');
+const [, label, path] = /^(!\[.*\])\((.*)\)$/m.exec(readFileSync('README.md', 'utf8'));
+const picture = base ? `${label}(${new URL(path, base.replace(/\/*$/, '/'))})\n\n` : '';
+const page = opening + picture + sections.join('');
 writeFileSync(join(folder, 'README.md'), page);
 execFileSync(process.execPath, [resolve('scripts/redirect-links.mjs')], { cwd: folder, stdio: 'inherit' });
 

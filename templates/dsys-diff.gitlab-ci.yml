@@ -1,4 +1,4 @@
-# A GitLab job that compares a merge request with its base: include this file and set its variables, see docs/guides/ci.md.
+# A GitLab job that compares a merge request with its base: include this file and set its variables, see docs/guides/review.md.
 dsys-diff:
   stage: test
   image: node:26

@@ -1,4 +1,4 @@
-# A GitLab job: include this file and set its variables, see docs/guides/ci.md. Findings and scenarios appear as tests in the
+# A GitLab job: include this file and set its variables, see docs/guides/review.md. Findings and scenarios appear as tests in the
 # merge request.
 dsys:
   stage: test

@@ -120,5 +120,6 @@ it('the packages for a queue have the same major versions everywhere', () => {
   const majors = (versions: Record<string, string>) =>
     ['bullmq', 'ioredis'].map((name) => `${name}@${/\d+/.exec(versions[name] ?? '')}`).join(' ');
   expect(majors(devDependencies)).toBe(majors(peerDependencies));
-  for (const text of [installCommand, read('Dockerfile'), read('../docs/guides/ci.md')]) expect(text).toContain(majors(peerDependencies));
+  for (const text of [installCommand, read('Dockerfile'), read('../docs/guides/simulation.md')])
+    expect(text).toContain(majors(peerDependencies));
 });

@@ -12,8 +12,8 @@ import { checked } from './analysis/checks/changes/support.ts';
 import { folderWith, Package } from './apps/cli/dsys.ts';
 import { findingsIndex } from './support/findings-index.ts';
 import { findDeadLinks } from './support/links.ts';
-import { guideAround } from './support/manual.ts';
-import { backbone, chain, readme, readmeBlocks, shop } from './support/readme.ts';
+import { findExample, listBlocks, readPage, readSection } from './support/manual.ts';
+import { chain, readme, readmeBlocks } from './support/readme.ts';
 import { replayTutorial } from './support/tutorial.ts';
 
 /*
@@ -36,8 +36,8 @@ function problemsOf(text: string) {
 }
 
 describe('the README', () => {
-  test('has fewer than 900 words', () => {
-    expect(readme.match(/\S+/g)?.length).toBeLessThan(900);
+  test('has at most 800 words', () => {
+    expect(readme.match(/\S+/g)?.length).toBeLessThanOrEqual(800);
   });
 
   test('its validators stop only in a ring, and four links like the others repair it', () => {
@@ -52,18 +52,6 @@ describe('the README', () => {
     for (const at of links.keys()) expect(codesWith(links.toSpliced(at, 1))).toEqual(['DS3004']);
   });
 
-  test('its shop gets the quoted sentences, and moving one member fixes it', () => {
-    const texts = problemsOf(shop).map((problem) => [headlineOf(problem), ...listReasons(problem), ''].join('\n'));
-    expect(texts).toEqual(readmeBlocks('text').slice(-1));
-    expect(codesOf(shop.replace('[a, a, b]', '[a, c, b]'))).toEqual([]);
-  });
-
-  test('its backbone gets the quoted sentences, and a parallel link repairs it', () => {
-    const texts = problemsOf(backbone).map((problem) => `${headlineOf(problem)}\n${listReasons(problem).at(-1)}\n`);
-    expect(texts).toEqual(readmeBlocks('text').slice(-2, -1));
-    expect(codesOf(backbone.replace('40Gbps', '40Gbps, count: 2'))).toEqual([]);
-  });
-
   test('its figures are those of the benchmarks, with two digits', () => {
     const rowsOf = (page: string) => [...page.matchAll(/\| ([^|]+) \| ([\d.]+) (CPU-s|ms) \|/g)];
     const measured = rowsOf(read('bench/README.md')).map(
@@ -72,6 +60,13 @@ describe('the README', () => {
     expect(rowsOf(readme)).not.toEqual([]);
     for (const [row] of rowsOf(readme)) expect(measured).toContain(row);
   });
+});
+
+test('the backbone of docs/guides/networks.md gets the quoted sentences, and a parallel link repairs it', () => {
+  const backbone = findExample('guides/networks');
+  const texts = problemsOf(backbone).map((problem) => `${headlineOf(problem)}\n${listReasons(problem).at(-1)}\n`);
+  expect(texts).toEqual([findExample('guides/networks', '', 'text')]);
+  expect(codesOf(backbone.replace('40Gbps', '40Gbps, count: 2'))).toEqual([]);
 });
 
 test('docs/reference/findings.md lists every finding under its range', () => {
@@ -86,34 +81,25 @@ test('examples/README.md lists every example under exactly one topic', () => {
   expect(listed.sort()).toEqual(filesIn('examples').sort());
 });
 
-describe('the outage in docs/guides/simulation.md', () => {
-  const [bank, scenario] = blocksOf('docs/guides/simulation.md') as [string, string];
-  const outage = guideAround('simulation', 'Simulate a protocol').before;
-
-  test('its scenarios fit the checkout', () => {
-    const scenarios = [...outage.matchAll(/```text\n((?:scenario|workload) .*?)```/gs)].map(([, text]) => text);
-    expect(scenarios).toHaveLength(2);
-    expect(codesOf(read('examples/checkout.dsys').replace(/}\s*$/, `${scenarios.join('')}}`))).toEqual([]);
-  });
-
-  test('the protocol example fails as the text says, and the third zone fixes it', () => {
-    expect(codesOf(bank)).toEqual(['DS3004']);
-    const fixed = bank
-      .replace('zone us', 'zone us  zone asia')
-      .replace('[eu, us, eu]', '[eu, us, asia]')
-      .replace('[eu, us] }', '[eu, us, asia] }');
-    expect(codesOf(fixed)).toEqual([]);
-    expect(codesOf(fixed.replace(/}\s*$/, `${scenario}}`))).toEqual([]);
-  });
+test('the scenarios of the outage in docs/guides/simulation.md fit the checkout', () => {
+  const scenarios = listBlocks(readSection('guides/simulation', 'Simulate an outage'), 'text').filter((text) => text.includes('scenario '));
+  expect(scenarios).toHaveLength(2);
+  expect(codesOf(read('examples/checkout.dsys').replace(/}\s*$/, `${scenarios.join('')}}`))).toEqual([]);
 });
 
-test.each(['docs/guides/tutorial.md', 'docs/guides/quorums.md'])('%s shows what dsys says at each step', async (path) => {
+test.each([
+  ['docs/guides/tutorial.md', readPage('guides/tutorial')],
+  ['docs/guides/validators.md', readSection('guides/validators', 'Design quorums')],
+])('%s shows what dsys says at each step', async (path, page) => {
   const dsys = new Package();
   const folder = folderWith({});
   try {
-    const page = read(path);
     const actual = await replayTutorial(page, folder, (session, within) => dsys.replay(session, within));
-    if (process.env.UPDATE) writeFileSync(fileURLToPath(new URL(`../${path}`, import.meta.url)), actual);
+    if (process.env.UPDATE)
+      writeFileSync(
+        fileURLToPath(new URL(`../${path}`, import.meta.url)),
+        read(path).replace(page, () => actual),
+      );
     else expect(actual).toBe(page);
   } finally {
     dsys.remove();
@@ -121,16 +107,17 @@ test.each(['docs/guides/tutorial.md', 'docs/guides/quorums.md'])('%s shows what 
   }
 });
 
-test('docs/guides/migrations.md quotes what its examples get', () => {
-  const [shop, upgrade] = blocksOf('docs/guides/migrations.md') as [string, string];
-  const [order, exposure] = [...read('docs/guides/migrations.md').matchAll(/```text\n(.*)/g)].map((match) => match[1]);
+test('docs/guides/review.md quotes what its examples get', () => {
+  const section = readSection('guides/review', 'Plan a migration');
+  const [shop, upgrade] = listBlocks(section, 'dsys') as [string, string];
+  const [order, exposure] = [...section.matchAll(/```text\n(.*)/g)].map((match) => match[1]);
   expect(checked(shop).findings.map(({ message }) => message)).toEqual([order]);
   expect(problemsOf(shop.replace(/goal .*/, 'add fresh  remove etcd[2]')).map(({ message }) => message)).toEqual([exposure]);
   expect([...codesOf(shop), ...codesOf(upgrade)]).toEqual([]);
 });
 
 describe('the reference of the language', () => {
-  const page = ['language', 'protocols', 'authors'].map((name) => read(`docs/reference/${name}.md`)).join('');
+  const page = ['language', 'protocols'].map((name) => read(`docs/reference/${name}.md`)).join('');
   const blocks = [...page.matchAll(/```dsys ?(\w*)\n([\s\S]*?)```/g)].map(([, place = '', text = '']) => ({ place, text }));
   const [bank, ...others] = blocks as [(typeof blocks)[number], ...typeof blocks];
 
@@ -157,19 +144,14 @@ function whole(place: string, text: string): string {
 }
 
 test.each([
-  ['simulation', 'Simulate a protocol'],
-  ['trace', "Check an implementation's log"],
+  ['guides/simulation', 'Simulate a protocol'],
+  ['guides/programs', "Check an implementation's log"],
 ])('the opening example of %s.md under "%s" has no findings', (page, heading) => {
-  expect(codesOf(/```dsys\n(.*?)```/s.exec(guideAround(page, heading).after)?.[1] as string)).toEqual([]);
+  expect(codesOf(/```dsys\n(.*?)```/s.exec(readSection(page, heading))?.[1] as string)).toEqual([]);
 });
 
 test.each([
   ['docs/guides/exploring.md', 'quorum Enough', 'var decided = 0'],
-  [
-    'docs/guides/simulation.md',
-    'stores Write',
-    'operation Write(v: Int)  durable log: List<Int> = []  on op: Write { log += op.v  reply }',
-  ],
   ['docs/guides/simulation.md', 'message Ack', 'operation Write(v: Int)  message Store(v: Int)  event Copied(v: Int)  var value = 0'],
 ])('the lines of %s that start with `%s` fit into a protocol', (page, start, context) => {
   const [, lines] = new RegExp(`\`\`\`text\\n(${start}.*?)\`\`\``, 's').exec(read(page)) ?? [];
@@ -184,8 +166,10 @@ describe('the library and its products', () => {
   });
 });
 
-describe('docs/background/folklore.md', () => {
-  const places = [...read('docs/background/folklore.md').matchAll(/^\|.*\|([^|]+)\|$/gm)].slice(2).map((match) => match[1] as string);
+describe('the rules of thumb', () => {
+  const places = [...readSection('background/measurements', 'Rules of thumb').matchAll(/^\|.*\|([^|]+)\|$/gm)]
+    .slice(2)
+    .map((match) => match[1] as string);
 
   test('points only to findings that have a page and to functions that requirements can ask', () => {
     expect(places.length).toBeGreaterThan(25);

@@ -1,44 +1,53 @@
 /* The manual stays short. A word is whatever `wc -w` counts. The pages of single findings and protocols aren't part of it. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { readPage } from './support/manual.ts';
 
-const docs = new URL('../docs/', import.meta.url);
-const read = (page: string) => readFileSync(new URL(page, docs), 'utf8');
-const countWords = (pages: readonly string[]) => pages.flatMap((page) => read(page).match(/\S+/g) ?? []).length;
-const references = (...names: string[]) => names.map((name) => `reference/${name}.md`);
+/** The most words of each written page. Lower a limit with each cut, and never raise it. */
+const limits: Readonly<Record<string, number>> = {
+  'README': 234,
+  'guides/audit': 5_266,
+  'guides/editor': 2_594,
+  'guides/exploring': 4_585,
+  'guides/networks': 1_579,
+  'guides/programs': 4_309,
+  'guides/proving': 1_736,
+  'guides/review': 2_661,
+  'guides/services': 3_919,
+  'guides/simulation': 1_849,
+  'guides/tutorial': 1_124,
+  'guides/validators': 2_236,
+  'reference/calculations': 8_336,
+  'reference/cli': 6_260,
+  'reference/fixes': 3_289,
+  'reference/formats': 6_185,
+  'reference/language': 8_672,
+  'reference/maps': 1_819,
+  'reference/protocols': 8_331,
+  'reference/runs': 6_949,
+  'reference/studies': 532,
+  'reference/systems': 1_311,
+  'background/measurements': 7_075,
+  'background/trust': 1_499,
+};
 
-const manual = ['', 'guides/', 'reference/', 'background/'].flatMap((folder) =>
-  readdirSync(new URL(folder, docs)).flatMap((name) => (name.endsWith('.md') ? folder + name : [])),
-);
-const guides = manual.filter((page) => page.startsWith('guides/'));
+const generated: readonly string[] = ['reference/built-ins', 'reference/products', 'reference/findings'];
+const forContributors: readonly string[] = ['architecture', 'background/dependencies', 'background/marketplace'];
 
-interface Part {
-  readonly name: string;
-  readonly pages: readonly string[];
-  readonly budget: number;
-  /** How many words a part that misses its budget may have beyond it. Lower this with each cut, and never raise it. */
-  readonly excess?: number;
-}
+const countWords = (...pages: string[]): number => pages.flatMap((page) => readPage(page).match(/\S+/g) ?? []).length;
 
-const named: readonly Part[] = [
-  { name: 'the index and the one page', pages: ['README.md', ...references('systems')], budget: 1_750 },
-  { name: 'the guides', pages: guides, budget: 25_000, excess: 6_000 },
-  { name: 'language', pages: references('language'), budget: 4_200, excess: 700 },
-  { name: 'parts', pages: references('parts'), budget: 1_000 },
-  { name: 'protocols', pages: references('protocols'), budget: 3_200 },
-  { name: 'authors', pages: references('authors'), budget: 2_800 },
-  { name: 'calculations', pages: references('calculations'), budget: 4_500, excess: 2_000 },
-  { name: 'runs', pages: references('runs'), budget: 4_800, excess: 2_600 },
-  { name: 'repair and performance', pages: references('repair', 'performance'), budget: 2_600, excess: 1_100 },
-  { name: 'built-ins, products and findings', pages: references('built-ins', 'products', 'findings'), budget: 25_000, excess: 2_400 },
-];
-const others = manual.filter((page) => !named.some(({ pages }) => pages.includes(page)));
-const parts: readonly Part[] = [...named, { name: 'all other pages', pages: others, budget: 33_300, excess: 5_100 }];
-
-test.each(parts)('the words of $name stay within their limit', ({ pages, budget, excess = 0 }) => {
-  expect(countWords(pages)).toBeLessThanOrEqual(budget + excess);
+test.each(Object.entries(limits))('%s has at most %i words', (page, limit) => {
+  expect(countWords(page)).toBeLessThanOrEqual(limit);
 });
 
-test('there are at most 22 guides', () => {
-  expect(guides.length).toBeLessThanOrEqual(22);
+test('the generated lists and the pages for contributors stay within their limits', () => {
+  expect(countWords(...generated)).toBeLessThanOrEqual(27_400);
+  expect(countWords(...forContributors)).toBeLessThanOrEqual(3_157);
+});
+
+test('every page has a limit', () => {
+  const pages: string[] = ['', 'guides/', 'reference/', 'background/'].flatMap((folder) =>
+    readdirSync(new URL(`../docs/${folder}`, import.meta.url)).flatMap((name) => (name.endsWith('.md') ? folder + name.slice(0, -3) : [])),
+  );
+  expect(pages.toSorted()).toEqual([...Object.keys(limits), ...generated, ...forContributors].toSorted());
 });

@@ -8,7 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { findDeadLinks } from './support/links.ts';
 import { npm, packed } from './support/packed.ts';
-import { backbone, chain, readmeBlocks, shop } from './support/readme.ts';
+import { chain, exchange, readmeBlocks } from './support/readme.ts';
+import { shop } from './support/shop.ts';
 import { isSample } from './support/tries.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -36,11 +37,11 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** The README's commands print what it quotes. */
+/** The README's commands print and plot what it shows, and a model can be audited. */
 function followReadme(command: string, cwd: string): void {
   writeFileSync(join(cwd, 'shop.dsys'), shop.replace('api[6]  in [a, b, c]', '$& (source: "Deployment/api")'));
   writeFileSync(join(cwd, 'chain.dsys'), chain);
-  writeFileSync(join(cwd, 'backbone.dsys'), backbone);
+  writeFileSync(join(cwd, 'exchange.dsys'), exchange);
   const spread = { maxSkew: 1, topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'DoNotSchedule' };
   const selector = { matchLabels: { app: 'api' } };
   const pod = { containers: [{ name: 'api', image: 'shop/api' }], topologySpreadConstraints: [{ ...spread, labelSelector: selector }] };
@@ -48,8 +49,8 @@ function followReadme(command: string, cwd: string): void {
   mkdirSync(join(cwd, 'k8s'));
   writeFileSync(join(cwd, 'k8s/api.yaml'), JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'api' }, spec }));
   const lines = [
-    ...readmeBlocks('sh').filter((text) => text.startsWith('dsys ')),
-    'dsys check backbone.dsys',
+    ...(readmeBlocks('sh')[0]!.match(/^dsys [^#]*/gm) ?? []),
+    'dsys run exchange.dsys --plot load.svg',
     'dsys check shop.dsys',
     'dsys check --fix shop.dsys',
     'dsys audit shop.dsys k8s',
@@ -58,7 +59,8 @@ function followReadme(command: string, cwd: string): void {
   expect(results.map(({ status }) => status)).toEqual([1, 1, 0, 0, 1, 1, 0, 1]);
   const output = results.map(({ stdout }) => stdout).join('');
   const quoted = readmeBlocks('text').flatMap((text) => text.trim().split('\n'));
-  expect(quoted.filter((line) => !output.includes(line.replaceAll('…', '')))).toEqual([]);
+  expect(quoted.filter((line) => !output.includes(line))).toEqual([]);
+  expect(readFileSync(join(cwd, 'load.svg'), 'utf8')).toBe(readFileSync(join(root, 'docs/images/load.svg'), 'utf8'));
   expect(output).toContain('Run 6 instances of `Deployment/api`');
 }
 
@@ -83,7 +85,7 @@ function installed(source: string, isGlobal = false): string {
   const pages = files.map(String).filter((name) => name.endsWith('.md') && !name.startsWith('node_modules'));
   expect(pages).toContain('docs/reference/products.md');
   expect(pages.flatMap((name) => findDeadLinks(join(installation, name)).map((link) => `${name}: ${link}`))).toEqual([]);
-  expect(dsys('explain', 'DS3906')).toMatch(/\]\(file:.*\/dsys\/docs\/guides\/recovery\.md\)/);
+  expect(dsys('explain', 'DS3906')).toMatch(/\]\(file:.*\/dsys\/docs\/guides\/services\.md[#)]/);
   expect(dsys('explain')).toContain(/^# (DS3004): (.*)$/m.exec(page)?.slice(1).join('  '));
   writeFileSync(
     join(empty, 'etcd.dsys'),
@@ -110,6 +112,8 @@ describe('the npm package', () => {
     const file = packed(folder);
     expect(statSync(file).size).toBeLessThan(10_000_000);
     expect(execFileSync('tar', ['-tf', file], { encoding: 'utf8' }).match(/\n/g)?.length).toBeLessThanOrEqual(300);
+    const index = execFileSync('tar', ['-xOf', file, 'package/docs/library/README.md'], { encoding: 'utf8' });
+    expect(index).toContain('[Raft](../../dist/library.md#raft)');
     expect(installed(file)).toContain('1 file checked: no problems');
   });
 

@@ -13,7 +13,7 @@ const good = 'system S {\n  node a[2]\n  scenario Quiet (duration: 1s) { expect 
 const broken = 'system S { node }\n';
 
 it('documents every hook', () => {
-  const guide = readFileSync('docs/guides/ci.md', 'utf8');
+  const guide = readFileSync('docs/guides/review.md', 'utf8');
   for (const { id } of parse(readFileSync('.pre-commit-hooks.yaml', 'utf8'))) expect(guide).toContain(`\`${id}\``);
 });
 

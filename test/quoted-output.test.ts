@@ -1,24 +1,22 @@
 /* Every output that the manual quotes is what dsys prints. A new `text` or `console` block fails until it is listed here. */
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { keywords } from '../src/language/frontend/syntax/tokens.ts';
 import { folderWith, Package } from './apps/cli/dsys.ts';
 import { pagesOf } from './support/check-pages.ts';
+import { findExample, listBlocks, readPage } from './support/manual.ts';
+import { exchange } from './support/readme.ts';
 import { isSample } from './support/tries.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../${path}`, import.meta.url), 'utf8');
 
-function blocksOf(page: string, kinds: string): string[] {
-  const blocks = read(`docs/${page}.md`).matchAll(new RegExp(`^\`\`\`(?:${kinds})\\b[^\\n]*\\n(.*?)^\`\`\``, 'gms'));
-  return Array.from(blocks, ([, text]) => text as string);
-}
-
-const example = (guide: string, kind: string, part = ''): string =>
-  blocksOf(`guides/${guide}`, kind).find((text) => text.includes(part)) ?? '';
-const shop = example('load', 'dsys');
-const calls = blocksOf('guides/trace', 'json').at(-1) ?? '';
-const tickets = example('recovery', 'dsys');
+const blocksOf = (page: string, languages: string): string[] => listBlocks(readPage(page), languages);
+const example = (guide: string, language: string, part = ''): string => findExample(`guides/${guide}`, part, language);
+const shop = example('services', 'dsys', 'workload shoppers');
+const calls = example('programs', 'json', 'Acquire');
+const tickets = example('services', 'dsys', 'Tickets');
 
 const small = `import Etcd from "dsys/products"
 system Shop {
@@ -62,43 +60,58 @@ spec:
 
 /** The page, a part of the quote, and the command with its files. */
 const quotes: readonly (readonly [string, string, string, Record<string, string>])[] = [
+  ['../README', '$ dsys check', 'check', { 'exchange.dsys': exchange }],
   ['guides/audit', 'etcd.yaml', 'audit', { 'etcd.yaml': example('audit', 'yaml') }],
   ['guides/exploring', 'ledger.dsys', 'explore', { 'ledger.dsys': example('exploring', 'dsys') }],
   ['guides/exploring', 'Standstill', 'explore', { 'shop.dsys': example('exploring', 'dsys', 'Standstill') }],
   ['guides/exploring', 'bank.dsys', 'explore', { 'bank.dsys': example('exploring', 'dsys', 'Transfers') }],
-  ['guides/trace', 'lock.dsys', 'judge', { 'lock.dsys': example('trace', 'dsys', 'specification'), 'calls.jsonl': calls }],
-  ['guides/trace', 'skew.edn', 'judge list-append', { 'skew.edn': example('trace', 'edn') }],
-  ['guides/ledgers', 'After step', 'plan', { 'chain.dsys': example('ledgers', 'dsys', 'change Rotate') }],
-  ['guides/load', 'Load of', 'analyze', { 'a.dsys': shop }],
-  ['guides/load', 'is overloaded', 'check', { 'a.dsys': shop.replace('calls: 2', 'calls: 5') }],
-  ['guides/load', 'can stay overloaded', 'check', { 'a.dsys': shop.replace('timeout: 1s', '$&, retries: 2') }],
-  ['guides/load', '`Home` is', 'check', { 'a.dsys': example('load', 'dsys', 'Portal').replace(/prefers .*/, 'needs serving(Rates)') }],
-  ['guides/recovery', 'Checkout meets', 'check', { 'a.dsys': tickets }],
+  ['guides/programs', 'lock.dsys', 'judge', { 'lock.dsys': example('programs', 'dsys', 'specification Lock'), 'calls.jsonl': calls }],
+  ['guides/programs', 'skew.edn', 'judge list-append', { 'skew.edn': example('programs', 'edn') }],
+  ['guides/validators', 'After step', 'plan', { 'chain.dsys': example('validators', 'dsys', 'change Rotate') }],
+  ['guides/services', 'Load of', 'analyze', { 'a.dsys': shop }],
+  ['guides/services', 'is overloaded', 'check', { 'a.dsys': shop.replace('calls: 2', 'calls: 5') }],
+  ['guides/services', 'can stay overloaded', 'check', { 'a.dsys': shop.replace('timeout: 1s', '$&, retries: 2') }],
+  [
+    'guides/services',
+    '`Home` is',
+    'check',
+    { 'a.dsys': example('services', 'dsys', 'Portal').replace(/prefers .*/, 'needs serving(Rates)') },
+  ],
+  ['guides/services', 'Checkout meets', 'check', { 'a.dsys': tickets }],
   ['guides/simulation', 'Chaos_Seed', 'run', { 'a.dsys': example('simulation', 'dsys', 'AsyncCopy') }],
   ['guides/audit', 'DS3901', 'audit', { 'shop.dsys': sourced, 'k8s/web.yaml': web }],
-  ['guides/topology', '500 nodes', 'analyze', { 'a.dsys': example('topology', 'dsys', 'Overlay') }],
-  ['guides/trace', '$ dsys trace', 'trace', { 'election.dsys': example('trace', 'dsys'), 'run.jsonl': example('trace', 'json') }],
-  ['reference/repair', 'Repaired', 'check --fix', { 'shop.dsys': small }],
+  ['guides/networks', '500 nodes', 'analyze', { 'a.dsys': example('networks', 'dsys', 'Overlay') }],
+  [
+    'guides/programs',
+    '$ dsys trace',
+    'trace',
+    { 'election.dsys': example('programs', 'dsys', 'protocol Election'), 'run.jsonl': example('programs', 'json') },
+  ],
+  ['reference/fixes', 'Repaired', 'check --fix', { 'shop.dsys': small }],
   ['reference/runs', 'FAIL', 'run --findings', { 'shop.dsys': corrupted }],
 ];
 
 /** Each takes minutes, so the sample leaves them out. */
 const longQuotes: typeof quotes = ['Limit', 'SydneyDown'].map((scenario) => {
-  const text = example('choosing', 'dsys').replace(/scenario (\w+)[^}]*}/g, (whole, name) => (name === scenario ? whole : ''));
-  return ['guides/choosing', `Five.${scenario}`, 'run', { 'choose.dsys': text }];
+  const text = example('validators', 'dsys', 'system Five').replace(/scenario (\w+)[^}]*}/g, (whole, name) =>
+    name === scenario ? whole : '',
+  );
+  return ['guides/validators', `Five.${scenario}`, 'run', { 'choose.dsys': text }];
 });
 
 /** The page, and a part of the quotes that the tests of its feature compare. */
 const testedElsewhere = [
-  ...['tutorial', 'quorums', 'proving', 'review'].map((guide) => [`guides/${guide}`, '$ dsys']),
+  ...['tutorial', 'validators', 'proving', 'review'].map((guide) => [`guides/${guide}`, '$ dsys']),
   ['guides/simulation', 'at worst'],
-  ['guides/migrations', '`add fresh'],
-  ['guides/migrations', 'During step'],
-  ['guides/propagation', '≈'],
-  ['guides/recovery', '`Dns` never'],
-  ['guides/recovery', '`Api` stops'],
-  ['guides/services', 'Checkout'],
-  ['reference/api', ''],
+  ['guides/review', '`add fresh'],
+  ['guides/review', 'During step'],
+  ['guides/networks', '≈'],
+  ['guides/networks', '1 link is overloaded'],
+  ['../README', '`CometBFT` stops'],
+  ['guides/services', '`Dns` never'],
+  ['guides/services', '`Api` stops'],
+  ...['`Checkout` stops', 'Checkout stays up', 'Checkout is down', '`Checkout` misses'].map((part) => ['guides/services', part]),
+  ...['Paxos stops', 'not-checked', 'Crash holds', 'place replica'].map((part) => ['reference/cli', part]),
 ];
 
 test('every quoted output is listed', () => {
@@ -107,7 +120,7 @@ test('every quoted output is listed', () => {
   );
   const listed = [...quotes, ...longQuotes, ...testedElsewhere];
   const isSource = (text: string): boolean => keywords.has(/^\s*(\w+)/.exec(text)?.[1] ?? '');
-  const missing = pages
+  const missing = ['../README.md', ...pages]
     .map((name) => name.slice(0, -3).replaceAll('\\', '/'))
     .flatMap((page) => blocksOf(page, 'text|console').map((text) => ({ page, text })))
     .filter(({ page, text }) => !isSource(text) && !listed.some(([own, part = '']) => own === page && text.includes(part)));
@@ -139,6 +152,15 @@ test.each(isSample ? quotes : [...quotes, ...longQuotes])('docs/%s.md quotes the
     pieces.filter((piece) => !output.includes(piece)),
     stdout,
   ).toEqual([]);
+});
+
+test("the README's plot is what its command draws", async () => {
+  const folder = folderWith({ 'exchange.dsys': exchange });
+  await dsys.runNext(['run', 'exchange.dsys', '--plot', 'load.svg'], folder);
+  const plot = readFileSync(join(folder, 'load.svg'), 'utf8');
+  rmSync(folder, { recursive: true });
+  if (process.env.UPDATE) writeFileSync(new URL('../docs/images/load.svg', import.meta.url), plot);
+  expect(read('docs/images/load.svg')).toBe(plot);
 });
 
 test('`dsys explain` prints only links that a terminal can open', async () => {

@@ -33,7 +33,7 @@ test('consensus.json has every system of the study, with its conditions and meas
 });
 
 test('the manual has the table and the range of consensus.json', () => {
-  const url = new URL('../background/consensus.md', folder);
+  const url = new URL('../background/measurements.md', folder);
   const number = (value: number) => value.toLocaleString('en-US');
   const error = (ratio: number) => `${ratio > 1.005 ? '+' : ''}${Math.round(100 * (ratio - 1)) || 0}%`.replace('-', '−');
   const rows = measurements.map(({ protocol, validators, crashed, offered, figure, measured, simulated }, at) => {
@@ -42,7 +42,7 @@ test('the manual has the table and the range of consensus.json', () => {
     const rates = measured.rate && simulated.rate ? `${number(measured.rate)} | ${error(simulated.rate / measured.rate)}` : '– | –';
     return `| ${name}| ${validators}, ${crashed} | ${number(offered)} | ${times} | ${rates} |\n`;
   });
-  const page = readFileSync(url, 'utf8').replace(/(?<=---\|\n)(\| .*\n)+(?=\n- )/, rows.join(''));
+  const page = readFileSync(url, 'utf8').replace(/(?<=^\| protocol \|.*\n.*\n)(\| .*\n)+/m, rows.join(''));
   if (process.env.UPDATE) writeFileSync(url, page);
   expect(readFileSync(url, 'utf8')).toContain(`---|\n${rows.join('')}\n`);
   expect(page.replaceAll('\n', ' ').toLowerCase()).toContain(describeAccuracy('calm'));

@@ -173,13 +173,13 @@ describe('in Chromium', { skip: (await findChromium()) ? false : howToGetChromiu
     await page.keyboard.insertText(text);
   }
 
-  test('the guide to parts opens with colors, has one error for all copies, and simulates it', () =>
-    visit('docs/guides/parts.html', async (page, panel) => {
-      await page.getByRole('link', { name: 'Try it' }).click();
+  test('the example of parts opens with colors, has one error for all copies, and simulates it', () =>
+    visit('docs/reference/language.html', async (page, panel) => {
+      await page.locator('.code', { hasText: 'part Cell' }).getByRole('link', { name: 'Try it' }).click();
       await hasNoErrors(page);
       await sees(page, '.cm-line span', /^part$/);
       await panel.locator('.system-name option', { hasText: 'Staging' }).waitFor({ state: 'attached' });
-      const [, text] = /```dsys\n(.*?)```/s.exec(readFileSync(here('../../docs/guides/parts.md'), 'utf8'));
+      const [, text] = /```dsys\n([^`]*part Cell[^`]*)```/.exec(readFileSync(here('../../docs/reference/language.md'), 'utf8'));
       await replaceText(page, text.replace('zones: [a, b, c]', 'zones: [a, b]'));
       await sees(page, '#problems .error', 'cell[0].Api');
       assert.equal(await page.locator('#problems .error', { hasText: 'cell[1].Api' }).count(), 0);

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import type { InlayHint } from 'vscode-languageserver-protocol';
 import { LspClient } from '../support/lsp-client.ts';
+import { readSection } from '../support/manual.ts';
 
 test('the estimate stands after its `expect` line, and moves with it', async () => {
   const client = await LspClient.start();
@@ -26,7 +27,7 @@ test('the guide quotes the hint for 10,000 nodes, whose uplink comes from the ba
   const client = await LspClient.start(undefined, undefined, true);
   onTestFinished(async () => void (await client.stop()));
   const uri = 'file:///estimates/guide.dsys';
-  const page = readFileSync(new URL('../../docs/guides/propagation.md', import.meta.url), 'utf8');
+  const page = readSection('guides/networks', 'Spread a block');
   await client.open(uri, /```dsys\n(.*?)```/s.exec(page)![1]!.replace('[80]', '[8000]').replace('[20]', '[2000]'));
   const range = { start: { line: 0, character: 0 }, end: { line: 20, character: 0 } };
   const labels = async () =>

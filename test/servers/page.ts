@@ -15,7 +15,7 @@ import {
   tolerance,
 } from './results.ts';
 
-export const pagePath = fileURLToPath(new URL('../../docs/background/failovers.md', import.meta.url));
+export const pagePath = fileURLToPath(new URL('../../docs/background/measurements.md', import.meta.url));
 
 const allMeasures = Object.keys(measures) as Measure[];
 

@@ -148,7 +148,8 @@ ${sections.join('\n\n')}
 
 ## parts
 
-A [part](../guides/parts.md) is a recommended layout of nodes, links and deployments, of which a system can have many copies.
+A [part](../reference/language.md#parts-and-variants) is a recommended layout of nodes, links and deployments, of which a system can
+have many copies.
 
 ${table(['part', 'what it is'], parts)}
 `;

@@ -4,4 +4,4 @@ export const readme = readFileSync(new URL('../../README.md', import.meta.url), 
 
 export const readmeBlocks = (kind: string) => [...readme.matchAll(new RegExp(`\`\`\`${kind}\n(.*?)\`\`\``, 'gs'))].map(([, text]) => text!);
 
-export const [chain, backbone, shop] = readmeBlocks('dsys') as [string, string, string];
+export const [chain, exchange] = readmeBlocks('dsys') as [string, string];

@@ -140,7 +140,7 @@ export const sections: readonly Section[] = [
     words: generators,
   },
   { title: 'Targets of calls', about: 'After `to`, besides a node and `any(nodes)`.', words: { nearest: nearestTarget } },
-  { title: 'Signature schemes', about: 'Values for the [`signatures`](performance.md#signatures) of nodes.', words: schemes },
+  { title: 'Signature schemes', about: 'Values for the [`signatures`](protocols.md#signatures) of nodes.', words: schemes },
   {
     title: 'Expectations: metrics',
     about:
@@ -174,7 +174,8 @@ export const sections: readonly Section[] = [
   { title: 'Scenario options', about: 'As in `scenario Crash (duration: 30s) { … }`.', words: valueEntries(scenarioAttributes) },
   {
     title: 'Exploration options',
-    about: 'As in `explore TwoProposals (timeouts: 1) { … }`. The block can also have [these lines](explorer.md#lines-of-an-exploration).',
+    about:
+      'As in `explore TwoProposals (timeouts: 1) { … }`. The block can also have [these lines](../guides/exploring.md#lines-of-an-exploration).',
     words: valueEntries(explorationAttributes),
   },
   { title: 'Schedules', about: 'For the scenario option `schedule`, and for `--schedule` on the command line.', words: scheduleEntries },

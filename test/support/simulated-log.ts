@@ -18,7 +18,7 @@ export type LoggedLine = { node: string; event: string; [entry: string]: Json };
 class Unloggable extends Error {}
 
 /**
- * The log that an implementation of a deployment would write in a simulated run, as docs/guides/trace.md describes it. It ends after `maxSteps`
+ * The log that an implementation of a deployment would write in a simulated run, as docs/guides/programs.md describes it. It ends after `maxSteps`
  * steps, or before the first step that a correct implementation can't take: a lie, a lost disk, a failure or a broken invariant.
  */
 export function simulatedLog(system: System, deployment: Deployment, scenario: Scenario, seed: number, maxSteps: number): LoggedLine[] {

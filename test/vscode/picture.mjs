@@ -1,4 +1,4 @@
-// Makes the pictures of the README, and those of the walkthrough from the real editor: `node test/vscode/picture.mjs [readme|walkthrough]`.
+// Makes the picture of a network, and those of the walkthrough from the real editor: `node test/vscode/picture.mjs [network|walkthrough]`.
 // With `animation`, it records docs/images/playback.png instead: an error, the failure playing, and the repair.
 // The extension ships those of the walkthrough, so shrink them afterwards: `pngquant --force --strip --nofs --ext .png walkthrough/*.png`.
 
@@ -16,8 +16,8 @@ const here = path.dirname(fileURLToPath(import.meta.url));
 const root = path.resolve(here, '../..');
 const images = path.join(root, 'docs/images');
 const readExamples = async (page) => (await readFile(path.join(root, page), 'utf8')).match(/(?<=```dsys\n).*?(?=```)/gs);
-const [chain, backbone] = await readExamples('README.md');
-const [choice] = await readExamples('docs/guides/choosing.md');
+const [chain] = await readExamples('README.md');
+const [backbone] = await readExamples('docs/guides/networks.md');
 
 // The walkthrough shows a picture in half of the window, so its text is only readable if the picture is small.
 const walkthroughSize = { width: 760, height: 560 };
@@ -30,8 +30,8 @@ await mkdir(images, { recursive: true });
 const browser = await launchBrowser({ ...installed, folder });
 const server = await startServer({ codeServer: installed.codeServer, folder, trust: true });
 try {
-  const pictures = { readme, walkthrough, animation };
-  for (const name of process.argv[2] ? [process.argv[2]] : ['readme', 'walkthrough']) await pictures[name]();
+  const pictures = { network, walkthrough, animation };
+  for (const name of process.argv[2] ? [process.argv[2]] : ['network', 'walkthrough']) await pictures[name]();
 } finally {
   await browser.close();
   await server.stop();
@@ -46,30 +46,22 @@ async function open(size, artifacts) {
   return { page, workbench };
 }
 
-/** The README's backbone, and the guide's choice of a protocol, which takes minutes. */
-async function readme() {
+/** The backbone of docs/guides/networks.md. */
+async function network() {
   await writeFile(path.join(workspace, 'network.dsys'), backbone);
-  await writeFile(path.join(workspace, 'protocols.dsys'), choice);
   const { page, workbench } = await open({ width: 1000, height: 800 }, folder);
-  page.setDefaultTimeout(1_200_000);
-  for (const [name, hasText] of Object.entries({ network: 'System view', protocols: 'Compare' })) {
-    await workbench.openFile(`${name}.dsys`);
-    await page.keyboard.press('Control+B');
-    await page.locator('.codelens-decoration a', { hasText }).first().click();
-    const frame = page.locator('iframe.webview.ready');
-    await frame.waitFor();
-    await (await workbench.webview())
-      .locator('h1', { hasNotText: /…|^Running/ })
-      .first()
-      .waitFor();
-    await (await workbench.webview()).getByRole('button', { name: 'Stop', exact: true }).waitFor({ state: 'detached' });
-    await page.locator('.notification-toast').waitFor({ state: 'detached' });
-    await showOnlyPanel(page, workbench);
-    await page.mouse.move(0, 0);
-    await frame.screenshot({ path: path.join(images, `${name}.png`) });
-    await workbench.command('View: Close All Editors');
-    await page.keyboard.press('Control+B');
-  }
+  await workbench.openFile('network.dsys');
+  await page.keyboard.press('Control+B');
+  await page.locator('.codelens-decoration a', { hasText: 'System view' }).first().click();
+  const frame = page.locator('iframe.webview.ready');
+  await frame.waitFor();
+  await (await workbench.webview()).locator('h1', { hasNotText: '…' }).first().waitFor();
+  await page.locator('.notification-toast').waitFor({ state: 'detached' });
+  await showOnlyPanel(page, workbench);
+  await page.mouse.move(0, 0);
+  await frame.screenshot({ path: path.join(images, 'network.png') });
+  await workbench.command('View: Close All Editors');
+  await page.keyboard.press('Control+B');
 }
 
 async function animation() {

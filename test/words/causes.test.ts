@@ -1,8 +1,8 @@
 // Harms whose headline has only a figure. Their facts must say where it comes from.
 import { expect, test } from 'vitest';
 import { defaultLimits } from '../../src/pipeline/api.ts';
+import { findExample } from '../support/manual.ts';
 import { checkOne } from '../support/one-system.ts';
-import { backbone } from '../support/readme.ts';
 import { runScenarios } from '../support/run-scenarios.ts';
 import { factsOf } from '../support/told.ts';
 
@@ -14,7 +14,7 @@ function explainRun(text: string) {
 
 test('a run names the busiest link and its detour', () => {
   const scenario = 'scenario Dig (duration: 2s) { at 1s cut(pop[1], pop[2])  expect link_utilization <= 80% }';
-  const { outcome, facts } = explainRun(backbone.replace('requires', `${scenario} requires`));
+  const { outcome, facts } = explainRun(findExample('guides/networks').replace('requires', `${scenario} requires`));
   expect(outcome).toMatchObject({ kind: 'busiest-link', share: expect.closeTo(1.1) });
   expect(facts).toMatchObject([{ kind: 'detour' }, { kind: 'link-load', names: ['pop[0] -- pop[4]'] }]);
 });

@@ -1,5 +1,5 @@
 /*
- * The public API, `import { check, simulate, explore } from 'dsys'` (docs/reference/api.md).
+ * The public API, `import { check, simulate, explore } from 'dsys'` (docs/reference/cli.md).
  *
  * Each call gets a worker thread of its own, which runs the same functions as the command line (`worker.ts`). Even a check
  * evaluates the specification's code and fills caches, so this keeps both out of the host: it never loads the bundle.

@@ -1,5 +1,5 @@
 /*
- * `dsys/langium`: standard Langium services for the language (docs/reference/api.md).
+ * `dsys/langium`: standard Langium services for the language (docs/reference/cli.md).
  *
  * `createDsysServer` gives those of the language server. In those of `createDsysServices`, Langium parses. The grammar has no cross-references, because what a name means depends on types (`m.term`), so the linker
  * and the validator ask dsys's own checker (`checker.ts`) and attach its answers to Langium's tree by their offsets.

@@ -60,7 +60,7 @@ export interface Statement extends Location {
   readonly help?: string;
   readonly text: string;
   readonly subject: string | null;
-  /** Identifies what was not checked, accepted or not. docs/reference/gaps.md lists the names. */
+  /** Identifies what was not checked, accepted or not. docs/reference/language.md lists the names. */
   readonly gap?: { readonly name: string; readonly subjects: readonly string[] };
 }
 

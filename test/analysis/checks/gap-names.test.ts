@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { withEdits } from '../../../src/base/edits.ts';
 import { fateOf } from '../../../src/base/gap-fates.ts';
@@ -7,6 +6,7 @@ import { matchedBy, writeName } from '../../../src/base/item-names.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { workspace } from '../../support/library.ts';
+import { readSection } from '../../support/manual.ts';
 
 const uri = 'test:///gap-names.dsys';
 
@@ -100,7 +100,7 @@ test.each(['"no-faults" in Calm', '"no-property"', '"missing-size: Idle"'])('the
 });
 
 test('the manual lists every name, those of checks by their fate', () => {
-  const page = readFileSync(new URL('../../../docs/reference/gaps.md', import.meta.url), 'utf8');
+  const page = readSection('reference/language', 'Unchecked items');
   const byFate = ['runs', 'line', 'limit', 'hint'].map((fate) => checkGapNames.filter((name) => fateOf({ name, subjects: [] }) === fate));
   const sections = page.split(/^#{2,3} /m).flatMap((section) => (section.includes('\n| `') ? [section.match(/(?<=^\| `)[\w-]+/gm)] : []));
   expect(sections).toEqual([...byFate, runGapNames, auditGapNames]);

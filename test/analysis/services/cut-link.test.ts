@@ -6,7 +6,7 @@ import { replaysOf } from '../../support/replays.ts';
 import { runScenarios } from '../../support/run-scenarios.ts';
 import { prepared } from './runs.ts';
 
-const recipe = /^scenario Cut [^}]*\}/m.exec(readFileSync(new URL('../../../docs/guides/recovery.md', import.meta.url), 'utf8'))?.[0];
+const recipe = /^scenario Cut [^}]*\}/m.exec(readFileSync(new URL('../../../docs/guides/services.md', import.meta.url), 'utf8'))?.[0];
 const fileOf = (lines: string) => `import Etcd from "dsys/products"\nsystem S { node etcd[3]  ${lines} }`;
 
 test.each([true, false])(

@@ -13,12 +13,14 @@ import type { SystemCode } from '../../../src/language/model/system-code.ts';
 import { overviewsOf } from '../../../src/pipeline/services.ts';
 import { summaryOf } from '../../../src/pipeline/summary.ts';
 import { checkedFile } from '../../support/library.ts';
-import { guideAround } from '../../support/manual.ts';
+import { listBlocks, readPage, readSection } from '../../support/manual.ts';
 import { factsOf, told } from '../../support/told.ts';
 import { largeArchitecture } from './large.ts';
 
-const manual = guideAround('services', 'Set a goal').before + guideAround('recovery', 'Check that a service restarts').after;
-const examples = [...manual.matchAll(/```dsys\n(.*?)```/gs)].map(([, text]) => text as string);
+const [opening] = readPage('guides/services').split('\n## Set a goal\n');
+const manual =
+  opening + readSection('guides/services', 'Check that a service restarts') + readSection('guides/services', 'Check a network partition');
+const examples = listBlocks(manual, 'dsys');
 const shop = examples[0] as string;
 const brokenShop = shop.replace('node etcd[3]   in [a, b, c]', 'node etcd[3]   in [a, a, b]');
 

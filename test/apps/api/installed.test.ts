@@ -8,11 +8,12 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type * as Api from '../../../src/apps/api/index.ts';
 import { LspClient } from '../../support/lsp-client.ts';
+import { readSection } from '../../support/manual.ts';
 import { packed } from '../../support/packed.ts';
 import { folderWith } from '../cli/dsys.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-const page = readFileSync(join(root, 'docs/reference/api.md'), 'utf8');
+const page = readSection('reference/cli', 'The API');
 const bank = /```dsys\n(.*?)```/s.exec(page)![1]!;
 const examples = [...page.matchAll(/```(c?js)\n(.*?)```\n\n```text\n(.*?)```/gs)].map(([, kind, code, output], at) => ({
   name: `example${at + 1}.${kind === 'js' ? 'mjs' : 'cjs'}`,
@@ -38,7 +39,7 @@ afterAll(() => rmSync(cwd, { recursive: true, force: true }));
 const node = (args: string[], folder = cwd) =>
   promisify(execFile)(process.execPath, args, { cwd: folder, env: { PATH: process.env.PATH } });
 
-describe('docs/reference/api.md', () => {
+describe('docs/reference/cli.md', () => {
   it('shows the output of every example', () => {
     expect(examples.length).toBe(page.match(/```c?js\n/g)?.length);
   });

@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
-import { guideAround } from '../../support/manual.ts';
+import { readSection } from '../../support/manual.ts';
 import { folderWith, type Outcome, Package } from './dsys.ts';
 
 const dsys = new Package();
@@ -78,7 +78,7 @@ test('a duplicate is shown as a message of its sender', async () => {
 });
 
 test('the complete examples of docs/guides/simulation.md behave as the page says', async () => {
-  const page = guideAround('simulation', 'Simulate a protocol').after;
+  const page = readSection('guides/simulation', 'Simulate a protocol');
   const [bank = '', cache = ''] = [...page.matchAll(/```dsys\n(.*?)```/gs)].map(([, text]) => text);
   expect((await run(bank)).code).toBe(0);
   const { code, stdout } = await run(cache);
@@ -91,7 +91,9 @@ test('the complete examples of docs/guides/simulation.md behave as the page says
 
 test('the zone outage of docs/guides/simulation.md is described as the page says', async () => {
   const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
-  const [scenario, verdict] = [...read('docs/guides/simulation.md').matchAll(/```text\n(.*?)```/gs)].map(([, text]) => text);
+  const [scenario, verdict] = [...readSection('guides/simulation', 'Simulate an outage').matchAll(/```text\n(.*?)```/gs)].map(
+    ([, text]) => text,
+  );
   const cwd = folderWith({ 'main.dsys': read('examples/checkout.dsys').replace(/}\s*$/, `${scenario}}`) });
   const { code, stdout } = await dsys.runNext(['test', 'main.dsys'], cwd).finally(() => rmSync(cwd, { recursive: true }));
   expect(stdout).toContain(verdict);

@@ -145,8 +145,8 @@ describe('an exploration with `abstraction`', () => {
   });
 });
 
-test('the example of docs/reference/explorer.md is proved with the stated number of states', () => {
-  const page = readFileSync(new URL('../../../docs/reference/explorer.md', import.meta.url), 'utf8').split('## Prove a larger model')[1]!;
+test('the example of docs/guides/exploring.md is proved with the stated number of states', () => {
+  const page = readFileSync(new URL('../../../docs/guides/exploring.md', import.meta.url), 'utf8').split('## Prove a larger model')[1]!;
   const { explored } = reportOf(/```dsys\n([^`]*)/.exec(page)![1]!).results[0]!;
   expect(explored?.isProof).toBe(true);
   expect(searchText(explored!, undefined)).toContain(/[\d,]+ abstract states/.exec(page)![0]);

@@ -1,15 +1,11 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { checkFile } from '../../../src/pipeline/check.ts';
 import { RunningCode } from '../../../src/stored/running-code.ts';
+import { listBlocks, readPage } from '../../support/manual.ts';
 
-const examples = ['guides/exploring', 'reference/explorer'].flatMap((page) =>
-  [...readFileSync(new URL(`../../../docs/${page}.md`, import.meta.url), 'utf8').matchAll(/^```dsys\n(.*?)^```/gms)].map(
-    ([, text], at) => [`${page} ${at + 1}`, text!] as const,
-  ),
-);
+const examples = listBlocks(readPage('guides/exploring'), 'dsys').map((text, at) => [`${at + 1}`, text] as const);
 const workspace = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
 
 test.each(examples)('example %s keeps its meaning after an edit that reuses its protocol', (name, text) => {

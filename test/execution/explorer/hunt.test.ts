@@ -251,7 +251,7 @@ test.runIf(isSoak).each(Object.entries(leaderChanges))('a hunt reaches %s, and t
   expect(resultOf(text)).toMatchObject({ passed: true, explored: { found: [{ does: 'reaches', scenario: expect.anything() }] } });
 });
 
-const manual = readFileSync(new URL('../../../docs/reference/explorer.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../../../docs/guides/exploring.md', import.meta.url), 'utf8');
 const page = manual.split('## Find a bug that lies too deep to explore')[1]!;
 
 describe('figure 8 of the Raft paper', () => {
@@ -286,12 +286,12 @@ describe('figure 8 of the Raft paper', () => {
     expect(result.explored!.states + result.explored!.otherStates!).toBeLessThan(50_000);
   });
 
-  test.runIf(isSoak)('is found by the hunt in docs/reference/explorer.md', { timeout: 600_000 }, () => {
+  test.runIf(isSoak)('is found by the hunt in docs/guides/exploring.md', { timeout: 600_000 }, () => {
     expectFound(resultOf(recipe('FourTerms').replace(', states: 20000', '')));
   });
 });
 
-test('the examples of docs/reference/explorer.md pass without a proof', () => {
+test('the examples of docs/guides/exploring.md pass without a proof', () => {
   for (const [, text] of page.matchAll(/```dsys\n([\s\S]*?)```/g)) {
     const result = resultOf(text!.replace('states: 20000', 'states: 2000'));
     expect(result).toMatchObject({ passed: true, explored: { isProof: false } });

@@ -3,7 +3,9 @@ import { expect, test } from 'vitest';
 import { reportOf } from './kit.ts';
 
 const page = readFileSync(new URL('../../../docs/guides/exploring.md', import.meta.url), 'utf8');
-const blocks = Array.from(page.matchAll(/^```\w+\n(.*?)^```/gms), ([, text]) => text as string);
+// abstraction.test.ts and hunt.test.ts run the large models.
+const [small = ''] = page.split('\n## Explore a large model\n');
+const blocks = Array.from(small.matchAll(/^```\w+\n(.*?)^```/gms), ([, text]) => text as string);
 const blockWith = (part: string): string => blocks.find((text) => text.includes(part))!;
 const explore = (text: string) => reportOf(text).results[0]?.explored;
 

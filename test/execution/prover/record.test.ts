@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { lemmasHash, protocolHash, type RecordedProof } from '../../../src/tools/prover/record.ts';
-import { guideAround } from '../../support/manual.ts';
+import { readSection } from '../../support/manual.ts';
 import { checked, deployments, libraryProofs } from './support.ts';
 
 const record: RecordedProof[] = JSON.parse(readFileSync(new URL('../../../proofs/record.json', import.meta.url), 'utf8'));
@@ -15,7 +15,7 @@ it.skipIf(process.env.UPDATE)('no recorded proof is stale; src/tools/prover/READ
 });
 
 it('the manual lists exactly the recorded proofs', () => {
-  const rows = [...guideAround('proving', "The library's proofs").after.matchAll(/^\| `([A-Z]\w+)` \| (\w+(?:, [A-Z]\w+)*)/gm)];
+  const rows = [...readSection('guides/proving', "The library's proofs").matchAll(/^\| `([A-Z]\w+)` \| (\w+(?:, [A-Z]\w+)*)/gm)];
   expect(rows.map(([, protocol, invariants]) => [protocol, invariants]).sort()).toEqual(
     record.map((each) => [each.protocol, each.invariants.join(', ')]),
   );

@@ -449,7 +449,7 @@ it.each([
 });
 
 /*
- * Three servers over TCP on this machine, with the logger from docs/guides/trace.md. `forgets`: a vote isn't written to disk. The order of messages
+ * Three servers over TCP on this machine, with the logger from docs/guides/programs.md. `forgets`: a vote isn't written to disk. The order of messages
  * is the operating system's.
  */
 const server = `
@@ -508,7 +508,7 @@ it.each([
   ['keeps', 'behaviour'],
   ['forgets', 'refused'],
 ])('a server over TCP that %s its vote: %s', async (bug, verdict) => {
-  const page = readFileSync(new URL('../../../docs/guides/trace.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/guides/programs.md', import.meta.url), 'utf8');
   const logger = /```ts\n([\s\S]*?)```/.exec(page)?.[1] as string;
   expect(logger.split('\n').length).toBeLessThan(40);
   const folder = mkdtempSync(join(tmpdir(), 'dsys-files-'));

@@ -76,7 +76,7 @@ describe.each(titled(bugs.filter((bug) => !stuck.includes(bug))))('%s', (_, bug)
 });
 
 it('the page of known bugs counts them', () => {
-  const page = readFileSync(new URL('../../../docs/background/known-bugs.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/background/measurements.md', import.meta.url), 'utf8');
   expect(/\[Exploring\]\(..\/guides\/exploring.md\) finds all (\d+) of them/.exec(page)?.[1]).toBe(String(bugs.length));
   expect(bugs.map(({ id }) => id)).toEqual(expect.arrayContaining([...Object.keys(unproved), ...large]));
 });

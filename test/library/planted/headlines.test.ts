@@ -66,7 +66,7 @@ function checkHeadline({ summary, shown, verdicts }: ScenarioResult) {
 }
 
 describe('the headline of a planted bug', () => {
-  const page = readFileSync('docs/background/known-bugs.md', 'utf8');
+  const page = readFileSync('docs/background/measurements.md', 'utf8');
   it.each(someOf(plantedBugs(), 4).map((bug) => [bug.id, bug] as const))('%s', (id, bug) => {
     const seed = Number(new RegExp(`^\\| \\[${id}\\]\\S+ \\| [^|]* \\| (\\d+)`, 'm').exec(page)![1]);
     checkHeadline(run(systemWith(bug, bug.protocol), [], seed, 1)[0]!);

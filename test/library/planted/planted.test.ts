@@ -1,10 +1,9 @@
 /**
  * Bugs that protocols have had: a campaign finds each within the seeds of its scenario and shrinks the run, and the unchanged
- * twin passes with the same seeds. UPDATE=1 writes the results to docs/background/known-bugs.md. CI starts at the seeds that this
+ * twin passes with the same seeds. UPDATE=1 writes the results to docs/background/measurements.md. CI starts at the seeds that this
  * page tells, and shrinks a tenth of the runs.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { posix } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { formatDuration } from '../../../src/base/units.ts';
 import type { RunSize, ShrinkReport } from '../../../src/execution/simulator/shrink/report.ts';
@@ -19,7 +18,7 @@ import { smallestKnown } from './smallest-known.ts';
 /** Runs that shrinking one bug may take. */
 const shrinkRuns = 150;
 
-const page = new URL('../../../docs/background/known-bugs.md', import.meta.url);
+const page = new URL('../../../docs/background/measurements.md', import.meta.url);
 const pageBefore = readFileSync(page, 'utf8');
 /** By id: what was found, as the page tells it. */
 const rows = new Map([...pageBefore.matchAll(/^\| \[(\w+)\]\S+ \|(?: [^|]* \|){7}$/gm)].map(([text, id]) => [id as string, text]));
@@ -81,30 +80,12 @@ function row(cells: readonly string[]): string {
   return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
 }
 
-/** The source without the place in it, which the bug's file has. */
-function paperOf({ source }: Planted): string {
-  return source.replace(/, (section|Figure|algorithm|theorem|equation|ch\.|P\d)[^;]*$/, '');
-}
-
-/** For the bugs of one protocol and paper. */
-function sourceRow(own: readonly Planted[]): string {
-  const { twin } = own[0]!;
-  const broken = [...Map.groupBy(own, ({ breaks }) => breaks)].map(([breaks, same]) => `${same.map(({ id }) => id).join(', ')}: ${breaks}`);
-  return row([broken.join('; '), `[${posix.basename(twin, '.dsys')}](${posix.relative('docs/background', twin)})`, paperOf(own[0]!)]);
-}
-
-/** The part of the page that is generated: what a campaign finds, and where each bug is from. */
-function tables(all: readonly Planted[], found: ReadonlyMap<string, string>): string {
+/** The part of the page that is generated: what a campaign finds. */
+function table(all: readonly Planted[], found: ReadonlyMap<string, string>): string {
   return [
     row(['id', 'bug', 'seed', 'faults', 'requests', 'nodes', 'events', 'time']),
     '|---|---|---|---|---|---|---|---|',
     ...all.map(({ id }) => found.get(id) ?? ''),
-    '',
-    '## What breaks',
-    '',
-    row(['breaks', 'correct protocol', 'source (details in each patch)']),
-    '|---|---|---|',
-    ...[...Map.groupBy(all, (bug) => `${bug.twin} ${paperOf(bug)}`).values()].map(sourceRow),
     '',
   ].join('\n');
 }
@@ -149,7 +130,7 @@ describe.each(bugs.map((bug, at) => [`${bug.id}: ${bug.title}`, bug, triesAll ||
 });
 
 describe('the page of known bugs', () => {
-  const written = (): string => pageBefore.slice(0, pageBefore.indexOf('| id | bug |')) + tables(bugs, rows);
+  const written = (): string => pageBefore.replace(/^\| id \| bug \|.*\n(?:\|.*\n)+/m, () => table(bugs, rows));
 
   it('has what was found', () => {
     expect(bugs.length).toBeGreaterThanOrEqual(35);

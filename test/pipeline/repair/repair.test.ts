@@ -5,7 +5,7 @@ import { realisticSystems } from '../../../bench/systems.ts';
 import { withEdits } from '../../../src/base/edits.ts';
 import { repairLines } from '../../../src/output/report/repair-words.ts';
 import { check } from '../../analysis/engine/commands.ts';
-import { shop } from '../../support/readme.ts';
+import { shop } from '../../support/shop.ts';
 import { errorsOf, repaired, repairFile, reported, reportOn } from './support.ts';
 
 const system = (lines: string) => `import Etcd from "dsys/products"\nsystem S {\n${lines}\n}\n`;
@@ -59,7 +59,7 @@ describe('from one node per group, all in one zone', () => {
     expect(addedNodes).toBe(4);
   });
 
-  test("it designs the README's shop", () => {
+  test('it designs a shop', () => {
     expect(repaired(shop.replace(/\[\d\] +in \[.*\]/g, ' in a')).outcome).toBe('repaired');
   });
 

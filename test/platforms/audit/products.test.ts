@@ -5,7 +5,7 @@ import { Workspace } from '../../../src/language/frontend/workspace.ts';
 import { catalogue, entryNamed } from '../../../src/tools/audit/catalogue.ts';
 import { apart, audited, budget, clustersOf, findingsIn, imported, library, set, together } from './manifests.ts';
 
-const manual = readFileSync(new URL('../../../docs/reference/audit.md', import.meta.url), 'utf8').replace(/\s+/g, ' ');
+const manual = readFileSync(new URL('../../../docs/guides/audit.md', import.meta.url), 'utf8').replace(/\s+/g, ' ');
 const workspace = new Workspace({ readText: () => undefined, library });
 const entries = catalogue.filter((entry) => entryNamed(entry.name) === entry && entry.product !== null);
 

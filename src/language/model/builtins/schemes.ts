@@ -1,7 +1,7 @@
 import type { Scheme } from '../values.ts';
 import type { WordEntry } from './word.ts';
 
-/** `docs/reference/performance.md` has the sources of the figures. */
+/** `docs/reference/protocols.md` has the sources of the figures. */
 export const schemes: Readonly<Record<string, WordEntry & { readonly value: Scheme }>> = {
   ed25519: {
     signature: 'ed25519: Scheme',

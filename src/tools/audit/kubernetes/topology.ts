@@ -16,7 +16,7 @@ import { type Inventory, isStateful } from './workloads.ts';
 /* Follows host names to Services, and their selectors to workloads. */
 
 const applicationLabels = ['app.kubernetes.io/part-of', 'application', 'app.kubernetes.io/instance', 'release'];
-/** The Services that an operator makes aren't in the input. They are named after their cluster, as docs/reference/audit.md lists. */
+/** The Services that an operator makes aren't in the input. They are named after their cluster, as docs/guides/audit.md lists. */
 const operatorSuffix = /-(rw|ro|r|primary|client|svc|headless|kafka-bootstrap|kafka-brokers|es-http)$/;
 
 export function topologyOf({ services, workloads, inventory }: Manifests): Topology {

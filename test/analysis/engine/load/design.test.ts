@@ -1,11 +1,12 @@
-/* The first two systems of docs/guides/load.md, and what edits do to them. */
+/* The first two systems under "Carry the load" in docs/guides/services.md, and what edits do to them. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { listBlocks, readSection } from '../../../support/manual.ts';
 import { factsOf } from '../../../support/told.ts';
 import { loadOf } from './support.ts';
 
 const read = (path: string) => readFileSync(new URL(`../../../../${path}`, import.meta.url), 'utf8');
-const [shop, ledger] = [...read('docs/guides/load.md').matchAll(/```dsys\n(.*?)```/gs)].map(([, text]) => text!) as [string, string];
+const [shop, ledger] = listBlocks(readSection('guides/services', 'Carry the load'), 'dsys') as [string, string];
 
 describe('a service', () => {
   test('has these figures', () => {

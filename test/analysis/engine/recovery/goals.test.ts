@@ -69,7 +69,7 @@ describe('the example', () => {
   });
 
   test('the drill of the manual passes', () => {
-    const drill = /^scenario Drill.*?^}/ms.exec(readFileSync(new URL('../../../../docs/guides/recovery.md', import.meta.url), 'utf8'))![0];
+    const drill = /^scenario Drill.*?^}/ms.exec(readFileSync(new URL('../../../../docs/guides/services.md', import.meta.url), 'utf8'))![0];
     const [[run] = []] = prepared(withLines(example, drill)).runs();
     expect([run!.violations, run!.expectations[0]!.held]).toEqual([[], true]);
   });

@@ -11,7 +11,7 @@ import { SourceLocator } from '../../../../src/output/report/sources.ts';
 import { checkFile } from '../../../../src/pipeline/check.ts';
 import { systemOverview } from '../../../../src/pipeline/overview.ts';
 import { summaryOf } from '../../../../src/pipeline/summary.ts';
-import { guideAround } from '../../../support/manual.ts';
+import { readSection } from '../../../support/manual.ts';
 import { someOf } from '../../../support/tries.ts';
 
 const library = nodeLibrary(fileURLToPath(new URL('../../../../package.json', import.meta.url)));
@@ -351,7 +351,7 @@ test('warnings that only the overview has are not counted among the problems of 
 });
 
 test('docs/guides/services.md quotes the real output, and its fix works', () => {
-  const page = guideAround('services', 'Set a goal').after;
+  const page = readSection('guides/services', 'Set a goal');
   const [claim, causes, missed, ...rest] = [...page.matchAll(/^```text\n(.*?)\n```/gms)].map(([, text]) => text);
   expect(rest).toEqual([]);
   const text = example('checkout.dsys');

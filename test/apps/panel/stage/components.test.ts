@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { realisticSystems } from '../../../../bench/systems.ts';
-import { shop } from '../../../support/readme.ts';
+import { shop } from '../../../support/shop.ts';
 import { hasBrowser, openPanel, type Panel, tool, uri, wide } from '../browser-panel.ts';
 
 const root = join(import.meta.dirname, '../../../..');
@@ -211,7 +211,7 @@ describe.runIf(hasBrowser)('in a browser', { timeout: 180_000 }, () => {
     await page.setViewportSize(screen);
   });
 
-  test("the README's shop has the same cards and members in its prediction and its run, and only its cause is solid", async () => {
+  test('a shop has the same cards and members in its prediction and its run, and only its cause is solid', async () => {
     for (const show of [showSystem, showReplay]) {
       await show('shop', shop);
       expect(await namesOf('.card.bad')).toEqual(['Checkout', 'Etcd', 'db']);
