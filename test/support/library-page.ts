@@ -81,7 +81,7 @@ export function libraryPage(path: string): string {
     ),
   );
   const links = [
-    `- [Source](../../../library/${path}.dsys) and [tests](../../../test/library-tests/${path}.dsys)`,
+    `- [The source](../../../library/${path}.dsys) and [tests](../../../test/library-tests/${path}.dsys)`,
     '- [How to read this page](../README.md)',
     ...listExamples(path).map((name) => `- Example: [${name}](../../../examples/${name})`),
   ];
