@@ -5,7 +5,7 @@ import { readPage } from './support/manual.ts';
 
 /** The most words of each written page. Lower a limit with each cut, and never raise it. */
 const limits: Readonly<Record<string, number>> = {
-  'README': 234,
+  README: 234,
   'guides/audit': 5_266,
   'guides/editor': 2_594,
   'guides/exploring': 4_585,
