@@ -36,6 +36,6 @@ function isTaughtKey(item: string, wordsOfManual: ReadonlySet<string>): boolean 
 
 /** The words in the code blocks and code spans of a page. */
 function listCodeWords(page: string): string[] {
-  const code = page.match(/```.*?```|`[^`]+`/gs) ?? [];
+  const code = page.match(/(`+).*?\1/gs) ?? [];
   return code.flatMap((text) => text.match(/\w+/g) ?? []);
 }
