@@ -43,7 +43,10 @@ export function explainMiss(run: ObservedRun, figure: Figure, { span }: Expectat
   const general =
     explainTurns(run, metric) ??
     nameCallers(specific ?? explainReach(run, metric, limit, false) ?? explainFigure(run, figure, false), metric);
-  const explanation = addTurnFacts(run, addSplit(run, general, 'deployment' in metric ? metric.deployment : undefined));
+  const withSplit = addSplit(run, general, 'deployment' in metric ? metric.deployment : undefined);
+  // The turns of a chain say nothing about a service that fails by itself.
+  const isOfOwnNodes = 'service' in metric && !withSplit.facts.some(({ kind }) => kind === 'needs');
+  const explanation = isOfOwnNodes ? withSplit : addTurnFacts(run, withSplit);
   if (metric.kind === 'stays_connected') return explanation;
   const facts: Fact[] = [
     metric.kind === 'latency' && value === Infinity
