@@ -1,6 +1,7 @@
 import type { InlayHint, Range } from 'vscode-languageserver';
 import { contains, type Span } from '../../src/base/source.ts';
 import { formatUptime } from '../../src/base/units.ts';
+import { listLayersBelow } from '../../src/language/model/layers.ts';
 import type { ServiceCode, SystemCode } from '../../src/language/model/system-code.ts';
 import { markdownText } from '../../src/output/report/markdown.ts';
 import type { CheckedSystem, DeploymentCard } from '../../src/pipeline/api.ts';
@@ -47,7 +48,9 @@ function listMargins({ code, system, cards: verdicts }: CheckedSystem, cards: re
   if (code.alternative) return [];
   // Runs and deployments are in the same order.
   return (system?.deployments ?? code.runs).flatMap(({ span }, deployment) => {
-    if (!isOwnLine(code, span) || verdicts.some((each) => each.deployment === deployment && each.survives !== true)) return [];
+    const below = system ? listLayersBelow(system, system.deployments[deployment]!) : [];
+    const stack = [deployment, ...below.map(({ index }) => index)];
+    if (!isOwnLine(code, span) || verdicts.some((each) => stack.includes(each.deployment) && each.survives !== true)) return [];
     const own = cards.filter((card) => card.system === code.name && card.deployment === deployment);
     const sections = own.map((card) => card.sections.find(({ hint }) => hint !== undefined));
     const { hint, headline = '' } = sections[0] ?? {};

@@ -164,7 +164,7 @@ export function reportWitness(judged: Case, witness: Witness, described: Scenari
       ? { ...orAccept(remedy, acceptHead(outcome, subject, model)), outcome, outcomes: [outcome] }
       : { help: `${remedy}.` }),
     ...(model && { faultModel: model }),
-    witness: { kind: 'run', scenario: run.scenario.name, seed, time: run.start },
+    witness: { kind: 'run', scenario: run.scenario.name, seed, time: faults.length > 0 ? run.start : 0 },
     run: {
       scenario: run.scenario,
       actions: run.faults.map((fault) => faultText(fault)),

@@ -391,3 +391,18 @@ describe('a system with recovery goals', () => {
     expect(lines).toMatch(/Checkout .*down for 2 h/);
   });
 });
+
+test('what runs over a layer that stops, or needs that, is not called up', () => {
+  const { rows } = overviewOf(`import GossipSub from "dsys/broadcast/gossipsub"
+import PeerDiscovery from "dsys/dht/discovery"
+system Chat {
+  node boot
+  node phone[9]
+  faults BootDown { crash 1 of boot }
+  run PeerDiscovery(boot: boot, target: 3) as peers on nodes
+  run GossipSub as chat over peers on phone
+  service Room { needs chat }
+}`);
+  const statuses = Object.fromEntries(rows.map(({ name, cells }) => [name, cells[0]!.status]));
+  expect(statuses).toEqual({ peers: 'stops', chat: 'not-checked', Room: 'not-checked' });
+});
