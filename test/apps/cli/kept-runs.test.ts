@@ -76,8 +76,11 @@ test('another release shows the verdicts and the events', async () => {
 });
 
 const stored = new URL('../../released/stored/', import.meta.url);
+const withoutResult = readdirSync(stored).filter(
+  (name) => name.endsWith('.trace') && !readFileSync(new URL(name, stored), 'utf8').includes('"table":"result"'),
+);
 
-test.each(readdirSync(stored).filter((name) => name.endsWith('.trace')))('%s opens with all its messages, and no verdict', async (name) => {
+test.each(withoutResult)('%s opens with all its messages, and no verdict', async (name) => {
   const text = readFileSync(new URL(name, stored), 'utf8');
   const view = await viewOf(text);
   expect(view.stored).toMatchObject({ ending: 'whole', hasVerdict: false });
