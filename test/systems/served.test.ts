@@ -2,6 +2,7 @@
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { Replay } from '../../src/base/replay.ts';
 import { requestOutcomes } from '../../src/execution/simulator/trace/annex.ts';
 import { EventKind, type Trace } from '../../src/execution/simulator/trace/trace.ts';
 import { summaryOf } from '../../src/pipeline/summary.ts';
@@ -49,6 +50,21 @@ function checkCallers({ text, callers, faults }: Wired): number {
   return judged.length;
 }
 
+/** In ns. A longer outage is one of routes. */
+const longestElection = 40e9;
+
+/**
+ * `check` states the 99th percentile of a failover. For MongoDB, that can include a split vote, which only one run in a hundred has and which
+ * less than doubles it. So its replay has to show more than half of that time.
+ */
+function withoutSplitVote({ text }: Wired, replay: Replay): Replay {
+  const { measure } = replay;
+  if (!text.includes('MongoDB') || measure.kind !== 'downtime' || typeof measure.predicted !== 'number') return replay;
+  if (measure.predicted >= longestElection) return replay;
+  const goal = Math.round(measure.predicted / 2e9) * 1e9;
+  return { ...replay, measure: { ...measure, goal, ...(measure.calls && { calls: { ...measure.calls, limit: goal } }) } };
+}
+
 test('after a ✓, every caller gets answers again within its goal, and each reported stop shows in its replay', {
   timeout: 3_600_000,
 }, async ({ annotate }) => {
@@ -58,7 +74,7 @@ test('after a ✓, every caller gets answers again within its goal, and each rep
     const stops = shown.filter(({ code, outcomes }) => code === 'DS3904' || outcomes?.includes('stops'));
     expect(shown.filter((finding) => finding.severity === 'error' && !stops.includes(finding))).toEqual([]);
     for (const { message, replay } of stops) {
-      const { outcome, scenario, detail } = run(replay!);
+      const { outcome, scenario, detail } = run(withoutSplitVote(wired, replay!));
       expect(outcome, `${message}\n${scenario}\n${detail}`).toBe('harm');
       counts.stops++;
     }

@@ -4,7 +4,7 @@ import type { Deployment, System } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { Engine } from '../engine/index.ts';
 import { unknownPauses } from '../facts/pause-times.ts';
-import { pausesOf } from '../facts/pauses.ts';
+import { type Pause, pausesOf } from '../facts/pauses.ts';
 import { componentOf, deploymentAt, serviceGraphOf } from '../needs/service-graph.ts';
 import { deploymentsNeededBy } from '../services/graph.ts';
 import { scopeOf } from '../services/timeline/scope.ts';
@@ -23,18 +23,48 @@ const hashesPerShard = 3;
 const fadingFactors: readonly number[] = [1.5, 1.2, 1.1];
 const seedsForJams = 12;
 const seedsForBackdating = 5;
+const seedsForSilence = 20;
 const mostHashes = 30;
 
 /** Other ways to show the harm of a replay, the closest to it first. Throws OutOfWork. */
 export function listVariants(engine: Engine, replay: Replay): Replay[] {
+  const ofProtocols = varyProtocols(engine, replay);
   return [
     ...endWithPhase(replay),
     ...varySeeds(engine, replay),
     ...fadeStall(replay),
     ...widenStall(engine, replay),
-    ...varyProtocols(engine, replay),
+    ...ofProtocols,
+    ...[replay, ...ofProtocols.filter(({ leader }) => leader)].flatMap((each) => silenceCrashes(engine.system, each)),
     ...backdateAttack(replay),
   ];
+}
+
+/**
+ * For the checks, a crash may be the loss of the whole machine. In a run it only kills the process, which the other members notice at once
+ * unless it is cut off too. The prediction is a 99th percentile, so it also takes more seeds.
+ */
+function silenceCrashes(system: System, replay: Replay): Replay[] {
+  const { measure, faults } = replay;
+  if (measure.kind !== 'downtime' || typeof measure.predicted !== 'number' || !predictsHarm(measure)) return [];
+  const pauses = system.deployments.flatMap((deployment) => pausesOf(system, deployment).pauses).filter(isLongerAfterSilence);
+  const refuses = (node: number): boolean => system.groups[system.nodes[node]?.group ?? -1]?.attributes.refuses === true;
+  const watched = new Set(
+    nodeNames(
+      system,
+      pauses.flatMap(({ nodes }) => nodes).filter((node) => !refuses(node)),
+    ),
+  );
+  const partitions = faults.flatMap((fault): ReplayFault[] => {
+    const nodes = fault.kind === 'crash' ? fault.nodes.filter((name) => watched.has(name)) : [];
+    return nodes.length > 0 ? [{ kind: 'partition', sides: [nodes], at: fault.at, lasts: fault.lasts }] : [];
+  });
+  if (partitions.length === 0) return [];
+  return [{ ...replay, faults: [...faults, ...partitions], ...(measure.predicted <= longRun && { seeds: seedsForSilence }) }];
+}
+
+function isLongerAfterSilence({ lengths }: Pause): boolean {
+  return lengths.some(({ killed, silent }) => silent.p99 > killed.p99);
 }
 
 /** An attack that the checks call harmless looks for mistakes in the handlers. Colluding leaders never propose on an older parent. */

@@ -163,3 +163,17 @@ test.each([
   }`);
   expect(resultsOf(systems[0]!)[0]!.verdicts[0]!.measured?.[0]?.value ?? null).toBe(longest);
 });
+
+const slowElection = (attributes: string) => `import MongoDB from "dsys/products"
+system S {
+  node member[3] ${attributes}
+  run MongoDB(w: "majority") as db on member
+  faults One { crash 1 of member }
+  requires downtime(db) <= 15s
+}`;
+
+test('a crashed primary is also cut off, if only the loss of its machine misses the goal', slow, () => {
+  const faults = [{ kind: 'crash' }, { kind: 'partition', sides: [['member[0]']] }];
+  expect(runFinding(slowElection(''))).toMatchObject({ outcome: 'harm', variant: { faults } });
+  expect(replaysOf(slowElection('(refuses: true)')).findings).toEqual([]);
+});
