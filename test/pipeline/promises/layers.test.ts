@@ -119,3 +119,12 @@ describe('a chain of three layers', () => {
     expect((await judge(text)).open.map(({ name }) => name)).toContain('availability-goal');
   });
 });
+
+test('messages that find no connection count against the steps of a run', () => {
+  const [code] = fileWith(`protocol Alone { connects kept  var kept: Set<Node> = {} }
+    protocol Shout { message Hello  on start { broadcast Hello }  on m: Hello { } }
+    system S { node n[100]  run Alone as below on n  run Shout over below on n  scenario Try (duration: 1s, seeds: 1) {} }`).systems;
+  const request = { code: code!, scenarios: [], seed: null, runs: null, trace: false, constants: {} };
+  const stops = [10_000, 1_000_000].map((runSteps) => runScenarios({ ...request, limits: { ...defaultLimits, runSteps } }).stopped);
+  expect(stops).toEqual(['limit', 'no']);
+});
