@@ -2,7 +2,8 @@ import { outcomesOf } from '../../base/outcomes.ts';
 import { inBoth, sides, type Versions } from '../../base/versions.ts';
 import { listOwnServices } from '../../language/model/service.ts';
 import type { Assessment, Engine } from '../engine/index.ts';
-import { HarmCheck } from '../fixes/harm.ts';
+import type { FactsOptions } from '../facts/facts.ts';
+import { HarmCheck, maxTrialWork } from '../fixes/harm.ts';
 import { isExcused } from '../needs/judged-by-goals.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import { modelsOf } from '../rules/fault-models.ts';
@@ -91,8 +92,12 @@ function pairUp<Item>({ old, now }: Versions<readonly Item[]>): Versions<Item>[]
   return old.slice(0, now.length).map((item, at) => ({ old: item, now: now[at] as Item }));
 }
 
-/** The rules for all fixes of the system of a scorecard. */
-export function harmCheckFor(old: Scorecard, shouldStop: (() => boolean) | undefined = old.engine.options.shouldStop): HarmCheck {
+/**
+ * The rules for all fixes of the system of a scorecard.
+ * @param options for the engines of tried systems. By default, they get as little work as a quick fix may take.
+ */
+export function harmCheckFor(old: Scorecard, options: FactsOptions = {}): HarmCheck {
+  const { limit = maxTrialWork, shouldStop = old.engine.options.shouldStop } = options;
   const hasRegressions = (tried: Engine): boolean => !findRegressions({ old, now: Scorecard.of(tried, old.acceptances) }).next().done;
-  return new HarmCheck(old.engine, hasRegressions, shouldStop);
+  return new HarmCheck(old.engine, hasRegressions, { limit, shouldStop });
 }

@@ -8,7 +8,7 @@ import { type Choice, type Decision, isSwitch, type Option } from './decision.ts
 import { countViolations, stillMisses, sumExcess, sumOverloads } from './misses.ts';
 import { brokenNeeds, stillStops, suspectsOf } from './suspects.ts';
 import type { Trial, Trials, Version } from './trials.ts';
-import { keyOf } from './trials.ts';
+import { goalOf, keyOf } from './trials.ts';
 
 /*
  * A local search that is guided by counterexamples. Each step changes one decision that a witness points to, and the witnesses found so
@@ -67,7 +67,20 @@ export class Search {
   /** The cheapest repair that it finds, or else the version that comes closest. */
   *run(): Steps<Trial> {
     const found = yield* this.solve(this.trials.start);
-    return found.errors.length > 0 ? found : yield* this.cheapen(found);
+    return found.errors.length > 0 ? found : yield* this.cheapen(yield* this.closePromises(found));
+  }
+
+  /** A change can turn an error into an open promise. A repair without that change is better if it keeps the promise, even with more nodes. */
+  private *closePromises(found: Trial): Steps<Trial> {
+    const { start } = this.trials;
+    const failing = start.errors.map((error) => goalOf(start.system, error).subject);
+    const isOfFailing = found.openPromises.some(({ subjects }) => subjects.some((subject) => failing.includes(subject)));
+    if (!isOfFailing && found.openPromises.length <= start.openPromises.length) return found;
+    for (const banned of found.choice.keys()) {
+      const rival = yield* this.descend(start, { banned });
+      if (rival.openPromises.length < found.openPromises.length && isAsGood(rival, found)) return rival;
+    }
+    return found;
   }
 
   private *cheapen(found: Trial): Steps<Trial> {

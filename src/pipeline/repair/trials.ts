@@ -1,5 +1,6 @@
 import { isUndecided } from '../../analysis/checks/undecided.ts';
 import { Engine } from '../../analysis/engine/index.ts';
+import { defaultLimit } from '../../analysis/facts/facts.ts';
 import type { HarmCheck } from '../../analysis/fixes/harm.ts';
 import { harmCheckFor } from '../../analysis/goals/regressions.ts';
 import { componentOf } from '../../analysis/needs/service-graph.ts';
@@ -7,6 +8,7 @@ import { Scorecard } from '../../analysis/scorecard/scorecard.ts';
 import { withEdits } from '../../base/edits.ts';
 import type { Finding, Severities, TextEdit } from '../../base/finding.ts';
 import { fateOf } from '../../base/gap-fates.ts';
+import type { GapId } from '../../base/gap-names.ts';
 import { getOrInsert } from '../../base/get-or-insert.ts';
 import { once } from '../../base/once.ts';
 import type { RepairGoal } from '../../base/repair.ts';
@@ -40,8 +42,8 @@ export interface Subject {
   readonly text: string;
   readonly name: string;
   readonly severities: Severities | undefined;
-  /** The keys of the findings that the repair leaves as they are. */
-  readonly tolerated?: ReadonlySet<string>;
+  /** The findings that the repair leaves as they are. */
+  readonly tolerated?: readonly Finding[];
 }
 
 export interface Version {
@@ -53,6 +55,8 @@ export interface Version {
   readonly warnings: readonly Finding[];
   /** The other warnings, the goals that aren't checked, and the open promises that no run can decide. */
   readonly doubts: number;
+  /** The promises among them. */
+  readonly openPromises: readonly GapId[];
 }
 
 export interface Trial extends Version {
@@ -66,14 +70,14 @@ export interface Trial extends Version {
 
 /** Null if the text has no such system, or can't be analyzed. */
 export function versionOf(subject: Subject): Version | null {
-  const { uri, text, severities, tolerated } = subject;
+  const { uri, text, severities, tolerated = [] } = subject;
   const code = codeOf(subject);
   if (code === undefined) return null;
   // With `shouldStop`, the analysis doesn't push the user's own out of the cache.
   const checkedWith = (effort: number): CheckedSystem => checkSystem(code, { effort, fixes: false, shouldStop: () => false });
   const openIn = (checked: CheckedSystem): Finding[] =>
     reportOf(uri, text, [], [checked], severities).findings.filter(
-      (finding) => !finding.expected && isAbout(code, checked, finding.span) && !tolerated?.has(keyOf(finding)),
+      (finding) => !finding.expected && isAbout(code, checked, finding.span) && !isCoveredBy(tolerated, finding),
     );
   const quick = checkedWith(1);
   const checked = quick.leftOpen && !openIn(quick).some(isError) ? checkedWith(thorough) : quick;
@@ -90,6 +94,7 @@ export function versionOf(subject: Subject): Version | null {
     risks,
     warnings,
     doubts: warnings.length - risks.length + undecided.length + open.length,
+    openPromises: open,
   };
 }
 
@@ -126,10 +131,16 @@ export function hasProblem({ errors, risks }: Version, problem: Finding): boolea
   return [...errors, ...risks].some((each) => keyOf(each) === keyOf(problem));
 }
 
+/** A warning never excuses an error, although both can have the same key. */
+function isCoveredBy(tolerated: readonly Finding[], finding: Finding): boolean {
+  const key = keyOf(finding);
+  return tolerated.some((each) => keyOf(each) === key && (isError(each) || !isError(finding)));
+}
+
 /** A subject and its version, in which these findings no longer count. */
 export function tolerate(subject: Subject, version: Version, findings: readonly Finding[]): [Subject, Version] {
-  const tolerated = new Set([...(subject.tolerated ?? []), ...findings.map(keyOf)]);
-  const counts = (finding: Finding): boolean => !tolerated.has(keyOf(finding));
+  const tolerated = [...(subject.tolerated ?? []), ...findings];
+  const counts = (finding: Finding): boolean => !isCoveredBy(tolerated, finding);
   const { errors, risks, warnings } = version;
   const doubts = version.doubts - warnings.filter((each) => !counts(each) && !risks.includes(each)).length;
   return [
@@ -221,8 +232,9 @@ export class Trials {
   }
 }
 
+/** A repair needn't fit between two keystrokes, so it verifies a version with as much work as the check of that version gets. */
 function createHarmCheck({ system, checked }: Version): HarmCheck {
-  return harmCheckFor(Scorecard.of(Engine.of(system), checked.code.acceptances));
+  return harmCheckFor(Scorecard.of(Engine.of(system), checked.code.acceptances), { limit: defaultLimit });
 }
 
 /** A neighbor of the file, so that relative imports mean the same. */

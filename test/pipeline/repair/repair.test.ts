@@ -3,7 +3,9 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { realisticSystems } from '../../../bench/systems.ts';
 import { withEdits } from '../../../src/base/edits.ts';
+import { fateOf } from '../../../src/base/gap-fates.ts';
 import { repairLines } from '../../../src/output/report/repair-words.ts';
+import { listOpenGaps } from '../../../src/pipeline/summary.ts';
 import { check } from '../../analysis/engine/commands.ts';
 import { shop } from '../../support/readme.ts';
 import { errorsOf, repaired, repairFile, reported, reportOn } from './support.ts';
@@ -228,4 +230,26 @@ test('whatever one quick fix can cure, a repair applies or proposes', () => {
   });
   expect(outcomes.length).toBeGreaterThanOrEqual(15);
   expect(outcomes.filter(([, outcome]) => outcome !== 'repaired' && outcome !== 'proposed')).toEqual([]);
+});
+
+test('a warning that stays does not excuse an error of the same check', () => {
+  const text = `system S {
+    zone eu, us, asia
+    node web in eu
+    node db in asia
+    faults Some { outage 1 of [asia, us] }
+    faults None { outage 1 of [us] }
+  }`;
+  expect(errorsOf(text)).toHaveLength(1);
+  expect(repaired(text).outcome).not.toBe('sound');
+});
+
+test('a change that keeps a promise is preferred to a cheaper one that leaves it open', () => {
+  const repair = repaired(reported('opens-a-promise'));
+  expect(repair).toMatchObject({ outcome: 'repaired', addedNodes: 1 });
+  expect(listOpenGaps(reportOn(repair.text).systems[0]!).filter((gap) => fateOf(gap) !== 'runs')).toEqual([]);
+});
+
+test('a change is found although it takes more work to verify than a quick fix gets', () => {
+  expect(repaired(reported('hard-to-verify'))).toMatchObject({ outcome: 'repaired', addedNodes: 0 });
 });
