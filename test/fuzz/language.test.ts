@@ -3,15 +3,18 @@ import { describe, expect, it } from 'vitest';
 import { formatText } from '../../src/language/frontend/format/format.ts';
 import { nodeLibrary } from '../../src/language/frontend/node-library.ts';
 import { Workspace } from '../../src/language/frontend/workspace.ts';
-import { checkFile } from '../../src/pipeline/check.ts';
+import { defaultLimits } from '../../src/pipeline/api.ts';
+import { checkFile, soundSystems } from '../../src/pipeline/check.ts';
 import { samples } from '../language/frontend/samples.ts';
 import { readMap } from '../support/map-files.ts';
 import { fuzz, mutatedBytes, place } from '../support/mutations.ts';
+import { runScenarios } from '../support/run-scenarios.ts';
 import { tries } from '../support/tries.ts';
 import { callerSamples } from './caller-samples.ts';
 import { mutatedTokens, tokensOf } from './mutated-tokens.ts';
 import { networkSamples } from './network-samples.ts';
 import { serviceSamples } from './service-samples.ts';
+import { studySamples } from './study-samples.ts';
 
 const uri = 'file:///a.dsys';
 const texts = Object.values(samples);
@@ -51,13 +54,29 @@ describe.each(Object.entries(serviceSamples))('a mutated system with %s', (_, sa
   it('names, numbers and lines', async () => await fuzz(mutatedTokens([sample]), 300, checkAndFormat));
 });
 
-describe.each(Object.entries({ ...networkSamples, ...callerSamples }))('a mutated small file with %s', (_, sample) => {
+describe.each(Object.entries({ ...networkSamples, ...callerSamples, ...studySamples }))('a mutated small file with %s', (_, sample) => {
   it('starts from a text without syntax or type errors', () => {
     workspace.setText(uri, sample);
     expect(checkFile(workspace, uri).findings.filter(({ code }) => /^DS([01]|20)/.test(code))).toEqual([]);
   });
   it('bytes', async () => await fuzz(mutatedBytes([sample]), 400, checkAndFormat));
   it('names, numbers and lines', async () => await fuzz(mutatedTokens([sample]), 200, checkAndFormat));
+});
+
+/** The number of runs. Two seeds give a figure its interval. */
+function runBriefly(text: string): number {
+  workspace.setText(uri, text);
+  const limits = { ...defaultLimits, events: 5000, handlerSteps: 100_000 };
+  const request = { scenarios: [], seed: null, runs: 2, trace: false, summary: true, constants: {}, limits };
+  return soundSystems(workspace.check(uri)).flatMap((code) => runScenarios({ ...request, code }).results.flatMap(({ runs }) => runs))
+    .length;
+}
+
+it.each(Object.entries(studySamples))('a mutated scenario with %s runs without an exception', async (_, sample) => {
+  expect(runBriefly(sample)).toBeGreaterThan(0);
+  // Only a worker has a limit on memory, which so many nodes would reach.
+  const small = mutatedTokens([sample]).filter((text) => !/99999\b/.test(text));
+  await fuzz(small, 100, runBriefly);
 });
 
 it('a mutated small file with typing mistakes', async () => {

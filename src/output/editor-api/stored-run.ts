@@ -76,8 +76,8 @@ function toKind({ passed, isOpen, isNote }: { passed: boolean; isOpen: boolean; 
 /** @param release the version of this dsys. */
 export function toStoredView({ file, ending }: TracePart, release: string): RunView {
   const { header, trace, opening } = file;
-  const own = header.tool === release ? (opening?.view as Described | undefined) : undefined;
-  const described = own?.version === viewVersion ? own : describeRows(file);
+  const own = header.tool === release ? opening?.view : undefined;
+  const described = own && isDescribed(own) ? own : describeRows(file);
   const { durationMs, cause } = described;
   const knownMs = trace.truncated ? (trace.time.at(-1) ?? 0) / 1e6 : durationMs;
   const tables = tabulate(trace, durationMs);
@@ -98,6 +98,15 @@ export function toStoredView({ file, ending }: TracePart, release: string): RunV
     skipsSeeds: true,
     stored: { hasVerdict: opening !== undefined, ending, notes: listNotes(file, ending, knownMs, described !== own) },
   };
+}
+
+/** Checks only the parts that are read before the panel gets the view. The checksums vouch for the rest. */
+function isDescribed(view: object): view is Described {
+  const { version, durationMs, topology, cause } = view as Partial<Described>;
+  const hasLength = typeof durationMs === 'number' && durationMs > 0;
+  const hasNodes = Array.isArray(topology?.nodes) && topology.nodes.every((node) => typeof node?.name === 'string');
+  const hasSides = cause === null || (Array.isArray(cause?.sides) && cause.sides.every((side) => Array.isArray(side?.messages)));
+  return version === viewVersion && hasLength && hasNodes && hasSides;
 }
 
 function tabulate(trace: Trace, durationMs: number): Tables {

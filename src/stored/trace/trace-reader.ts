@@ -111,7 +111,7 @@ export class TraceReader {
     const header = value as Partial<TraceHeader> | null;
     if (typeof header !== 'object' || header === null || header.format !== traceFormat) throw this.noTrace();
     if (header.version !== traceVersion) {
-      throw new TraceFileError(`has version ${String(header.version)} of the format; this dsys reads only version ${traceVersion}`);
+      throw new TraceFileError(`has version ${JSON.stringify(header.version)} of the format; this dsys reads only version ${traceVersion}`);
     }
     const texts = [header.tool, header.file, header.content, header.system, header.scenario, header.digest];
     const numbers = [header.seed, header.end, header.sample];
@@ -166,7 +166,7 @@ export class TraceReader {
     if (Array.isArray(seal.records)) this.readTable(seal.table, seal.records, line);
     const confirmsTables = seal.whole === true || seal.tableChecksum !== undefined;
     if (confirmsTables && seal.tableChecksum !== this.tableChecksum?.toString()) throw this.changed();
-    if (seal.whole === true) this.checksum.addText(String(seal.truncated));
+    if (seal.whole === true) this.checksum.addText(String(seal.truncated === true));
     if (seal.checksum !== this.checksum.toString()) throw this.changed();
     this.confirmed = this.rows.length;
     if (confirmsTables) this.opening = this.unconfirmedOpening;
