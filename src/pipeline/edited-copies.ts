@@ -28,7 +28,7 @@ export function tryExpansionFixes(
   if (!findings.some(({ fixes }) => fixes?.length)) return findings;
   const workspace = getWorkspace();
   const check = (texts: Texts): readonly Finding[] => expandCopy(workspace, code, overrides, texts).findings;
-  const gate = new FixGate({ textOf: (uri) => workspace.text(uri), check }, allowances.asked);
+  const gate = new FixGate({ textOf: (uri) => workspace.text(uri), check, copiesOfParts: code.copies?.length ?? 0 }, allowances.asked);
   const known = [...workspace.check(code.uri).proposed, ...original.findings];
   return findings.map((finding) => gate.offer(finding, known));
 }

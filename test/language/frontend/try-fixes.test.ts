@@ -217,3 +217,10 @@ test('a worker finds the same fixes in a snapshot, even if the host spells its U
   const { findings } = checkSystem(files.check(uri).systems[0]!, { getWorkspace: () => copy });
   expect(findings.flatMap(({ fixes = [] }) => fixes)).toMatchObject([{ edits: [{ span: { uri: 'file:///real/sizes.dsys' }, text: '3' }] }]);
 });
+
+test('the copies of parts count against what may be tried while typing', () => {
+  const typing = new Workspace({ ...host, fixAllowance: allowances.typing });
+  const withCopies = (count: number) => `part P { node n }\nsystem S { part p[${count}] = P()  node web (capacty: 5/s) }`;
+  const [few, many] = [2, 200].map((count) => check(withCopies(count), typing).find(({ severity }) => severity === 'error')!);
+  expect([few!.fixes?.length, many!.fixes, many!.untried?.fixes?.length]).toEqual([1, undefined, 1]);
+});

@@ -86,7 +86,7 @@ export class EarlyValues {
   }
 
   private elaborateConstant(node: ast.Const): Known {
-    const zones = placedZones(node, []);
+    const zones = placedZones(node, new Set());
     const { code, type } = zones ? placementConstant(node, zones) : elaborateConstant(node, this.scope, this.scratch);
     return { value: code.value, type };
   }
