@@ -36,7 +36,10 @@ export class Notes {
   check(written: AstNode, type: Type | 'zone', write: () => ast.Expression): void {
     if (this.checked.has(written)) return;
     this.checked.add(written);
-    this.checks.push({ value: write(), type });
+    const value = write();
+    // The type checker asks where a name stands, and a new expression is in no line yet.
+    if (value.$container === undefined) Object.assign(value, { $container: written.$container });
+    this.checks.push({ value, type });
   }
 
   failLine(node: AstNode): void {
