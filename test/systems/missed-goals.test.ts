@@ -42,12 +42,15 @@ function compareViews(text: string): string[] {
       const own = cells.filter((_, at) => columns[at]!.faultModels.includes(model));
       const unshared = cells.filter((_, at) => `${columns[at]!.faultModels}` === model);
       const label = `${name} under ${model}\n${text}`;
+      // An accepted harm must not hide what is open besides, so such a cell has both.
+      const isAcceptedButOpen =
+        checked.code.acceptances.length > 0 && own.some(({ status, outcomes }) => status === 'not-checked' && outcomes.length > 0);
       if (!ofCheck.includes(name))
         expect(
           unshared.filter(({ status, isAccepted }) => status === 'stops' && !isAccepted),
           label,
         ).toEqual([]);
-      else if (own.length > 0) expect(own.map(({ status }) => status).join(), label).toMatch(/stops|unsafe/);
+      else if (own.length > 0 && !isAcceptedButOpen) expect(own.map(({ status }) => status).join(), label).toMatch(/stops|unsafe/);
     }
     return ofCheck;
   });
