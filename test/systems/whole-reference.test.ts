@@ -91,8 +91,11 @@ test('a goal for downtime or recovery is met exactly if it is after each set of 
       const message = `${key}: down for ${least}..${most} s after ${describeSet(sets[times.indexOf(least)])}`;
       tally.compare(cells[key], judge(most <= limit, least > limit), message);
       if (!rto || cells[key] === 'open') continue;
-      const said = (assess(card, service.name, model.name).recovery?.slowest.time ?? 0) / 1e9;
-      expect(said, message).toBeGreaterThanOrEqual(least);
+      const { recovery } = assess(card, service.name, model.name);
+      const said = (recovery?.slowest.time ?? 0) / 1e9;
+      // A goal can be missed already, while the report says that some routes weren't timed.
+      const isPartial = cells[key] === 'breaks' && recovery?.gaps.some((gap) => gap.kind === 'recovery' && gap.limit === 'routes');
+      if (!isPartial) expect(said, message).toBeGreaterThanOrEqual(least);
       expect(said, message).toBeLessThanOrEqual(most);
     }
   });
