@@ -91,3 +91,16 @@ test('a doubt about cut links hides no stop that needs no cut', () => {
   }`;
   expect(compareViews(text)).toEqual(['Shop']);
 });
+
+test('a service that has no route to its store is down in the table, although a `survives` line judges it', () => {
+  const text = `system S {
+    node web  node db  node spare  node aux  node replica[2] (nat: true)  node ledger
+    seed 7  link random(nodes, degree: 2)
+    standby replica of db (lag: 1s, failover: 1s)
+    faults Bad { crash 1 of spare }
+    service Shop { needs ledger  survives Bad }
+    service Ledger { needs atleast(1, db) }
+    dependencies of ledger { needs Ledger }
+  }`;
+  expect(compareViews(text)).toEqual(['Shop']);
+});
