@@ -4,6 +4,7 @@
  */
 import { allLines, type Design, type Group, leavesOf, named, namesOf } from './design.ts';
 import { sourceOf, textOf, writeBlock } from './print.ts';
+import { countAgreeing } from './reference/lies.ts';
 
 /** The first system of the file means the design. */
 export const packedTextOf = (design: Design): string => (design.packing === 0 ? textOf(design) : new Packer(design).file());
@@ -93,7 +94,15 @@ class Packer {
     const originals = [...standbys, ...backups, ...rebuilds].map(({ original }) => original);
     const dealt = allLines(this.design).flatMap(({ need }) => leavesOf(need).flatMap((leaf) => (leaf.owner ? leaf.name : [])));
     const isWhole = [...originals, ...namesOf(standbys), ...namesOf(dependencies), ...dealt].includes(name);
+    if (this.comparesAllAnswers(name, size)) return false;
     return size > 1 && !isWhole && !this.holders.has(this.findLine(name)) && !this.lines.some((line) => line.includes(`corrupt ${name} `));
+  }
+
+  /** If all nodes of a group are needed, their answers must match. Those of copies count as different things, where one liar is enough. */
+  private comparesAllAnswers(group: string, size: number): boolean {
+    if (!this.design.models.some(({ budgets }) => budgets.some(({ kind }) => kind === 'byzantine'))) return false;
+    const leaves = allLines(this.design).flatMap(({ need }) => leavesOf(need));
+    return leaves.some((leaf) => leaf.name === group && countAgreeing(leaf, size) >= size);
   }
 
   /** No parameter takes a domain, a backup or a link. */

@@ -38,7 +38,7 @@ export function listMisled(design: Design, liars: readonly string[]): string[] {
 }
 
 /** The weight of the nodes whose answers must match. */
-function countAgreeing(leaf: Leaf, total: number): number {
+export function countAgreeing(leaf: Leaf, total: number): number {
   if (leaf.kind === 'part' || leaf.kind === 'all') return total;
   if (leaf.kind === 'majority') return Math.floor(total / 2) + 1;
   if (leaf.kind === 'share') return Math.ceil((leaf.percent * total) / 100);
