@@ -42,12 +42,15 @@ function compareViews(text: string): string[] {
       const own = cells.filter((_, at) => columns[at]!.faultModels.includes(model));
       const unshared = cells.filter((_, at) => `${columns[at]!.faultModels}` === model);
       const label = `${name} under ${model}\n${text}`;
+      // An accepted harm must not hide what is open besides, so such a cell has both.
+      const isAcceptedButOpen =
+        checked.code.acceptances.length > 0 && own.some(({ status, outcomes }) => status === 'not-checked' && outcomes.length > 0);
       if (!ofCheck.includes(name))
         expect(
           unshared.filter(({ status, isAccepted }) => status === 'stops' && !isAccepted),
           label,
         ).toEqual([]);
-      else if (own.length > 0) expect(own.map(({ status }) => status).join(), label).toMatch(/stops|unsafe/);
+      else if (own.length > 0 && !isAcceptedButOpen) expect(own.map(({ status }) => status).join(), label).toMatch(/stops|unsafe/);
     }
     return ofCheck;
   });
@@ -85,6 +88,19 @@ test('a doubt about cut links hides no stop that needs no cut', () => {
     node aux
     faults Both { pause 1 of db with (for: 61s)  cut 1 of nodes }
     service Shop { needs serving(160/s, db) }
+  }`;
+  expect(compareViews(text)).toEqual(['Shop']);
+});
+
+test('a service that has no route to its store is down in the table, although a `survives` line judges it', () => {
+  const text = `system S {
+    node web  node db  node spare  node aux  node replica[2] (nat: true)  node ledger
+    seed 7  link random(nodes, degree: 2)
+    standby replica of db (lag: 1s, failover: 1s)
+    faults Bad { crash 1 of spare }
+    service Shop { needs ledger  survives Bad }
+    service Ledger { needs atleast(1, db) }
+    dependencies of ledger { needs Ledger }
   }`;
   expect(compareViews(text)).toEqual(['Shop']);
 });
