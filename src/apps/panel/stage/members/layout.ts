@@ -39,6 +39,8 @@ export interface ColumnOptions extends Size {
   /** These groups keep their columns, however light they are. */
   readonly named: ReadonlySet<string>;
   readonly measureTitle: (stack: Stack) => number;
+  /** Such a stack has one tile, which fills its column. */
+  readonly isLone?: (stack: Stack) => boolean;
 }
 
 export const sideGap = 36;
@@ -50,7 +52,7 @@ const tileAspect = 1.5;
 const maxNamedColumns = 5;
 
 export function layOutColumns(members: readonly Member[], options: ColumnOptions): Column[] {
-  const { width, height, measureTitle } = options;
+  const { width, height, measureTitle, isLone } = options;
   const stacks = listStacks(members, options);
   const gaps = [0, ...stacks.slice(1).map(({ side }, at) => (side === stacks[at]?.side ? columnGap : sideGap))];
   const free = gaps.reduce((rest, gap) => rest - gap, width);
@@ -64,7 +66,7 @@ export function layOutColumns(members: readonly Member[], options: ColumnOptions
   });
   const cells = new Map([...Map.groupBy(placed, findEqualWeight)].map(([weight, alike]) => [weight, weight && fitCell(alike, height)]));
   return placed.map((column) => {
-    const cell = cells.get(findEqualWeight(column));
+    const cell = !isLone?.(column) && cells.get(findEqualWeight(column));
     return { ...column, tiles: cell ? layOutGrid(column, cell) : layOutTiles(column, { x: column.x, y: 0, width: column.width, height }) };
   });
 }

@@ -47,7 +47,7 @@ export function Members(props: PictureProps): VNode {
     const members = listMembers(roster, sides, faults);
     const uncounted = members.flatMap(({ rank, group }) => (rank === ranks.uncounted && group) || []);
     const named = new Set([...roster.kept, ...(new Set(uncounted).size <= maxUncounted ? uncounted : [])]);
-    return layOutColumns(members, { width: room.width, height, named, measureTitle });
+    return layOutColumns(members, { width: room.width, height, named, measureTitle, isLone: (stack) => isLone(film, stack) });
   }, [sides, room.width, height]);
   const needed = agrees && isCountDecisive(props, roster, sides) ? roster.needed : undefined;
   return useMemo(() => {
@@ -71,6 +71,11 @@ function measureStack(film: Film, roster: Roster, stack: Stack): number {
   const isNamed = stack.members.every(({ node }) => film.account.named.has(node));
   const names = isNamed ? stack.members.map(({ node }) => nameNode(film, node)) : [];
   return Math.min(150, Math.max(...[nameStack(film, roster, stack), ...names].map((name) => measure(name, fonts.strong))) + 6);
+}
+
+/** Whether it is one uncounted node, whose name is that of its group. */
+function isLone(film: Film, { group, members, rank }: Stack): boolean {
+  return rank === ranks.uncounted && members.every(({ node }) => nameNode(film, node) === group);
 }
 
 function isCountDecisive(
@@ -121,7 +126,8 @@ function drawHead({ film, moment, roster, columns, marks, choose }: Scene, colum
   const numbers = marks.get(`column ${columns.indexOf(column)}`) ?? [];
   const whole = nameStack(film, roster, column);
   const indent = 2 + (numbers.length > 0 ? numbers.length * markSize + 4 : 0);
-  const name = shorten(whole, width - indent, fonts.strong);
+  const isInTile = isLone(film, column) && measure(whole, fonts.strong) < width;
+  const name = isInTile ? '' : shorten(whole, width - indent, fonts.strong);
   const isPart = columns.some((other) => other !== column && other.side === side && other.rank !== ranks.uncounted);
   const share = roster.noun && rank !== ranks.uncounted && isPart ? formatWeight(roster, weight) : '';
   const state = describeState(roster, column, condition);

@@ -69,7 +69,7 @@ function buildRoster(film: Footage): Roster {
     needed: votes?.needed,
     noun: isWeighted ? (topology.weightName ?? 'weight') : null,
     box,
-    groups: groupNodes(topology, counted, kept, Boolean(account.explanation?.trigger.phase)),
+    groups: groupNodes(film, counted, kept, hasStrays(film, nodes, counted)),
     named,
     kept,
     absent: new Set(all.filter((node) => absent.includes(topology.nodes[node]?.name ?? ''))),
@@ -98,15 +98,29 @@ function listQuorums({ system, account, topology }: Footage): Set<number>[] {
   return quorums.length === 2 ? quorums.map((names) => new Set(names.flatMap((name) => indices.get(name) ?? []))) : [];
 }
 
+/** Whether a split takes an uncounted node from the members of its zone to others, whose zone would seem to be its own. */
+function hasStrays({ topology, run }: Footage, drawn: readonly number[], counted: Roster['counted']): boolean {
+  const listZones = (nodes: Iterable<number>): Set<number | undefined> => new Set(Array.from(nodes, (node) => topology.nodes[node]?.zone));
+  const uncounted = new Set(drawn).difference(counted);
+  const ofMembers = listZones(counted.keys());
+  const sides = run.bands.flatMap(({ reach }) => (reach?.kind === 'sides' ? reach.sides : []));
+  return sides.some((side) => {
+    const heads = listZones(side.filter((node) => counted.has(node)));
+    const guests = listZones(side.filter((node) => uncounted.has(node)));
+    return heads.size > 0 && !guests.intersection(ofMembers).isSubsetOf(heads);
+  });
+}
+
 type Grouping = (node: number) => Group | undefined;
 
 /** By the kind of domain that the words name; otherwise by zone, by any domain, by role or by node group. */
 function groupNodes(
-  topology: TopologyView,
+  { topology, account }: Footage,
   counted: ReadonlyMap<number, number>,
   named: ReadonlySet<string>,
-  isStep: boolean,
+  mixesZones: boolean,
 ): Roster['groups'] {
+  const isStep = Boolean(account.explanation?.trigger.phase);
   const { nodes, zones, domains = [] } = topology;
   const voters = [...counted.keys()];
   const namedKinds = domains.filter(({ name }) => named.has(name)).map(({ kind }) => kind);
@@ -115,7 +129,7 @@ function groupNodes(
   const [chosen] = [
     ...namedKinds.map((kind) => groupByDomain(topology, kind)).filter((grouping) => voters.some(grouping)),
     ...(namedZone >= 0 ? [groupByZone(topology, listOuterZones(topology, namedZone).length)] : []),
-    ...[groupByZone(topology, Infinity), groupByDomain(topology, domains[0]?.kind)].filter(divides),
+    ...[...(mixesZones ? [] : [groupByZone(topology, Infinity)]), groupByDomain(topology, domains[0]?.kind)].filter(divides),
   ];
   const votingGroups = new Set(voters.map((node) => nodes[node]?.group));
   const findGroup = (node: number): Group | undefined => {
