@@ -148,27 +148,40 @@ function labelGoal(sheet: Sheet, { goalMs, limit }: Plot, { xOf, endMs, bottom, 
   return label;
 }
 
-/** The margin counts those who never hear, and names the first that are running. */
-function labelMissing(sheet: Sheet, { members, facts }: Plot, { right, width, bottom, top, points, dot }: Layout, stacks: Box[]): void {
+/** The margin names those who never hear. Those that a fault has hit count only if there are no others. */
+function labelMissing(sheet: Sheet, { members, facts }: Plot, layout: Layout, stacks: Box[]): void {
+  const { right, width, bottom, top, bands, points, dot } = layout;
   const missing = members.filter(({ timeMs }) => timeMs === Infinity);
   if (missing.length === 0) return;
   const running = missing.filter(({ fault }) => !fault);
+  const told = new Set(running.length > 0 ? running : missing);
   const x = right + neverGap;
   const room = width - x;
+  let isMarked = false;
+  for (const band of bands) {
+    const unheard = band.members.filter(({ timeMs }) => timeMs === Infinity);
+    const lastY = unheard.reduce((y, { node }) => Math.min(y, (points.get(node) as Point).y), band.bottom) - dot / 2 - 10;
+    const rows = Math.floor((lastY - band.top - (band.top === top ? -6 : 8)) / 16) + 1;
+    const lines = listMissing(
+      unheard.filter((member) => told.has(member)),
+      rows,
+    );
+    const firstY = lastY - 16 * (lines.length - 1);
+    for (const [at, line] of lines.entries()) sheet.place({ ...line, room }, [{ x, y: firstY + 16 * at }], stacks);
+    if (lines.length > 0 && rows > lines.length)
+      isMarked ||= Boolean(sheet.place({ text: '', facts: facts.never }, [{ x, y: firstY - 19 }], stacks));
+  }
   const middle: Spot = { x: x + room / 2, y: bottom + axisDrop, anchor: 'middle' };
-  const highest = missing.reduce((y, { node }) => Math.min(y, (points.get(node) as Point).y), bottom) - dot / 2 - 10;
-  const named = (running.length > 0 ? running : missing).slice(0, maxNamed);
-  const more = missing.length - named.length;
-  const lines: Wording[] = [
-    ...named.map(({ name, node }) => ({ text: name, node, look: 'clear', room })),
-    ...(more > 0 ? [{ text: `${formatCount(more)} more`, room }] : []),
-  ];
-  const firstY = highest - 16 * (lines.length - 1);
-  const hasList = firstY - 28 > top - 12;
-  if (hasList) for (const [at, line] of lines.entries()) sheet.place(line, [{ x, y: firstY + 16 * at }], stacks);
-  const isMarked = hasList && sheet.place({ text: '', facts: facts.never }, [{ x, y: firstY - 19 }], stacks);
   const never: Wording = { text: 'never', font: 'bold', look: 'bad', facts: isMarked ? [] : facts.never };
   sheet.place(never, [middle, { ...middle, x: width, anchor: 'end' }]);
+}
+
+/** The first names and a count of the others, or nothing if no name fits. */
+function listMissing(members: readonly Member[], rows: number): Wording[] {
+  const count = Math.min(maxNamed, members.length <= rows ? rows : rows - 1);
+  if (count <= 0) return [];
+  const names = members.slice(0, count).map(({ name, node }): Wording => ({ text: name, node, look: 'clear' }));
+  return members.length > count ? [...names, { text: `${formatCount(members.length - count)} more` }] : names;
 }
 
 /** The last of a band is named on its right, where no dot can be. */
