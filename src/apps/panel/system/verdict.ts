@@ -39,8 +39,11 @@ export function tellVerdict({ overview: { headline, notChecked, rows, promises }
   ];
 }
 
-function tellInjected({ run }: Located<Headline>): (Node | string)[] {
-  if (!run?.actions.length) return [];
+function tellInjected({ run, explanation }: Located<Headline>): (Node | string)[] {
+  if (!run) return [];
+  const at = explanation?.outcome.kind === 'violated' ? explanation.outcome.at : null;
+  const when = at ? ` at ${formatTime(at)}` : '';
+  if (run.actions.length === 0) return rich(`This happens${when} in the generated run \`${run.scenario.name}\`. `);
   return rich(`This happens in a run that injects ${listed(run.actions, 2)} at ${formatTime(run.start)}. `);
 }
 
