@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { formatBandwidth } from '../../../../base/units.ts';
 import { gaugeAt } from '../../../../theory/paths/gauges.ts';
 import { listLeaving } from '../../../../theory/paths/link-loads.ts';
-import { type CaptionRequest, CaptionRoom } from '../captions.ts';
+import { type CaptionRequest, CaptionRoom, type Disc } from '../captions.ts';
 import { FactMarks, markSize, ofFacts } from '../fact-mark.tsx';
 import { along, type Box, distance, type Point } from '../geometry.ts';
 import { measure } from '../page.ts';
@@ -15,6 +15,8 @@ interface Label extends Omit<CaptionRequest, 'sizes'> {
   readonly look: string;
   readonly isPill?: boolean;
   readonly facts?: readonly number[];
+  /** If it has a link's name, it leaves its place to keep clear of these. */
+  readonly shunned?: readonly Disc[] | undefined;
 }
 
 const maxFigures = 5;
@@ -52,6 +54,8 @@ export function drawLabels(scene: LoadScene): VNode[] {
     if (!layout.isInside(label.beside)) return [];
     const size = { width: measureLabel(label) + markSize * (label.facts?.length ?? 0), height: label.isPill ? 20 : 16 };
     const request = { ...label, sizes: [size] };
+    const clear = label.shunned && captions.placeNear(label.beside, size, label.shunned);
+    if (clear) return drawLabel(label, clear);
     const box = needed.includes(label) ? (captions.insist(request) ?? captions.placeNear(label.beside, size)) : captions.place(request);
     return box ? drawLabel(label, box) : [];
   });
@@ -83,21 +87,30 @@ function labelGauge(gauge: number, scene: LoadScene): Label {
   const label = { look, isPill: look !== 'hue-0', facts: gauge === reading.busiest[0] ? listLoadFacts(share, scene) : [] };
   if (kind !== 'link') return { ...labelNode(from, look, scene), ...label, text: `${kind} ${meter.format(share)}` };
   const isAgainstDetour = reading.detour.some((arc) => meter.arcs.from[arc] === to && meter.arcs.to[arc] === from);
+  const told = scene.account?.facts.find(({ number }) => label.facts.includes(number))?.fact;
+  const name = told?.kind === 'link-load' && told.names.length === 1 ? told.names.find((each) => !each.includes(' ')) : undefined;
   return {
     ...label,
     ...placeBesideArc(gauge, findClearShare(gauge, scene), isAgainstDetour ? -1 : 1, scene),
-    text: meter.format(share),
+    text: [name, meter.format(share)].filter(Boolean).join(' '),
+    shunned: name ? sampleLinks(meter.links, scene) : undefined,
   };
 }
 
 /** How far along an arc its figure can't be taken for that of a link which crosses it. */
-function findClearShare(arc: number, { meter, layout }: LoadScene): number {
+function findClearShare(arc: number, scene: LoadScene): number {
+  const { meter, layout } = scene;
   const usual = meter.arcs.copyOf(arc) % 2 === 0 ? 0.4 : 0.25;
   if (meter.links.length > maxAvoided) return usual;
-  const others = meter.links.filter((link) => !link.includes(arc)).map(([first = 0]) => layout.curveOf(first));
-  const points = others.flatMap((curve) => Array.from({ length: samples }, (_, at) => along(curve, (at + 0.5) / samples)));
+  const others = meter.links.filter((link) => !link.includes(arc));
+  const points = sampleLinks(others, scene);
   const isClear = (share: number): boolean => points.every((point) => distance(point, along(layout.curveOf(arc), share)) > clearance);
   return [usual, 0.3, 0.2, 0.5].find(isClear) ?? usual;
+}
+
+function sampleLinks(links: LoadScene['meter']['links'], { layout }: LoadScene): Disc[] {
+  const curves = links.length > maxAvoided ? [] : links.map(([first = 0]) => layout.curveOf(first));
+  return curves.flatMap((curve) => Array.from({ length: samples }, (_, at) => ({ ...along(curve, (at + 0.5) / samples), radius: 4 })));
 }
 
 /** The name that the headline has for the only cut link. */
