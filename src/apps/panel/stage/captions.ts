@@ -35,8 +35,11 @@ export class CaptionRoom {
     private readonly room: Size,
   ) {}
 
-  place(request: CaptionRequest): Caption | null {
-    return this.take(listCandidates(request).find((box) => this.isFree(box)));
+  /** Clear of the `shunned` discs if its fullest version can be. */
+  place(request: CaptionRequest, shunned: readonly Disc[] = []): Caption | null {
+    const candidates = listCandidates(request);
+    const clear = candidates.find((box) => box.version === 0 && this.isFree(box) && this.isFree(box, shunned));
+    return this.take(clear ?? candidates.find((box) => this.isFree(box)));
   }
 
   /** As near to a point as it can, and clear of the `shunned` discs unless that takes it far away. */

@@ -60,8 +60,9 @@ export function deriveTopology(system: string, { graph, columns }: WhatIfMap): T
   };
 }
 
+/** If the overview leaves nodes out, the picture may have ways around its single points. */
 export function markSinglePoints(topology: TopologyView, overview: TopologyOverview | undefined): TopologyView {
-  if (!overview) return topology;
+  if (!overview || overview.behindHosts) return topology;
   const cutNodes = new Set(overview.cutNodes);
   const bridges = new Set(overview.bridges?.flatMap((ends) => [ends.join(), ends.toReversed().join()]));
   const { nodes, links } = topology;

@@ -131,8 +131,15 @@ export class NetworkLabels {
   /** It may cover dots, but no node that has a text. */
   private placeSurely(request: CaptionRequest): Caption | null {
     const { room, layout } = this;
-    const beside = layout.innerTexts.some(Boolean) ? room.place(request) : room.insist(request);
+    const beside = layout.innerTexts.some(Boolean) ? room.place(request, this.listNeighbors(request.beside)) : room.insist(request);
     return beside ?? room.placeNear(request.beside, request.sizes.at(-1) as Size);
+  }
+
+  /** The places above and below the other nodes, where a text would seem to be theirs. */
+  private listNeighbors(own: Point): Disc[] {
+    const { points, radius } = this.layout;
+    const others = points.filter((point) => distance(point, own) > 0);
+    return others.flatMap(({ x, y }) => [-radius, radius].map((drop) => ({ x, y: y + drop, radius })));
   }
 
   /** Without arcs, a node's zone is part of its caption, unless a map shows where it is. */

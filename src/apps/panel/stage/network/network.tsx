@@ -93,6 +93,9 @@ export function Network(props: PictureProps): VNode {
     topology.nodes.some(({ isSinglePoint }, node) => isSinglePoint && !faults.conditionOf(node)) && (
       <Key path={icons.dot} look="warn" text="its loss alone splits the network" />
     ),
+    links.some((link) => link.isSinglePoint && faults.carries(link)) && (
+      <Key path={icons.line} look="warn" text="its cut alone splits the network" />
+    ),
     moment.culprits.length > 0 && <Key path={icons.dot} look="bad" text="broke here" />,
     isCrowded(topology) && !topology.complete && <span>too many links to draw</span>,
     backing.length > 0 && <Key path={icons.arrow} text="led to this decision" />,
