@@ -77,6 +77,12 @@ function describeLinks(action: string, { from, to, isOneWay, copy }: FaultReach 
   return `${isEach ? 'all links' : `the links ${between}`} ${condition ? `are ${condition}` : `${verb} messages`}`;
 }
 
+/** "`a` – `b`: cut", or undefined for a fault that isn't of links. */
+export function describeLinksBriefly({ reach, action }: BandView, topology: TopologyView): string | undefined {
+  if (reach?.kind !== 'links') return undefined;
+  return `${nameNodes(reach.from, topology)} ${reach.isOneWay ? '→' : '–'} ${nameNodes(reach.to, topology)}: ${action}`;
+}
+
 /** A zone, ranges of groups, or else a count. */
 export function nameNodes(nodes: readonly number[], topology: TopologyView): string {
   if (nodes.length > 1 && nodes.length === topology.nodes.length) return 'all nodes';

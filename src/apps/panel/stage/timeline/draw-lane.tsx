@@ -299,14 +299,17 @@ function drawOutages(playback: Playback, durationMs: number, { width, height }: 
   };
   const out = sum(isOut);
   const down = sum((status) => isOut(status) && status.tone === 'stops');
-  const hasPauses = out.some((count, bin) => count !== down[bin]);
+  const paused = out.map((count, bin) => count - (down[bin] as number));
+  const [from = 0, to = 0] = findExtent(paused, width);
+  const hasPauses = to > from;
+  const end = Math.min(width, Math.max(to, from + measure('paused')));
   const top = hasPauses ? 16 : 4;
   const draw = (sums: readonly number[]): string => barsOf(sums, boxes.length, width, height, top - height);
   return (
     <>
       {hasPauses && <path class="bars warn" d={draw(out)} />}
       <path class="bars bad" d={draw(down)} />
-      {hasPauses && <Line text="paused" x={width - 4} y={8} anchor="end" ink="warn" />}
+      {hasPauses && <Line text="paused" x={end} y={8} anchor="end" ink="warn" />}
     </>
   );
 }

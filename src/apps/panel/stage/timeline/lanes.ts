@@ -204,7 +204,8 @@ function listDecided({ shown, account, run }: Film): LaneOf<'count'>[] {
 
 /** A rival gets a second row. With more leaders at once, each has a shard. */
 export function listLeaders({ shown, run }: Film, minReigns: number = 2): LaneOf<'leaders'>[] {
-  if (shown.table.lines.filter(({ kind }) => kind === 'leader').length !== 1) return [];
+  const [line, ...others] = shown.table.lines.filter(({ kind }) => kind === 'leader');
+  if (!line || others.length > 0) return [];
   const reigns = shown.listReigns(run);
   if (reigns.length < minReigns || reigns.length > maxReigns) return [];
   const rows: Reign[][] = [];
@@ -213,5 +214,13 @@ export function listLeaders({ shown, run }: Film, minReigns: number = 2): LaneOf
     if (free) free.push(reign);
     else rows.push([reign]);
   }
-  return rows.length <= 2 ? [{ kind: 'leaders', name: 'leader', rows }] : [];
+  return rows.length <= 2 ? [{ kind: 'leaders', name: nameLeaders(run, line.deployment), rows }] : [];
+}
+
+/** Among several boxes, it says whose they are, unless another deployment has the same members. */
+function nameLeaders({ playback, scene }: Film['run'], deployment: number): string {
+  const boxes = playback?.diagram.boxes ?? [];
+  const members = new Set(scene.members[deployment]);
+  const [own, ...others] = boxes.filter(({ isService, component, nodes }) => !isService && component >= 0 && members.has(nodes[0] ?? -1));
+  return own && others.length === 0 && boxes.length > 1 ? `leader of ${own.name}` : 'leader';
 }

@@ -3,7 +3,7 @@
 import { uniqueBy } from '../../../../base/unique-by.ts';
 import { formatInstant } from '../../../../base/units.ts';
 import { isOut } from '../../../../output/diagram/story.ts';
-import { describePeriod, groupBands } from '../../../../output/editor-api/band-words.ts';
+import { describeLinksBriefly, describePeriod, groupBands } from '../../../../output/editor-api/band-words.ts';
 import type { Film } from '../film.ts';
 import { measure } from '../page.ts';
 
@@ -24,6 +24,8 @@ export interface Mark {
 const maxMarks = 40;
 /** If there are no more faults and violations than this, no text hides the sign of one. */
 const maxReserved = 4;
+/** In pixels. The text of a narrower band begins after it. */
+const maxNarrowBand = 48;
 
 /** The most important first. */
 export function listMarks(film: Film): Mark[] {
@@ -38,6 +40,7 @@ export function listMarks(film: Film): Mark[] {
       untilMs: same[0]?.toMs,
       kind: 'fault',
       text: describePeriod(same, film.run).replaceAll('`', ''),
+      shortText: same[0] && describeLinksBriefly(same[0], film.run.topology)?.replaceAll('`', ''),
     }),
   );
   const ends = groups.flatMap(([band]): Mark | [] =>
@@ -125,7 +128,7 @@ export function placeInRows(given: readonly Mark[], xOf: (timeMs: number) => num
   const bands = marks.filter(({ untilMs }) => untilMs !== undefined);
   const first = placeMarks(bands, xOf, width).filter(({ textX }) => textX !== null);
   const rest = marks.filter(
-    (mark) => !first.some(({ text, timeMs }) => [mark.text, mark.textBefore].includes(text) && timeMs === mark.timeMs),
+    (mark) => !first.some(({ text, timeMs }) => [mark.text, mark.textBefore, mark.shortText].includes(text) && timeMs === mark.timeMs),
   );
   const apart = [first, placeMarks(rest, xOf, width)];
   return rateMarks(apart.flat()) > rateMarks(together) ? apart : [together];
@@ -155,7 +158,9 @@ function placeMarks(marks: readonly Mark[], xOf: (timeMs: number) => number, wid
     if (!reserved.has(mark) && !takeSign(mark)) return [];
     const measureText = (text: string): number => measure(text, mark.kind === 'violation' ? '600 12px' : '12px') + 6;
     const before = mark.textBefore ?? mark.text;
+    const bandEnd = xOf(mark.untilMs ?? mark.timeMs) - x;
     const versions = [
+      ...(bandEnd > 11 && bandEnd < Math.min(maxNarrowBand, measureText(mark.text)) ? [{ text: mark.text, textX: bandEnd + 4 }] : []),
       { text: mark.text, textX: 11 },
       { text: before, textX: -5 - measureText(before) },
       ...(mark.shortText ? [11, -5 - measureText(mark.shortText)].map((textX) => ({ text: mark.shortText as string, textX })) : []),

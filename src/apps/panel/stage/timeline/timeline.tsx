@@ -46,22 +46,27 @@ export function Timeline({ film, marks, timeMs, width: whole, player }: Timeline
   const heights = lanes.map((lane) => measureLane(lane, lanes.length === 1));
   const findBottom = (count: number): number => heights.slice(0, count).reduce((y, height) => y + laneGap + height, top);
   const height = findBottom(lanes.length);
+  const tracks = useMemo(
+    () =>
+      lanes.map((lane, at) => (
+        <g class={`track of-${lane.kind}`} transform={`translate(0 ${findBottom(at) + laneGap})`}>
+          {drawLane(lane, { film, xOf, width, height: heights[at] as number })}
+        </g>
+      )),
+    [lanes, marks, isFocused, width],
+  );
   const still = useMemo(
     () => (
       <>
         {drawBands({ film, xOf, width, height })}
-        {lanes.map((lane, at) => (
-          <g class={`track of-${lane.kind}`} transform={`translate(0 ${findBottom(at) + laneGap})`}>
-            {drawLane(lane, { film, xOf, width, height: heights[at] as number })}
-          </g>
-        ))}
+        {tracks.filter((_, at) => lanes[at]?.kind !== 'calls')}
         <path class="base" d={`M0 ${height}H${width}`} />
         {rows.map((row, at) => (
           <g transform={`translate(0 ${at * markHeight})`}>{row.map(drawMark)}</g>
         ))}
       </>
     ),
-    [lanes, marks, isFocused, width],
+    [tracks],
   );
   const ticks = useMemo(() => listTicks(film.zeroMs, fromMs, toMs, width), [still]);
   const drag = (event: PointerEvent): void => {
@@ -117,6 +122,8 @@ export function Timeline({ film, marks, timeMs, width: whole, player }: Timeline
               </text>
             ))}
           <path class="cursor" d={`M${xOf(timeMs)} ${lanes[0]?.kind === 'branch' ? height - 2 : top}V${height + 8}`} />
+          {/* The cursor passes behind the counts of calls. */}
+          {tracks.filter((_, at) => lanes[at]?.kind === 'calls')}
         </svg>
         <span class="now" style={{ left: `${clockX - half}px`, top: `${height + 5}px`, width: `${2 * half}px` }}>
           {clock}
