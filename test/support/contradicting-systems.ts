@@ -195,3 +195,44 @@ system Printers {
   faults Gc { pause 1 of worker with (for: 2s) }
   run Lease on worker
 }`;
+
+export const bystanders = `import Bitcoin from "dsys/products"
+system Coin {
+  zone east, west
+  node miner[8] in [east, west]
+  node exchange in east
+  node shop in west
+  faults Firewall { partition with (for: 4h) }
+  run Bitcoin(confirmations: 2) as coin on miner
+}`;
+
+export const rings = `import Flooding from "dsys/broadcast/flooding"
+system Sensors {
+  node barn[6] (forwards: false)
+  node field[6] (forwards: false)
+  node mast (forwards: false)
+  link ring(barn) with (latency: 15ms)
+  link ring(field) with (latency: 15ms)
+  link mast -- barn[0] + field[0] with (latency: 40ms)
+  faults OneDead { crash any node }
+  run Flooding(ttl: 12) as alarm on nodes
+  requires reach(Heard) >= 90%
+  scenario MastDead under OneDead (duration: 6s, seeds: 1) {
+    at 1s crash(mast)
+    at 2s call Flood() from barn[3] to barn[3]
+  }
+}`;
+
+export const detour = `system Metro {
+  node core[2] (forwards: true)
+  node dc (forwards: true)
+  link core[0] -- core[1] with (bandwidth: 40Gbps, latency: 1ms)
+  link main = dc -- core[0] with (bandwidth: 40Gbps, latency: 1ms)
+  link spare = dc -- core[1] with (bandwidth: 10Gbps, latency: 4ms)
+  traffic dc -> core[0] with (rate: 14Gbps)
+  faults Backhoe { cut any link }
+  requires link_utilization <= 85%
+  scenario MainCut under Backhoe (duration: 30s, seeds: 1) {
+    at 10s cut(dc, core[0])
+  }
+}`;

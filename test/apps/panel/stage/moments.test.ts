@@ -5,13 +5,16 @@ import { type FailureScenarioResult, requests } from '../../../../src/output/edi
 import { protocolVersion } from '../../../../src/output/editor-api/panel-messages.ts';
 import type { RunView } from '../../../../src/output/editor-api/view-model.ts';
 import {
+  bystanders,
   chat,
   coin,
+  detour,
   election,
   lease,
   missingKey,
   orders,
   regions,
+  rings,
   shelves,
   store,
   tickets,
@@ -122,6 +125,32 @@ describe.runIf(hasBrowser)('in a small panel', () => {
     expect(await panel.page.locator('.chain.loses .decision.is-undone').count()).toBeGreaterThan(0);
     expect(await panel.page.locator('.chain:not(.loses) .decision.is-undone').count()).toBe(0);
     expect(await panel.page.locator('.caller.bad').count()).toBe(2);
+  });
+
+  test('no zone heads the side of a node of another zone, and each bystander is named once', async () => {
+    await panel.showSystem('bystanders', bystanders);
+    const cut = await panel.page.locator('.members > .cut-sign').boundingBox();
+    const isLeft = async (text: string) => (await panel.page.locator(`.members text:text-is("${text}")`).boundingBox()).x < cut.x;
+    const texts = await read('.members text');
+    for (const [node, zone] of Object.entries({ exchange: 'east', shop: 'west' })) {
+      expect(texts.filter((text) => text === node)).toHaveLength(1);
+      if (texts.includes(zone)) expect(await isLeft(node)).toBe(await isLeft(zone));
+    }
+  });
+
+  test('those who never hear are counted in their row, and no link of a ring is a bridge', async () => {
+    await play('rings-run', rings);
+    const texts = await read('.stage svg text');
+    const more = texts.flatMap((text) => /^(\d+) more$/.exec(text)?.[1] ?? []);
+    expect(texts.filter((text) => text.startsWith('field[')).length + Number(more)).toBe(6);
+    await panel.showSystem('rings-system', rings);
+    expect((await read('.stage-link.single-point')).filter((label) => !label.includes('mast'))).toEqual([]);
+  });
+
+  test('an overloaded link has its name, and the band of a cut has its ends', async () => {
+    await play('detour', detour);
+    expect(await read('.load-label.bad > text')).toEqual(['spare 140%']);
+    expect(await read('.time-mark.fault text')).toEqual([expect.stringMatching(/dc.*core\[0\]/)]);
   });
 
   test('lost writes mark their writer and their lane, and no quorum is their reason', async () => {
