@@ -54,6 +54,9 @@ const remoteBatchMs = 2_000;
 const pollMs = 50;
 /** How long V8's own threads are busy optimizing the code of a new worker. */
 const warmUpMs = 5_000;
+/** With this many runs, a further worker makes up for its own warm-up, unless they all end within `shortMs`. */
+const manyRuns = 500;
+const shortMs = 500;
 
 /** One worker per processor, up to a cap. */
 export function defaultWorkers(): number {
@@ -228,7 +231,8 @@ export class SimulationPool {
   /** Campaigns leave the last processor to V8 at first. A worker on it would repeat the optimization, and delay that of the others. */
   private usefulWorkers(): number {
     const { maxWorkers, firstUse, running } = this;
-    const isWarm = firstUse !== null && performance.now() - firstUse > warmUpMs;
+    const hasMany = running.some(({ task }) => task instanceof Campaign && task.size >= manyRuns);
+    const isWarm = firstUse !== null && performance.now() - firstUse > (hasMany ? shortMs : warmUpMs);
     if (isWarm || maxWorkers !== processors || !running.every(({ task }) => task instanceof Campaign)) return maxWorkers;
     return Math.max(1, processors - 1);
   }
