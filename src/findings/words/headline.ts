@@ -11,8 +11,6 @@ import { runOutcomes } from './run-outcomes.ts';
 import { listRunEndings } from './run-trigger.ts';
 
 const maxLength = 80;
-/** For a headline that must name its faults. */
-const maxNamingLength = 110;
 
 const outcomeWords: OutcomeTable<Outcome> = {
   ...replayOutcomes,
@@ -34,8 +32,7 @@ export function phraseOutcome({ subject, outcome }: Pick<Explanation, 'subject' 
 export function writeHeadline(explanation: Explanation): string {
   const { trigger, outcome } = explanation;
   const what = `${phrasePhase(trigger)}${phraseOutcome(explanation)}${phraseChance(explanation)}`;
-  const room = trigger.run?.needsNames ? maxNamingLength : maxLength;
-  if (trigger.run) return what + (listRunEndings(trigger).find((ending) => measure(what + ending) <= room) ?? '');
+  if (trigger.run) return what + (listRunEndings(trigger).find((ending) => measure(what + ending) <= maxLength) ?? '');
   const under = trigger.model === null ? what : `${what} under ${quote(trigger.model)}`;
   if (trigger.faults.length === 0) return trigger.model === null && !trigger.phase ? `${what}${phraseAlways(outcome)}` : under;
   const headlines = [3, 1].map((most) => `${what} if ${phraseFaults(trigger, { most, beyond: 'count' })}`);

@@ -13,7 +13,9 @@ export function listRunEndings({ faults, run }: Trigger): string[] {
   const phrase = (some: readonly Fault[]): string[] =>
     some.length === 0 ? [] : [3, 1].map((most) => `${link} ${phraseFaults({ faults: joinAlike(some) }, { most, beyond: 'count' })}`);
   if (run?.isHarmless) return faults.length === 0 ? [] : [...phrase(faults), ` despite ${counted(faults.length, 'fault')}`];
-  return [...phrase(faults), ...phrase(run?.isLastDecisive ? faults.slice(-1) : []), run?.scenario ? ` in ${quote(run.scenario)}` : ''];
+  const counts = run?.needsNames && faults.length > 1 ? [`${when} ${counted(faults.length, 'fault')}`] : [];
+  const last = phrase(run?.isLastDecisive ? faults.slice(-1) : []);
+  return [...phrase(faults), ...counts, ...last, run?.scenario ? ` in ${quote(run.scenario)}` : ''];
 }
 
 function joinAlike(faults: readonly Fault[]): Fault[] {
