@@ -76,14 +76,17 @@ function findMoves(entry: { readonly code: object }, code: object): Moves | null
 
 /** Where the spans of some code have gone. */
 class Moves {
-  hasAny = false;
   /** False once it has been asked for a span that it doesn't know. */
   isComplete = true;
   private readonly spans = new Map<Span, Span>();
 
+  /** It is never stored, because a later edit can move the new code away from the old. */
+  get hasAny(): boolean {
+    return this.spans.entries().some(([old, now]) => !sameSpan(old, now));
+  }
+
   add(old: Span, now: Span): boolean {
     this.spans.set(old, now);
-    this.hasAny ||= !sameSpan(old, now);
     return old.uri === now.uri && (old.start === old.end) === (now.start === now.end);
   }
 
