@@ -9,6 +9,13 @@ const examples = [
   { name: 'shop', codes: ['DS3901', 'risk'], cure: 'Move etcd[1] from a to c' },
 ];
 
+/** Closing all editors would wait for an answer about any unsaved one, and the active editor may be the panel. */
+async function discard(uri: vscode.Uri): Promise<void> {
+  await vscode.window.showTextDocument(uri);
+  await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
+  await vscode.workspace.fs.delete(uri);
+}
+
 for (const { name, codes, cure } of examples)
   test(`the walkthrough: ${name} has one mistake, whose fix makes its scenario pass`, async () => {
     const uri = await vscode.commands.executeCommand<vscode.Uri>('dsys.openExample', name);
@@ -25,8 +32,7 @@ for (const { name, codes, cure } of examples)
     await diagnosticsWhen(uri, (all) => all.length === 0);
     const { passed, foreseen } = await run();
     assert.deepEqual({ passed, foreseen }, { passed: true, foreseen: undefined });
-    await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
-    await vscode.workspace.fs.delete(uri);
+    await discard(uri);
   });
 
 test('New File creates its file in the workspace, saves it there, and never overwrites one', async () => {
@@ -42,6 +48,5 @@ test('New File creates its file in the workspace, saves it there, and never over
     ['network.dsys', 'network-2.dsys'],
   );
   assert.deepEqual([await read(first), await read(second)], [`// Mine.\n${template}`, template]);
-  await vscode.commands.executeCommand('workbench.action.closeAllEditors');
-  for (const uri of [first, second]) await vscode.workspace.fs.delete(uri);
+  for (const uri of [first, second]) await discard(uri);
 });
