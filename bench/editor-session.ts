@@ -8,8 +8,7 @@ import { setTimeout } from 'node:timers/promises';
 import { createMessageConnection, type MessageConnection } from 'vscode-jsonrpc/node';
 import type { PublishDiagnosticsParams } from 'vscode-languageserver-protocol';
 import { serverFlags } from '../src/apps/extension/server-flags.ts';
-import { growView } from '../src/output/editor-api/growing-view.ts';
-import { type PendingDiagnostics, requests } from '../src/output/editor-api/messages.ts';
+import type { PendingDiagnostics } from '../src/output/editor-api/messages.ts';
 
 export interface EditorSession {
   /** For each text, the milliseconds from each edit to its complete diagnostics. */
@@ -52,27 +51,6 @@ export async function measureThreads(build: string, text: string, edits: number,
   }
   await stop();
   return { all: (after.all - before.all) / edits, main: (after.main - before.main) / edits };
-}
-
-/** The answer of a new server to one request about a text. */
-export async function askServer<Result>(build: string, text: string, method: string, params: { readonly uri: string }): Promise<Result> {
-  const { connection, stop } = await startServer(build);
-  await openText(connection, params.uri, text);
-  return connection.sendRequest<Result>(method, params).finally(stop);
-}
-
-/** The CPU seconds of all stages of the system view, once the background checks of its text are over. */
-export async function measureView(build: string, text: string): Promise<number> {
-  const { connection, proc, stop } = await startServer(build);
-  const uri = 'file:///bench/view.dsys';
-  await openText(connection, uri, text);
-  await setTimeout(2000);
-  const before = await waitUntilIdle(proc);
-  const views = growView('outline', (upTo) => connection.sendRequest(requests.systemView, { uri, upTo }));
-  while (!(await views.next()).done);
-  const after = await waitUntilIdle(proc);
-  await stop();
-  return after.all - before.all;
 }
 
 /** Returns the CPU seconds so far, once they haven't changed for a second. */

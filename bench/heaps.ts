@@ -1,14 +1,6 @@
-/** What the event queue is measured against: a 4-ary heap over typed arrays, and one of event objects, as one would write them. */
-
-/** A queue of slots by time; of equal times the one pushed first comes first. */
-export interface Queue {
-  /** Time of what was popped last. */
-  readonly now: number;
-  push(slot: number, time: number): void;
-  pop(): number;
-}
-
-export class TypedHeap implements Queue {
+/** The event queue of a simulation by hand: a 4-ary heap of slots. Of equal times, the one pushed first comes first. */
+export class TypedHeap {
+  /** The time of what was popped last. */
   now = 0;
   private readonly slots: Int32Array;
   private readonly times: Float64Array;
@@ -74,55 +66,4 @@ export class TypedHeap implements Queue {
     orders[at] = order;
     return first;
   }
-}
-
-interface Event {
-  readonly slot: number;
-  readonly time: number;
-  readonly order: number;
-}
-
-/** A binary heap of one object an event. */
-export class ObjectHeap implements Queue {
-  now = 0;
-  private readonly heap: Event[] = [];
-  private inserted = 0;
-
-  push(slot: number, time: number): void {
-    const event: Event = { slot, time, order: this.inserted++ };
-    const { heap } = this;
-    heap.push(event);
-    let at = heap.length - 1;
-    while (at > 0) {
-      const parent = (at - 1) >> 1;
-      if (!before(event, heap[parent] as Event)) break;
-      heap[at] = heap[parent] as Event;
-      at = parent;
-    }
-    heap[at] = event;
-  }
-
-  pop(): number {
-    const { heap } = this;
-    const top = heap[0] as Event;
-    const last = heap.pop() as Event;
-    const size = heap.length;
-    this.now = top.time;
-    if (size === 0) return top.slot;
-    let at = 0;
-    for (;;) {
-      let child = 2 * at + 1;
-      if (child >= size) break;
-      if (child + 1 < size && before(heap[child + 1] as Event, heap[child] as Event)) child += 1;
-      if (!before(heap[child] as Event, last)) break;
-      heap[at] = heap[child] as Event;
-      at = child;
-    }
-    heap[at] = last;
-    return top.slot;
-  }
-}
-
-function before(a: Event, b: Event): boolean {
-  return a.time < b.time || (a.time === b.time && a.order < b.order);
 }

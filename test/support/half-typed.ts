@@ -1,4 +1,4 @@
-/* Files as they are while somebody writes them. The tests and `bench/half-typed.ts` share them. */
+/* Files as they are while somebody writes them. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { tokenize } from '../../src/language/frontend/syntax/lexer.ts';

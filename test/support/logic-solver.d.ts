@@ -1,4 +1,4 @@
-/** The little of `logic-solver` that the tests and the benchmark use: MiniSat compiled to JavaScript, as a second opinion. */
+/** The little of `logic-solver` that the tests use: MiniSat compiled to JavaScript, as a second opinion. */
 declare module 'logic-solver' {
   interface Solver {
     require(formula: unknown): void;
