@@ -44,15 +44,28 @@ export function wordTopology(topology: TopologyOverview): TopologyWords {
       `under \`${model.name}\``,
       !harmless.includes(model.name) && describeFaults(model),
     ]),
-    ...(topology.busiestLinks ?? []).map((link, at): [string, string] => [`busiest link ${at + 1}`, describeBusyLink(link)]),
   ];
+  const figures = hasSmallCore(topology) ? [describeSmallCore(topology)] : rows.filter((row): row is [string, string] => !!row[1]);
+  const loads = (topology.busiestLinks ?? []).map((link, at): [string, string] => [`busiest link ${at + 1}`, describeBusyLink(link)]);
   const size = `${counted(nodes, 'node')}, ${counted(links, 'link')}${hasOneWayLinks ? ', not all two-way' : ''}`;
   const degrees = least === most ? `${counted(most, 'neighbor')} each` : `${least} to ${counted(most, 'neighbor')} (median ${median})`;
   const clusters = hasStatistics && clustering > 0 ? `; clustering ${roundTo(clustering, 2)}` : '';
   return {
     title: isMesh ? `${size}; a full mesh` : `${size}; ${degrees}${clusters}`,
-    rows: rows.filter((row): row is [string, string] => !!row[1]),
+    rows: [...figures, ...loads],
   };
+}
+
+/** The figures are about the core. If most nodes are behind hosts, they would hide what splits the system. */
+function hasSmallCore({ behindHosts = 0, parts }: TopologyOverview): boolean {
+  return behindHosts > parts[0]!;
+}
+
+function describeSmallCore({ parts }: TopologyOverview): [label: string, text: string] {
+  return [
+    'behind hosts',
+    `most nodes, since hosts forward nothing; without a protocol that relays, at most ${formatCount(parts[0]!)} reach each other`,
+  ];
 }
 
 function describeBusyLink({ kind, name, to, bandwidth, utilization, isExact, damage }: BusyLink): string {

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { wordTopology } from '../../../../src/analysis/views/overview/topology-words.ts';
 import { premiseLists, shortLimits } from '../../../../src/output/report/overview-parts.ts';
 import { mappedOverview } from '../../../../src/pipeline/mapped-overview.ts';
+import { rings } from '../../../support/contradicting-systems.ts';
 import { analyze, check } from '../../engine/commands.ts';
 
 const figuresOf = (text: string) => Object.fromEntries(wordTopology(analyze(text).overview.topology!).rows);
@@ -68,6 +69,10 @@ test('signers behind their validators are no split', () => {
   expect(Object.keys(figures)).toEqual(['behind hosts', 'split by', 'paths', 'stays connected']);
   expect(figures['behind hosts']).toMatch(/^4 nodes.* the other 6$/);
   expect(figuresOf('system S { node a[2]  node b (forwards: false)  link mesh(a) }')).toHaveProperty('already split');
+});
+
+test('a few hosts that reach each other are not described in place of a network of hosts', () => {
+  expect(Object.keys(figuresOf(rings))).toEqual(['behind hosts']);
 });
 
 test('a group with `own` needs has one row, and the map has each of its nodes', () => {
