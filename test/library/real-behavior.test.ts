@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { runOnce } from '../../src/execution/simulator/run-once.ts';
 import { specificationsFor } from '../../src/execution/simulator/verdicts/specifications.ts';
 import { drillsIn } from '../servers/plan.ts';
-import { seedsOf } from '../support/tries.ts';
+import { seedsOf, tries } from '../support/tries.ts';
 
 /* What real servers were seen to do, and their protocols do if the product asks for it. */
 
@@ -131,10 +131,17 @@ describe('MongoDB', () => {
   test.each(['outage(a)', 'pause(mongo[0], for: 1min)'])(
     'takes longer to replace a silent primary, and is slow until 35 s: %s',
     (fault) => {
-      expect(failuresOf(failing('MongoDB', fault, 'expect downtime(Write) in 16s..24s  expect success(Write) <= 60%'))).toEqual([]);
+      expect(failuresOf(failing('MongoDB', fault, 'expect downtime(Write) >= 16s  expect success(Write) <= 60%'))).toEqual([]);
+      // One run in forty has a split vote.
+      expect(failuresOf(failing('MongoDB', fault, 'expect downtime(Write) <= 24s')).length).toBeLessThanOrEqual(tries(10, 1) / 5);
       expect(failuresOf(failing('MongoReplicaSet', fault, 'expect downtime(Write) <= 13s'))).toEqual([]);
     },
   );
+
+  test('waits for the silent primary even if the election ends after its sync source has timed out', () => {
+    const late = 'outage(a)  at 5s cut(mongo[1], mongo[2], for: 18s)';
+    expect(failuresOf(failing('MongoDB', late, 'expect downtime(Write) >= 28s'))).toEqual([]);
+  });
 
   test('replaces a killed primary after the election timeout, and one that steps down at once', () => {
     expect(failuresOf(failing('MongoDB', 'crash(mongo[0])', 'expect downtime(Write) in 9s..13s'))).toEqual([]);
