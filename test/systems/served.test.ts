@@ -65,6 +65,14 @@ function withoutSplitVote({ text }: Wired, replay: Replay): Replay {
   return { ...replay, measure: { ...measure, goal, ...(measure.calls && { calls: { ...measure.calls, limit: goal } }) } };
 }
 
+test('a caller without any link is an error', async () => {
+  const law = fc.property(wiredSystems, fc.constantFrom('app', 'user'), ({ text }, node) => {
+    const unlinked = text.replace(new RegExp(`link ${node} --.*`, 'g'), '');
+    expect(replaysOf(unlinked).shown.map(({ code }) => code)).toContain('DS2101');
+  });
+  await fc.assert(law, casesOf(60, 6));
+});
+
 test('after a ✓, every caller gets answers again within its goal, and each reported stop shows in its replay', {
   timeout: 3_600_000,
 }, async ({ annotate }) => {

@@ -3,6 +3,7 @@ import type { Finding } from '../../../findings/finding.ts';
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
+import { listCallers } from '../../needs/callers.ts';
 import { nodesOfGroup } from '../../wording/words.ts';
 import { linkedNodes, listedNodes } from './names.ts';
 
@@ -16,6 +17,8 @@ export function isolatedNodes(system: System): Finding[] {
     if (deployment.members.length > 1) for (const node of deployment.members) busy[node] = 1;
   }
   for (const workload of system.workloads) for (const node of workload.clients) busy[node] = 1;
+  const ofServices = listCallers(system).filter(({ workload, line }) => workload !== null && !line);
+  for (const { calls } of ofServices) for (const { from } of calls) busy[from] = 1;
   for (const { calls } of [...system.scenarios, ...system.explorations])
     for (const { clients } of calls) for (const node of clients) busy[node] = 1;
   const findings: Finding[] = [];
