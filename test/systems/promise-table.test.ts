@@ -14,6 +14,7 @@ import { casesOf, scaleToSample } from '../support/tries.ts';
 import type { Design } from './design.ts';
 import { packedTextOf } from './print-parts.ts';
 import { systems, wholeDesigns } from './systems.ts';
+import { wiredSystems } from './wired-callers.ts';
 
 const designs = fc
   .oneof({ arbitrary: systems, weight: 3 }, { arbitrary: wholeDesigns, weight: 1 })
@@ -21,8 +22,10 @@ const designs = fc
 
 const nameOf = ({ subject, kind, detail = '' }: PromiseRow) => `${subject} ${kind} ${detail}`.trim();
 
-function tabulate(design: Design) {
-  const { report, checked, system, errors } = check(packedTextOf(design));
+const tabulate = (design: Design) => tabulateText(packedTextOf(design));
+
+function tabulateText(text: string) {
+  const { report, checked, system, errors } = check(text);
   const statements = systemSummary(report, checked, { scenarios: 'apart' });
   const { rows, faultModels } = buildPromiseTable(report, checked, system, statements);
   const cells = rows.flatMap((row) =>
@@ -91,6 +94,16 @@ test('the worst mark of a table is that of its system, and no finding or open it
   });
   await fc.assert(law, casesOf(scaleToSample(1000)));
   expect([...seen]).toEqual(expect.arrayContaining(['holds', 'breaks', 'open']));
+});
+
+test('the same goes for callers behind routers', async () => {
+  const law = fc.property(wiredSystems, ({ text }) => {
+    const table = tabulateText(text);
+    expectSameMark(table);
+    expectFindingsShown(table);
+    expectDoubtsShown(table);
+  });
+  await fc.assert(law, casesOf(scaleToSample(300), 12));
 });
 
 test('an `accept` changes only the cells that it names, and those that rest on them, and gives none of them a ✓', async () => {

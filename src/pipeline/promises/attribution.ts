@@ -1,5 +1,6 @@
 /* Which promises an item that was not checked leaves open. */
 
+import { listCallers } from '../../analysis/needs/callers.ts';
 import { listOwners } from '../../analysis/needs/goal-owners.ts';
 import { isExcused } from '../../analysis/needs/judged-by-goals.ts';
 import { serviceGraphOf } from '../../analysis/needs/service-graph.ts';
@@ -57,14 +58,19 @@ export function concernsKind({ name }: GapId, kind: Promised['kind']): boolean {
 /** The promises of the services, deployments and workloads that an item names. */
 export function listNamedPromises(system: System, { name, subjects }: GapId): Promised[] {
   if (name === 'measured-goal') return [{ subject: system.name, kind: 'measured', detail: `${subjects}` }];
-  const known = [...listOwners(system), ...system.workloads].map((each) => each.name);
+  const owners = listOwners(system).map((each) => each.name);
   return subjects
-    .filter((subject) => known.includes(subject))
+    .filter((subject) => owners.includes(subject) || isWorkload(system, subject))
     .flatMap((subject): Promised[] => {
       if (name === 'load-goal') return [{ subject, kind: 'load', detail: subjects.at(-1)! }];
-      const isWorkload = system.workloads.some((each) => each.name === subject);
-      return isWorkload ? [{ subject, kind: 'served' }] : (kindsOfGaps[name] ?? ['runs']).map((kind) => ({ subject, kind }));
+      if (isWorkload(system, subject)) return [{ subject, kind: 'served' }];
+      return (kindsOfGaps[name] ?? ['runs']).map((kind) => ({ subject, kind }));
     });
+}
+
+/** `System.workloads` has only those that call operations. */
+export function isWorkload(system: System, name: string): boolean {
+  return system.workloads.some((each) => each.name === name) || listCallers(system).some(({ workload }) => workload === name);
 }
 
 export function concernsModel({ faultModels }: GapId, model: string | null | undefined): boolean {

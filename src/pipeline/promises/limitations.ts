@@ -14,6 +14,7 @@ import type { SystemCode } from '../../language/model/system-code.ts';
 import type { CheckedSystem, CheckReport } from '../api.ts';
 import { isOfOtherSystem } from '../copies/owners.ts';
 import { keyOf } from '../summary.ts';
+import { isWorkload } from './attribution.ts';
 
 /** A reason why a promise has no ✓. */
 export interface Limitation extends Promised {
@@ -48,7 +49,8 @@ function markFinding({ severity, expected }: Finding): Limitation['mark'] | null
 
 function listHarmed(checked: CheckedSystem, system: System, finding: Finding): Promised[] {
   const { code, severity, service, deployment, caller, outcomes, faultModel } = finding;
-  if (caller !== undefined) return [{ subject: system.workloads.some(({ name }) => name === caller) ? caller : 'traffic', kind: 'served' }];
+  if (caller !== undefined) return [{ subject: isWorkload(system, caller) ? caller : 'traffic', kind: 'served' }];
+  if (code === 'DS2101' || code === 'DS2103') return listUnserved(checked);
   const subject = service ?? deployment;
   const rest: Promised[] = faultModel !== undefined || code === 'DS5040' ? [{ subject: system.name, kind: 'rest' }] : [];
   if (subject === undefined) return code === 'DS5040' ? (findMissedGoal(checked, system, finding) ?? rest) : rest;
@@ -63,6 +65,12 @@ function listHarmed(checked: CheckedSystem, system: System, finding: Finding): P
   const isTooLong = (code === 'DS3014' || code === 'DS5040') && outcomes.includes('stops');
   const hasGoal = own.some((cell) => cell.kind === 'downtime' && cell.faultModel === faultModel);
   return isTooLong && hasGoal ? [...harmed, { subject, kind: 'downtime' }] : harmed;
+}
+
+/** The callers that get no answer even without faults. */
+function listUnserved({ cells = [] }: CheckedSystem): Promised[] {
+  const unserved = cells.filter(({ kind, faultModel, verdict }) => kind === 'served' && faultModel === null && verdict === 'breaks');
+  return unserved.map(({ subject, kind }) => ({ subject, kind }));
 }
 
 /** @param cells those of the subject of the finding. */

@@ -102,6 +102,7 @@ class CellJudge {
     if (own?.mark !== 'holds' || column === undefined) return own;
     if (promise.kind === 'served') return this.followCallees(promise, column, own);
     if (promise.kind === 'safe') return this.followDeployments(promise, column, own);
+    if (promise.kind === 'load') return this.isStopped(promise, column) ? null : own;
     if (promise.kind !== 'runs') return own;
     const followed = this.followNeeds(promise, column, own);
     return followed.mark === 'holds' && this.isDoubted(promise, column) ? { mark: 'open', reasons: [doubtedByRun] } : followed;
@@ -181,10 +182,17 @@ class CellJudge {
     );
   }
 
-  /** A caller is promised answers only while its callees run. */
+  /** Nobody knows the load after the faults that stop a service. */
+  private isStopped({ subject }: Promised, column: string): boolean {
+    return this.cellOf({ subject, kind: 'runs' }, column)?.mark === 'breaks';
+  }
+
+  /** A caller is promised answers only while its callees run, and `traffic` while the network meets its goals. */
   private followCallees({ subject }: Promised, column: string, own: PromiseCell): PromiseCell | null {
-    const callees = listCallers(this.system).flatMap(({ workload, callee }) => (workload === subject ? (callee ?? []) : []));
-    const cells = callees.map((callee) => this.cellOf({ subject: ownerAt(this.system, callee).name, kind: 'runs' }, column));
+    const { system } = this;
+    const callers = listCallers(system).filter(({ workload }) => (workload ?? 'traffic') === subject);
+    const callees = callers.map(({ callee }) => (callee === null ? system.name : ownerAt(system, callee).name));
+    const cells = callees.map((callee) => this.cellOf({ subject: callee, kind: 'runs' }, column));
     return restOn(own, cells);
   }
 

@@ -103,6 +103,37 @@ test('a caller is open with its callee, and is promised nothing if that stops', 
   expect(await listMarks('left[3] in a')).toEqual(['holds', null]);
 });
 
+const hub = `node hub in a (forwards: true)  node app in c  link hub -- app  link mesh(web + left + middle + right + hub)`;
+const shoppers = 'workload users on app { call Shop with (rate: 1/s, timeout: 1s) }';
+
+test('the outage of a caller of a service is in its own row', async () => {
+  const { marks } = await tabulate(shopWith(`${hub}  ${shoppers}`));
+  expect([marks('users', 'served'), marks('traffic', 'served')]).toEqual([['breaks', 'breaks'], undefined]);
+});
+
+test('a caller without a link is broken, not accepted', async () => {
+  const { marks, codes } = await tabulate(shopWith(`${hub.replace('link hub -- app', '')}  ${shoppers}`));
+  expect(codes).toContain('DS2101');
+  expect(marks('users', 'served')).toEqual(['breaks', 'breaks']);
+});
+
+test('traffic that loses its route has no ✓', async () => {
+  const { marks } = await tabulate(shopWith(`${hub}  traffic app -> web with (rate: 1Mbps)`));
+  expect(marks('Store')).toEqual(['breaks', 'breaks']);
+  expect(marks('traffic', 'served') ?? []).not.toContain('holds');
+});
+
+test('a goal for load has no ✓ under the faults that stop its service', async () => {
+  const lines = `node api[3] in [a, b, c] (capacity: 500/s)  node vault[2] in a
+    service Pay { needs serving(api), atleast(1, vault)  requires utilization <= 80% }
+    workload payers { call Pay with (rate: 100/s) }`;
+  const { marks } = await tabulate(shopWith(lines));
+  expect([marks('Pay'), marks('Pay', 'load')]).toEqual([
+    ['holds', 'breaks'],
+    ['holds', null],
+  ]);
+});
+
 test('a deployment on nodes without a zone is open under zone outages', async () => {
   const { marks } = await tabulate(shopWith().replace('left[3] in [a, b, c]', 'left[3]'));
   expect([marks('db0'), marks('db1')]).toEqual([

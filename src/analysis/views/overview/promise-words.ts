@@ -220,5 +220,6 @@ const legend = { '✓r': 'in generated runs', '!': 'a known risk', a: 'accepted,
 export function describeLegend({ rows }: PromiseTable): string[] {
   const written = new Set(rows.flatMap(({ cells }) => cells.map((cell) => cell && signOf(cell))));
   const parts = Object.entries(legend).flatMap(([sign, meaning]) => (written.has(sign) ? `${sign}: ${meaning}.` : []));
+  if (rows.some(({ kind, cells }) => kind === 'runs' && cells.includes(null))) parts.push('Blank: not promised.');
   return parts.length > 0 ? [parts.join(' ')] : [];
 }
