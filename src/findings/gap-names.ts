@@ -213,9 +213,10 @@ export type Fate = 'hint' | 'runs' | 'line' | 'limit';
 /**
  * The `budget` of events has run out, or they are `postponed` to `dsys test` for that reason. Nothing in the runs measures the promise
  * (`unobserved`), or they end too soon (`undecided`). Their faults were `idle`. They can't confirm safety against an `attacker`. dsys
- * couldn't write one of them (`unplayable`).
+ * couldn't write one of them (`unplayable`). They were `interrupted` by one that broke a promise, or `cancelled` by the user.
  */
-export type RunObstacle = 'budget' | 'postponed' | 'unobserved' | 'undecided' | 'idle' | 'attacker' | 'unplayable';
+export type RunObstacle =
+  'budget' | 'postponed' | 'unobserved' | 'undecided' | 'idle' | 'attacker' | 'unplayable' | 'interrupted' | 'cancelled';
 
 export function identifyGap({ name, subjects, qualifiers, faultModels }: GapId): string {
   return JSON.stringify([name, subjects, qualifiers, faultModels]);

@@ -31,7 +31,9 @@ const additions: Partial<Record<GapName, (subjects: readonly string[]) => string
 
 const obstacles: Readonly<Record<RunObstacle, string>> = {
   budget: 'Its runs would take minutes. Model fewer nodes, or scale the workloads down together with the capacity that serves them.',
-  postponed: 'Its runs take too long for a check. Run `dsys test`, which has the time for them.',
+  postponed: 'Its runs take too long for a check. Try `dsys test`, which gives them much more time.',
+  interrupted: 'The runs stopped at the first one that failed. Fix that error (DS5040), and they go on.',
+  cancelled: 'dsys was stopped before its runs ended. Let it finish.',
   unobserved: 'Nothing in a run shows it. Add a `workload` whose calls have no `limit`, or a property that a run puts to the test.',
   undecided: 'Its runs end before they decide it.',
   idle: 'In its runs, the faults had nothing to act on. Add a `workload`.',
@@ -42,8 +44,11 @@ const obstacles: Readonly<Record<RunObstacle, string>> = {
 const unobservedLayer =
   'Nothing in a run shows it. It takes a `workload`, and a broadcast needs `requires max(time_to_reach(EVENT, 90%)) <= …`.';
 
+const undecidedLoad: string = 'Its runs end too close to the goal to decide it. Add capacity, or relax the goal.';
+
 export function adviseOnGap({ name, subjects, obstacle }: GapId): string | null {
   if (name === 'connections' && obstacle === 'unobserved') return unobservedLayer;
+  if (name === 'load-goal' && obstacle === 'undecided') return undecidedLoad;
   if (obstacle) return obstacles[obstacle];
   const addition = additions[name]?.(subjects);
   if (addition === undefined) return null;

@@ -20,7 +20,8 @@ import { findWitness, reportWitness } from './witnesses.ts';
 
 /** The events that the runs of one file may still take: for cells that are open, and for those that the calculation has decided. */
 interface RunBudgets {
-  readonly command: RunOptions['command'];
+  /** Runs that seem to take at most this many are left to `dsys test`. */
+  readonly postponable: number;
   readonly open: RunBudget;
   readonly decided: RunBudget;
 }
@@ -31,10 +32,17 @@ const budgetedEvents = { check: { open: 5e6, decided: 0 }, test: { open: 150e6, 
 /** Layers add two kinds of runs to each fault model, and nothing else can decide their promises. */
 const layersFactor = 3;
 
+/** An estimate of the cost of runs may be this much too high. */
+const estimateMargin = 1.5;
+
 function createBudgets(command: RunOptions['command'], { systems }: CheckReport): RunBudgets {
   const { open, decided } = budgetedEvents[command];
-  const factor = command === 'test' && systems.some(({ system }) => system && hasLayers(system)) ? layersFactor : 1;
-  return { command, open: { events: factor * open, needsAllSeeds: true }, decided: { events: decided, needsAllSeeds: false } };
+  const factor = systems.some(({ system }) => system && hasLayers(system)) ? layersFactor : 1;
+  return {
+    postponable: command === 'check' ? estimateMargin * factor * budgetedEvents.test.open : -1,
+    open: { events: command === 'test' ? factor * open : open, needsAllSeeds: true },
+    decided: { events: decided, needsAllSeeds: false },
+  };
 }
 
 export interface RunOptions extends Pick<SystemSource, 'constants' | 'fileAs'> {
@@ -95,7 +103,11 @@ async function judgeSystem(source: SystemSource, checked: CheckedSystem, budgets
   });
   const findObstacle = (gap: GapId): RunObstacle | null => {
     const [first] = evidence.flatMap(({ model, runs }) => (concernsModel(gap, model?.name ?? null) && runs.findObstacle(gap)) || []);
-    return first === 'budget' && budgets.command === 'check' ? 'postponed' : (first ?? null);
+    if (first !== 'budget') return first ?? null;
+    if (ofOpen.some(isHarmful)) return 'interrupted';
+    if (player.isCancelled) return 'cancelled';
+    const needed = player.estimateCost(playable.filter(({ model }) => concernsModel(gap, model?.name ?? null)));
+    return needed <= budgets.postponable ? 'postponed' : 'budget';
   };
   return {
     findings: found,

@@ -33,6 +33,9 @@ const eventsPerRequest = 4;
 /** These runs are longer than most scenarios, so a view change has more to go through. The budget bounds them anyway. */
 const handlerStepsFactor = 10;
 
+/** Before this time (ns), the cost of a run is mostly that of its start. */
+const shortestSample = 5e9;
+
 function limitTo(events: number): RunRequest['limits'] {
   const handlerSteps = handlerStepsFactor * defaultLimits.handlerSteps;
   return { ...defaultLimits, handlerSteps, events: Math.floor(events), runSteps: Math.floor(events * stepsPerEvent) };
@@ -44,6 +47,8 @@ export function countSeeds({ results }: Played): number {
 
 export class RunPlayer {
   isCancelled: boolean = false;
+  /** The fewest events that a run has taken for each simulated ns. */
+  private leastRate: number | null = null;
 
   constructor(
     private readonly system: System,
@@ -78,9 +83,21 @@ export class RunPlayer {
     const result = await this.playSeeds(run, { seed: first ? 2 : 1, runs: seeds, limits, skipsProperties });
     // One run that reaches a limit of its own must leave the rest of the budget to the others.
     budget.events -= result ? seeds * this.costOf(run, result) : budget.events;
+    if (result) this.recordRate(run, result);
     if (result?.stopped !== 'no') return false;
     results.push(result);
     return true;
+  }
+
+  private recordRate(run: Playable, result: ScenarioResult): void {
+    const end = result.shown?.end ?? 0;
+    if (end < shortestSample) return;
+    this.leastRate = Math.min(this.leastRate ?? Infinity, (this.costOf(run, result, true) - this.costOfRequests(run)) / end);
+  }
+
+  /** A low estimate for all seeds, from what has been played so far. */
+  estimateCost(runs: readonly Playable[]): number {
+    return seedsPerRun * runs.reduce((sum, run) => sum + (this.leastRate ?? 0) * run.duration + this.costOfRequests(run), 0);
   }
 
   private costOfNext({ run, results: [first] }: Played): number {

@@ -5,13 +5,13 @@ import { acceptHead, orAccept } from '../../analysis/harms/accept-lines.ts';
 import { componentOf } from '../../analysis/needs/service-graph.ts';
 import { nodesHitBy } from '../../analysis/replay/witness-faults.ts';
 import { deploymentsBehind } from '../../analysis/rules/gaps/fault-coverage.ts';
-import { isLibraryUri, type Span } from '../../base/source.ts';
+import { isLibraryUri, type Span, sameStart } from '../../base/source.ts';
 import { formatDuration } from '../../base/units.ts';
 import type { ScenarioResult, Verdict } from '../../execution/simulator/result.ts';
 import { listSplitFacts } from '../../execution/simulator/summary/explain-splits.ts';
 import { listTurnFacts } from '../../execution/simulator/summary/explain-turns.ts';
 import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
-import { findFact } from '../../findings/explanation/explanation.ts';
+import { type Fact, findFact } from '../../findings/explanation/explanation.ts';
 import type { Finding } from '../../findings/finding.ts';
 import { describeFact } from '../../findings/words/facts.ts';
 import { onOneLine } from '../../findings/words/grammar.ts';
@@ -129,6 +129,12 @@ function failsWithoutRetries(judged: Case, { run, verdict }: Witness): boolean {
   return isLossy && listCalls(judged).every(({ retries }) => retries === 0);
 }
 
+/** The run's own finding about a missed goal, if it says more than the figure. */
+function findExplained(described: ScenarioResult | null, { span }: Verdict): Finding | undefined {
+  const isCause = ({ kind }: Fact): boolean => kind !== 'expected' && kind !== 'failure-period' && kind !== 'slow-calls';
+  return described?.findings.find((each) => sameStart(each.span, span) && each.explanation?.facts.some(isCause));
+}
+
 /**
  * @param described the run of the witness, with its summary.
  * @param contradicts whether the calculation had found that all promises hold under these faults.
@@ -141,12 +147,15 @@ export function reportWitness(judged: Case, witness: Witness, described: Scenari
   const subject = about.deployment ?? about.service ?? about.caller;
   const explanation = described?.summary?.explanation;
   const split = findFact(explanation?.facts ?? [], 'split-layer');
-  const ofRun = failsWithoutRetries(judged, witness) ? 'Give the calls `retries`' : 'Find the cause in that run';
+  const lacksRetries = failsWithoutRetries(judged, witness);
+  const ofRun = lacksRetries ? 'Give the calls `retries`' : 'Find the cause in that run';
+  const explained = subject || split || lacksRetries ? undefined : findExplained(described, verdict);
   const remedy = split ? adviseOnSplit(split) : (given ?? ofRun);
   const faults = run.faults.map((fault) => `\`${faultText(fault)}\``);
   const firstFault = run.start + Math.min(0, ...run.faults.map(({ at }) => at));
   const notes = [
     ...(described?.summary && verdict.kind === 'expectation' ? [`${verdict.detail}.`] : []),
+    ...(explained?.explanation?.facts ?? []).map(describeFact),
     ...listSplitFacts(explanation).map(describeFact),
     ...listTurnFacts(explanation).map(describeFact),
     ...(faults.length > 0 ? [`At ${formatDuration(firstFault)}, the run injects ${faults.join(', ')}.`] : []),
@@ -159,10 +168,10 @@ export function reportWitness(judged: Case, witness: Witness, described: Scenari
     ...about,
     message: `${what} ${model ? `under \`${model}\`` : 'without any fault'}.`,
     why: described?.summary ? writeGist(described.summary) : `${verdict.detail}.`,
-    notes,
+    notes: [...new Set(notes)],
     ...(outcome && subject
       ? { ...orAccept(remedy, acceptHead(outcome, subject, model)), outcome, outcomes: [outcome] }
-      : { help: `${remedy}.` }),
+      : { help: explained?.help ?? `${remedy}.` }),
     ...(model && { faultModel: model }),
     witness: { kind: 'run', scenario: run.scenario.name, seed, time: faults.length > 0 ? run.start : 0 },
     run: {

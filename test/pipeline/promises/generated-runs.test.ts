@@ -150,6 +150,27 @@ test('the runs of `check` end when its budget does, and leave their cells open',
   expect(requests).toEqual([]);
 });
 
+test("`check` doesn't refer to `test` for runs that won't fit there either", async () => {
+  const { open } = await judge(`system S {
+      node api[2] (capacity: 10_000_000/s, cpu: 10us)
+      service Shop { needs serving(api)  requires p99(latency) <= 10.5us }
+      workload users { call Shop with (rate: 500_000/s) }
+    }`);
+  expect(open).toMatchObject([{ name: 'load-goal', obstacle: 'budget' }]);
+});
+
+test.each(['check', 'test'] as const)('in `%s`, runs that end at a broken promise are not called too long', async (command) => {
+  const { errors, open } = await judge(store('channel server -- server with (loss: 90%)'), command);
+  expect(errors).toMatchObject([{ code: 'DS5040' }]);
+  expect(new Set(open.map(({ obstacle }) => obstacle))).toEqual(new Set(['interrupted']));
+});
+
+test('a missed goal has the cause that its run shows', async () => {
+  const { errors } = await judge(store('faults One { crash 1 of server }  requires success(Submit) >= 99%', 'rate: 5/s, timeout: 1s'));
+  expect(errors[0]!.run!.explanation!.facts).toMatchObject([{ kind: 'faulty-target' }]);
+  expect(errors[0]!.help).toContain('`retries`');
+});
+
 test('no run starts a program of the user', async () => {
   const { requests, errors } = await judge(
     `external protocol Echo { operation Put(key: Int) }
