@@ -2,7 +2,7 @@ import type { Schedule } from '../../language/model/builtins/schedules.ts';
 import type { SystemCode } from '../../language/model/system-code.ts';
 import { judgeMissing } from '../../output/report/report.ts';
 import type { Results } from './results.ts';
-import { type RunFlags, repeatCommand, type Searched, shrunkCommands, type TimedReport } from './simulate.ts';
+import { type RunFlags, repeatCommands, type Searched, shrunkCommands, type TimedReport } from './simulate.ts';
 
 interface Settings extends RunFlags {
   readonly schedule?: Schedule;
@@ -23,13 +23,13 @@ export function reportScenarios(
   const isInGrid = report.results.length > 1;
   const searched = runs > 0 && !found ? runs : undefined;
   for (const result of report.results) {
-    const repeat = repeatCommand(file, result, flags, schedule);
+    const commands = repeatCommands(file, result, flags, schedule);
     output.scenario({
       result,
       alternative,
       isInGrid,
       missing: judgeMissing(report.findings, report.stopped),
-      repeat,
+      ...commands,
       acceptedGaps,
       shrunk: shrunkCommands(shrunkIn, result, flags),
       searched,
@@ -39,12 +39,12 @@ export function reportScenarios(
   }
   if (!found) return;
   for (const result of found.report.results.filter(({ passed }) => !passed)) {
-    const repeat = repeatCommand(file, result, flags, found.schedule);
+    const commands = repeatCommands(file, result, flags, found.schedule);
     output.scenario({
       result,
       alternative,
       isInGrid,
-      repeat,
+      ...commands,
       acceptedGaps,
       shrunk: shrunkCommands(shrunkIn, result, flags),
       seconds: found.report.seconds,

@@ -2,6 +2,7 @@ import { isLibraryUri } from '../../base/source.ts';
 import { uniqueBy } from '../../base/unique-by.ts';
 import type { ScenarioResult } from '../../execution/simulator/result.ts';
 import type { RunSummary } from '../../execution/simulator/summary/summary.ts';
+import type { Fact } from '../../findings/explanation/explanation.ts';
 import type { Finding, FindingCode } from '../../findings/finding.ts';
 import { describeFact } from '../../findings/words/facts.ts';
 import { listDetails } from '../../findings/words/run-summary.ts';
@@ -46,8 +47,20 @@ function isSymptom(finding: Finding, { findings }: ScenarioResult): boolean {
 }
 
 function addStory(finding: Finding, { sentence, explanation, scope }: RunSummary): Finding {
-  const why = (explanation ? listDetails(explanation) : []).map(describeFact).join('\n');
+  const details = explanation ? listDetails(explanation) : [];
+  const known = details.filter((fact) => !isAboutLibrary(fact));
+  const why = (known.length > 0 ? known : details).map(describeFact).join('\n');
   return { ...finding, message: sentence.replace(/\.$/, ''), why, notes: [scope] };
+}
+
+/** Such a fact only names a property that the user hasn't written, or guesses at what the other facts show. */
+function isAboutLibrary(fact: Fact): boolean {
+  return fact.kind === 'breach' || fact.kind === 'missed-deadline' || (fact.kind === 'remark' && fact.remark === 'suspect-nodes');
+}
+
+/** The seeds that the findings in the terminal are about. */
+export function listToldSeeds(result: ScenarioResult): number[] {
+  return [...new Set(briefRunFindings(result).flatMap(({ witness }) => (witness?.kind === 'run' ? witness.seed : [])))];
 }
 
 /** The summary draws the calls that conflict, so their finding needs only its headline. */

@@ -51,6 +51,8 @@ export interface ScenarioReport {
   readonly missing?: Exclude<Result['kind'], 'holds'> | undefined;
   /** The command that repeats the shown run. */
   readonly repeat: string;
+  /** Likewise for each seed that the findings in the terminal are about. */
+  readonly repeats?: readonly string[];
   /** The `accept unchecked` lines of its system. */
   readonly acceptedGaps?: readonly AcceptedGap[];
   /** The statements about the system that limit this result. */

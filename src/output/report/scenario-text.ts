@@ -1,5 +1,6 @@
 import stringWidth from 'fast-string-width';
 import { printable, printableLine } from '../../base/printable.ts';
+import { isLibraryUri } from '../../base/source.ts';
 import { counted, enumerated, formatDuration, formatSeconds, listed } from '../../base/units.ts';
 import { shortenHashes } from '../../base/value-tree.ts';
 import type { Cause } from '../../execution/simulator/cause/cause.ts';
@@ -7,7 +8,7 @@ import { isOpen, type RunResult, type ScenarioResult, type Verdict, type Violati
 import { hasFewerCauses, type ShrinkReport, sizesText } from '../../execution/simulator/shrink/report.ts';
 import { roundedText } from '../../execution/simulator/summary/limit.ts';
 import { frequencyText } from '../../execution/simulator/verdicts/frequency.ts';
-import { resultOfScenario } from '../../execution/simulator/verdicts/not-checked.ts';
+import { resultOfScenario, resultOfVerdict } from '../../execution/simulator/verdicts/not-checked.ts';
 import { writeCause } from '../../findings/words/cause.ts';
 import { describeEstimate } from '../../findings/words/estimates.ts';
 import { writeGist } from '../../findings/words/run-summary.ts';
@@ -38,7 +39,7 @@ const maxViolations = 3;
  * @param findings those that tell what has failed, as text.
  */
 export function renderScenario(report: ScenarioReport, places: SourceLocator, style: Style, verbose = false, findings = ''): string {
-  const { result, repeat, searched } = report;
+  const { result, searched } = report;
   const place = places.of(result.span);
   const under = result.faultModel === null ? '' : ` under ${result.faultModel}`;
   const kind = resultOfScenario(result);
@@ -46,7 +47,7 @@ export function renderScenario(report: ScenarioReport, places: SourceLocator, st
   const { summary } = result;
   const bars = summary?.picture?.kind === 'history' ? historyLines(summary.picture, style) : [];
   const isRepeated = !verbose && isToldByFinding(result);
-  const told = summary && !isRepeated ? [...summaryLines(summary, style), ...bars] : [];
+  const told = summary && !isRepeated ? [...summaryLines(summary, style), ...unjudgedLines(report), ...bars] : [];
   const name = verbose ? scenarioName(result) : nameBriefly(result);
   const head = `${mark} ${style.bold(printable(name))}${printable(under)}`;
   if (result.explored) {
@@ -68,9 +69,23 @@ export function renderScenario(report: ScenarioReport, places: SourceLocator, st
   if (result.shown && verbose) lines.push(...shownRun(result.shown, summary ? undefined : result.cause, style));
   if (findings) lines.push(findings.trimEnd());
   if (isOfLibraryAlone(result)) lines.push(...steps);
-  if (kind === 'breaks') lines.push(`  repeat with ${style.bold(printable(repeat))}`);
+  if (kind === 'breaks') lines.push(...repeatLines(report, style, verbose));
   lines.push(...shrunkRuns(report, style, verbose));
   return `${lines.join('\n')}\n`;
+}
+
+function repeatLines({ repeat, repeats = [] }: ScenarioReport, style: Style, verbose: boolean): string[] {
+  const commands = !verbose && repeats.length > 0 ? repeats : [repeat];
+  return commands.map((command) => `  repeat with ${style.bold(printable(command))}`);
+}
+
+/** Why a scenario passes although its calls fail. */
+function unjudgedLines(report: ScenarioReport): string[] {
+  const { unjudged } = report.result.summary ?? {};
+  if (!unjudged || markOfScenario(report) !== 'holds') return [];
+  const why = unjudged.timeout === null ? '' : `The calls time out after ${formatDuration(unjudged.timeout)}. `;
+  const line = `expect success(${unjudged.operation}) >= 99%`;
+  return [`  ${printable(`${why}The scenario passes because no line judges them; to change that, add \`${line}\`.`)}`];
 }
 
 function measureLines(report: ScenarioReport): string[] {
@@ -99,11 +114,23 @@ function verdictLines(report: ScenarioReport, style: Style, verbose: boolean): s
     return `  ${verdictMark(verdict, report, style)}  ${text}${fill}  ${printable(detail)}${howOften(verdict, result, style)}`;
   });
   const held = result.verdicts.filter((verdict) => verdict.passed && !rows.includes(verdict) && isWorthNaming(verdict, result));
+  if (lines.length > 0 || held[0]) lines.unshift(...failureLines(result, rows, style));
   if (!held[0]) return lines;
   const names = held.map(({ text }) => oneLine(text));
   const properties = held.filter(({ kind }) => kind !== 'expectation').length;
   const all = properties > 2 ? [...names.slice(0, -properties), counted(properties, 'property', 'properties')] : names;
   return [...lines, `  ${resultMark('holds', style)}  ${printable(enumerated(all, Infinity))}${howOften(held[0], result, style)}`];
+}
+
+/** The findings tell what has failed, but a list of verdicts must not show only those that hold. */
+function failureLines(result: ScenarioResult, rows: readonly Verdict[], style: Style): string[] {
+  const failed = result.verdicts.filter((verdict) => resultOfVerdict(verdict, result) === 'breaks');
+  if (failed.length === 0 || rows.some(({ passed }) => !passed)) return [];
+  const own = failed.filter(({ span }) => !isLibraryUri(span.uri)).map(({ text }) => oneLine(text));
+  const { subject } = result.summary?.explanation ?? {};
+  const ofLibrary = subject && subject.kind !== 'property' ? `a guarantee of \`${subject.name}\`` : oneLine(failed[0]!.text);
+  const what = own.length > 0 ? enumerated(own, Infinity) : ofLibrary;
+  return [`  ${resultMark('breaks', style)}  ${printable(what)}`];
 }
 
 /** Whether a verdict has a figure or a caveat that neither its finding nor a plain "pass" tells. */
@@ -192,7 +219,9 @@ export function renderScenarioBriefly(report: ScenarioReport, style: Style): str
   const lines = [`${scenarioMark(report, style)} ${printable(scenarioName(result))} ${style.dim(runs)}`];
   const seed = `seed ${summary?.seed ?? result.shown?.seed}`;
   const origin = count > 1 && !summary?.namesSeed ? style.dim(` (${seed})`) : '';
-  if (summary) lines.push(`  ${printableLine(writeGist(summary))}${origin}`);
+  const isBeside =
+    summary?.explanation?.outcome.kind === 'unbroken' && result.verdicts.some((each) => each.kind === 'expectation' && isOpen(each));
+  if (summary && !isBeside) lines.push(`  ${printableLine(writeGist(summary))}${origin}`, ...unjudgedLines(report));
   for (const verdict of count === 0 ? [] : result.verdicts.filter(({ kind }) => kind === 'expectation')) {
     const sign = verdictMark(verdict, report, style);
     lines.push(`  ${sign}  ${printable(oneLine(verdict.text))}  ${style.dim(printable(briefDetail(verdict, count)))}`.trimEnd());
@@ -202,7 +231,8 @@ export function renderScenarioBriefly(report: ScenarioReport, style: Style): str
 
 function briefDetail(verdict: Verdict, seeds: number): string {
   const { measured: [quantity] = [], limit, rate, detail } = verdict;
-  if (isOpen(verdict)) return 'not checked';
+  if (isOpen(verdict) && verdict.endsInOutage) return 'not checked: the run ends during an outage, so raise `duration`';
+  if (isOpen(verdict)) return `not checked: ${oneLine(verdict.notChecked ?? detail)}`;
   if (rate?.of === 'witnesses') return `in ${rate.seen} of ${counted(rate.runs, 'seed')}`;
   if (!quantity) return seeds > 1 ? 'in every seed' : '';
   if (!limit || quantity.value === null) return oneLine(detail);

@@ -45,7 +45,8 @@ test('the finding of a failed expectation labels its fault, and the terminal tel
     renderScenario({ result, repeat: '' }, places, picocolors.createColors(false), each),
   );
   expect(brief).toMatch(/messages = \d/);
-  for (const part of ['Submit', 'ElectionSafety', result.shown!.digest])
+  expect(brief!.match(/.*Submit.*/g)).toEqual(['  FAIL  success(Submit) >= 99%']);
+  for (const part of ['success(Submit) =', 'ElectionSafety', result.shown!.digest])
     expect([brief!.includes(part), verbose!.includes(part)]).toEqual([false, true]);
 });
 

@@ -27,7 +27,7 @@ describe('the reported files', () => {
     expect(valuesOf(loss!)[0]).toBeGreaterThan(200);
     expect(valuesOf(calls!)[0]).toBeCloseTo(300, -1);
     expect(service!.verdicts[0]!.detail).toContain(
-      '`orders` is corrupted; all of it is declared, not measured: `orders` is restored from `nightly`',
+      '`orders` is corrupted; all of it is calculated from your settings, not simulated: `orders` is restored from `nightly`',
     );
   });
 

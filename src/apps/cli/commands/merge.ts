@@ -10,7 +10,7 @@ import { isSameRelease, listAppliedConstants, releaseText } from '../../../store
 import { SeedSet } from '../../../stored/campaign/seed-set.ts';
 import { libraryChange } from '../../../stored/same-code.ts';
 import { UsageError } from '../../api/exit-code.ts';
-import { repeatCommand, simulate, simulationPool } from '../../api/simulate.ts';
+import { repeatCommands, simulate, simulationPool } from '../../api/simulate.ts';
 import {
   type CampaignSpecification,
   isOfOtherRelease,
@@ -88,12 +88,7 @@ export async function merge(terminal: Terminal, paths: readonly string[], option
       result,
       isInGrid: results.length > 1,
       acceptedGaps: result.isStale ? [] : code.acceptedGaps,
-      repeat: repeatCommand(
-        path,
-        result,
-        { set: settings, program: header.programs?.map((id) => id.replace(/\w+$/, 'FILE')) ?? [] },
-        schedule,
-      ),
+      ...repeatCommands(path, result, { set: settings, program: header.programs?.map((id) => id.replace(/\w+$/, 'FILE')) ?? [] }, schedule),
     });
   output.late(uri, report.findings);
   output.stop(isIncomplete ? 'cancelled' : report.stopped);

@@ -33,6 +33,7 @@ export interface Evidence {
   readonly holdings: readonly NodeValues[];
   /** The values of all honest members, for a violation that singles out no node. */
   readonly memberValues: () => readonly NodeValues[];
+  readonly members: readonly number[];
   /** The members that were Byzantine at the time of the violation. */
   readonly byzantine: readonly number[];
   /** Those of them that haven't been silent since. */

@@ -14,7 +14,10 @@ export function explainWait(evidence: Evidence): Reasons {
   const byAge = holdings.toSorted((a, b) => a.decision - b.decision);
   const since = history.trace.time[byAge[0]?.decision ?? -1] ?? null;
   const waiting = explainState(evidence, byAge.slice(0, 1)).map((state) => ({ ...state, since: ending ? null : since }));
-  const down = explainFaulty(evidence, listDown(history), 'down');
+  const crashed = listDown(history);
+  const own = crashed.filter((node) => evidence.members.includes(node));
+  // Other nodes may be relays or dependencies, so they are named if no member is down.
+  const down = explainFaulty(evidence, own.length > 0 ? own : crashed, 'down');
   const faulty = [...down, ...explainFaulty(evidence, evidence.byzantine, 'Byzantine')];
   const lasting = ending ? null : findLastingCut(evidence);
   const cut = ending ? null : (lasting ?? findHealedCut(evidence, byAge));

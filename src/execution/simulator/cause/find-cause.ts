@@ -93,7 +93,7 @@ function findCause(system: System, run: RunResult, violation: Violation, ending:
   const byzantineSenders = byzantine.filter((node) => hasSentAsByzantine(history, byzantineChanges, node));
   const facts = { byzantine, memberValues, history, violation, step, holdings, values, forked, votes, onBothSides, news, fork, ending };
   const guarantee = missedGuarantee(system, violation);
-  const evidence: Evidence = { ...facts, byzantineSenders, rivals, entry, guarantee, hasDeadline: property.hasDeadline, show };
+  const evidence: Evidence = { ...facts, members, byzantineSenders, rivals, entry, guarantee, hasDeadline: property.hasDeadline, show };
   const explanation = explainViolation(evidence);
   return {
     explanation,

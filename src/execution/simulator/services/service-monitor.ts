@@ -6,14 +6,16 @@ import { nameOf } from '../../../analysis/wording/service-words.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { once } from '../../../base/once.ts';
 import { formatCount } from '../../../base/units.ts';
+import type { Callers } from '../../../language/model/callers.ts';
 import type { Metric, RequestMetric, ServiceMetric } from '../../../language/model/metric.ts';
 import type { FaultAction } from '../../../language/model/scenario.ts';
 import type { Deployment } from '../../../language/model/system.ts';
 import type { Calls, MadeCall } from '../clients/calls.ts';
+import { findPatience } from '../clients/patience.ts';
 import type { DeploymentHost } from '../deployment-host.ts';
 import type { Task } from '../events/event-store.ts';
 import { limitOf } from '../summary/limit.ts';
-import type { Period } from '../summary/summary.ts';
+import type { Period, RequestOutage } from '../summary/summary.ts';
 import { Recorder } from '../trace/recorder.ts';
 import type { CongestedPhase } from '../traffic/congestion-watch.ts';
 import { hasLinkFaults, RequestLinks } from '../traffic/request-links.ts';
@@ -138,6 +140,16 @@ export class ServiceMonitor {
     const ofNeeds = this.timeline().downtimeOf(service, this.applied[0]?.at ?? Infinity, warmUp);
     if (requests === null || typeof requests === 'string') return { ...ofNeeds, doubt: ofNeeds.doubt ?? requests };
     return requests.withQueues(service, ofNeeds, warmUp);
+  }
+
+  /** The outage with the most failed requests of a service, provided that most of them fail during outages. */
+  explainFailures(service: number, callers?: Callers): RequestOutage | undefined {
+    const record = this.sent?.requests.log.recordOf(service).select(callers);
+    const starts = record?.list((row) => record.isMeasured(row) && record.isFailed(row)).map((row) => record.startOf(row)) ?? [];
+    if (!record || starts.length === 0) return undefined;
+    const found = this.timeline().explainAt(service, starts);
+    const patience = found && findPatience(record, found.periods);
+    return found && patience ? { ...found.worst, patience } : undefined;
   }
 
   ofRequests(metric: RequestMetric): Estimate {

@@ -6,6 +6,9 @@ import { Outage } from '../../../analysis/services/what-if.ts';
 import { nameOf } from '../../../analysis/wording/service-words.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { formatDuration } from '../../../base/units.ts';
+import type { Fact } from '../../../findings/explanation/explanation.ts';
+import type { MeasuredOutage } from '../../../findings/explanation/measured-outage.ts';
+import type { Period } from '../summary/summary.ts';
 import type { CongestedPhase } from '../traffic/congestion-watch.ts';
 import { type Estimate, unfinishedOutage } from '../verdicts/metrics.ts';
 import type { RunCourse } from './course.ts';
@@ -25,6 +28,9 @@ interface Phase extends DownPhase {
 
 /** One recovery may just be the failover, so it takes a second to show a rhythm. */
 const minRecoveries = 2;
+
+/** A later fault would have these effects too. */
+const lastingCauses: readonly Fact['kind'][] = ['overload', 'pile-up', 'timing-out', 'weak-takeover', 'awaits-switch'];
 
 /** Combines the faults and the answers to the probes of one finished run into the outages of its services. */
 export class ServiceTimeline {
@@ -126,13 +132,33 @@ export class ServiceTimeline {
     const doubt = this.probes.doubts.get(unmeasured) ?? unfinished ?? this.blindDoubt(service);
     const isDownSinceFault =
       outages.at(-1)?.some(({ situation }) => situation.time <= firstFault) || this.probes.neverAnswered.has(unmeasured);
-    const hint = isDownSinceFault ? this.startupHint(service, start, firstFault) : '';
+    const cause = periods[0] && new OutageCauses(graph, this.probes, this.phases).of(service, longest, this.end);
+    const mayBeStartup = isDownSinceFault && !cause?.facts.some(({ kind }) => lastingCauses.includes(kind));
+    const hint = mayBeStartup ? this.startupHint(service, start, firstFault) : '';
     const estimate = { value: lengthOf(longest), doubt: doubt && doubt + hint, isUnfinished, outages: periods };
-    if (periods[0] === undefined) return estimate;
-    const causes = new OutageCauses(graph, this.probes, this.phases);
+    if (periods[0] === undefined || !cause) return estimate;
     const declared = declaredPart(graph, service, this.playback.steps, periods[0]);
-    const outage = { ...periods[0], isUnfinished: isUnfinished && periods[0].to === this.end, ...causes.of(service, longest, this.end) };
+    const outage = { ...periods[0], isUnfinished: isUnfinished && periods[0].to === this.end, ...cause };
     return { ...estimate, outage, ...(declared && { declared }) };
+  }
+
+  /** The outages of a service, and the cause of the one in which most of these times fall. */
+  explainAt(service: number, times: readonly number[]): { readonly periods: Period[]; readonly worst: MeasuredOutage } | null {
+    const all: Phase[][] = [[]];
+    for (const phase of this.phases) {
+      if (!phase.down.includes(service)) all.push([]);
+      else if (phase.from < phase.until) all.at(-1)?.push(phase);
+    }
+    const outages = all.flatMap((phases) => {
+      if (!phases[0]) return [];
+      const [from, to] = [phases[0].from, phases.at(-1)!.until];
+      return { phases, from, to, count: times.filter((time) => from <= time && time < to).length };
+    });
+    const [worst] = outages.toSorted((a, b) => b.count - a.count);
+    if (!worst?.count) return null;
+    const { from, to, phases } = worst;
+    const cause = new OutageCauses(this.operators.scope.graph, this.probes, this.phases).of(service, phases, this.end);
+    return { periods: outages, worst: { from, to, isUnfinished: to === this.end, ...cause } };
   }
 
   /** A pause at the end doesn't count if the service keeps recovering from longer ones, as a chain does that skips failed proposers. */

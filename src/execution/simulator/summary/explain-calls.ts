@@ -112,7 +112,7 @@ function nameDeployment({ system }: ObservedRun, { deployment }: ObservedOperati
 }
 
 /** The longest duration that the protocol's `pauses` lines depend on, provided that it is about as long as the outage. */
-function findDecisiveSetting(system: System, index: number, outage: number): Fact[] {
+export function findDecisiveSetting(system: System, index: number, outage: number): Fact[] {
   const deployment = system.deployments[index];
   const names = new Set<string>();
   for (const { attributes } of system.protocols[deployment?.protocol ?? -1]?.pauses?.own ?? []) {

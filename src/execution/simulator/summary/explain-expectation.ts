@@ -66,11 +66,11 @@ function nameCallers(explanation: Explanation, metric: Metric): Explanation {
   return { ...explanation, subject: { ...subject, callers }, ...(asides && { asides }) };
 }
 
-function findOperation({ operations, chosen }: ObservedRun, metric: Metric): ObservedOperation | undefined {
+export function findOperation({ operations, chosen }: ObservedRun, metric: Metric): ObservedOperation | undefined {
   return [...operations, ...(chosen?.operations ?? [])].find((each) => isAbout(metric, each));
 }
 
-function findRequests({ requests, chosen }: ObservedRun, metric: Metric): ObservedRequests | undefined {
+export function findRequests({ requests, chosen }: ObservedRun, metric: Metric): ObservedRequests | undefined {
   return [...requests, ...(chosen?.requests ?? [])].find(({ service, callers }) => isAboutService(metric, service, callers));
 }
 
@@ -97,7 +97,9 @@ function explainUnserved(run: ObservedRun, metric: Metric): Explanation | null {
   const operation = findOperation(run, metric);
   if (operation) return explainFailures(run, operation);
   const requests = findRequests(run, metric);
-  return requests ? explainRequests(run, requests) : null;
+  if (!requests) return null;
+  const { total, failed } = run.findJudged?.(metric) ?? { total: requests.calls, failed: requests.calls - requests.succeeded };
+  return explainRequests(run, { ...requests, calls: total, succeeded: total - failed });
 }
 
 /** Names the worst seed for an expectation, unless that is the shown one. */

@@ -1,20 +1,24 @@
 // Gives the finding of a failed expectation the explanation of its worst run.
 
 import type { Span } from '../../../base/source.ts';
+import { counted } from '../../../base/units.ts';
 import { addAsides, type Explanation } from '../../../findings/explanation/explanation.ts';
 import { describeFact } from '../../../findings/words/facts.ts';
 import { tell } from '../../../findings/words/findings.ts';
-import { writeRunHelp } from '../../../findings/words/run-help.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
 import type { System } from '../../../language/model/system.ts';
 import { reportsTurns } from '../../../language/model/turns.ts';
 import type { ScenarioResult, Verdict } from '../result.ts';
-import { explainMiss, findFigure } from './explain-expectation.ts';
+import { adviseOnMiss } from './advice.ts';
+import { explainMiss, findFigure, findRequests } from './explain-expectation.ts';
 import type { ObservedSeed } from './worst-seed.ts';
 
 interface Explained {
   readonly explanation: Explanation;
+  readonly help: string;
+  /** How many requests a goal has left out. */
+  readonly spared: number;
   readonly hasCaveats: boolean;
 }
 
@@ -33,10 +37,15 @@ export function explainFindings(
     const { result: run, observations } = observe(seed) ?? {};
     const figure = findFigure(system, { expectation, verdict, outcome: run?.expectations[at] });
     if (!figure || !observations || observations.conflicts[at]) return null;
-    const explanation = explainMiss({ ...observations, system, scenario: scenario.name }, figure, expectation);
+    const observed = { ...observations, system, scenario: scenario.name };
+    const explanation = explainMiss(observed, figure, expectation);
+    const requests = findRequests(observed, figure.metric);
+    const judged = observations.findJudged?.(figure.metric);
     const total = result.seeds.count;
     return {
       explanation: addAsides(explanation, rate && total > 1 ? [{ kind: 'failing-seeds', count: rate.seen, total, seed }] : []),
+      help: adviseOnMiss(observed, explanation, figure.metric),
+      spared: requests && judged ? requests.calls - judged.total : 0,
       hasCaveats: !rate || observations.hasCaveats(figure.metric),
     };
   };
@@ -50,10 +59,15 @@ export function explainFindings(
   return {
     verdicts: result.verdicts.map((verdict) => (find(verdict.span)?.hasCaveats ? { ...verdict, hasCaveats: true } : verdict)),
     findings: result.findings.map((finding) => {
-      const explanation = finding.code === 'DS5005' && find(finding.span)?.explanation;
-      if (explanation) return { ...finding, ...tell(explanation), help: writeRunHelp(explanation) };
+      const told = finding.code === 'DS5005' && find(finding.span);
+      if (told) return { ...finding, ...tell(told.explanation), help: told.help, ...noteSpared(told) };
       const notes = finding.code === 'DS5005' ? describeTurnsOf(finding.span) : [];
       return notes.length > 0 ? { ...finding, notes: [...notes, ...(finding.notes ?? [])] } : finding;
     }),
   };
+}
+
+function noteSpared({ spared }: Explained): { readonly notes?: string[] } {
+  if (spared === 0) return {};
+  return { notes: [`The goal doesn't count ${counted(spared, 'other request')}, such as those during the longest outages.`] };
 }

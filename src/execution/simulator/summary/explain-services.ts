@@ -70,7 +70,10 @@ function blameRequests(run: ObservedRun, requests: ObservedRequests): Blame {
   const { service, jam, lost, faults, failures: { from, to } = { from: 0, to: 0 } } = requests;
   const outage = run.outages.find((each) => each.name === service && each.from <= to && each.to >= from);
   if (outage && (!jam || outage.to - outage.from >= jam.to - jam.from)) return blameOutage(run, outage);
-  return blameJam(requests) ?? { faults: listFaultsAtStart(faults, { from, to }), causes: lost ? [lost] : [] };
+  const jammed = blameJam(requests);
+  if (jammed) return jammed;
+  if (requests.outage && !lost) return blameFor(run, requests.outage.facts, listFaultsAtStart(faults, requests.outage));
+  return { faults: listFaultsAtStart(faults, { from, to }), causes: lost ? [lost] : [] };
 }
 
 /** A jam can begin after its fault has ended, when the retries arrive. */

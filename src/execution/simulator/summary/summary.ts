@@ -4,10 +4,12 @@
 import type { Span } from '../../../base/source.ts';
 import type { ChartSheet } from '../../../findings/chart.ts';
 import type { Explanation, Fact } from '../../../findings/explanation/explanation.ts';
+import type { MeasuredOutage } from '../../../findings/explanation/measured-outage.ts';
 import type { Limit, ZoneCalls } from '../../../findings/explanation/run-facts.ts';
 import type { FigureSummary } from '../../../findings/figure-summary.ts';
 import type { Served } from '../../../findings/served-rows.ts';
 import type { Result } from '../../../findings/statement.ts';
+import type { Patience } from '../clients/patience.ts';
 
 export interface RunSummary {
   readonly result: Result['kind'];
@@ -26,6 +28,8 @@ export interface RunSummary {
   readonly isInferred?: boolean;
   /** Set if the sentence describes a measured outage, during which a liveness property broke. */
   readonly explainsDelay?: boolean;
+  /** Set if the sentence is about such calls. */
+  readonly unjudged?: UnjudgedCalls | undefined;
   /** Whether the summary says how many acknowledged writes were lost. */
   readonly countsLostWrites?: boolean;
   /** Further sentences with the cause and the expectation. May be empty. */
@@ -56,6 +60,18 @@ export interface Period {
 
 export interface ExplainedPeriod extends Period {
   readonly facts: readonly Fact[];
+}
+
+/** An outage that has made requests fail. */
+export interface RequestOutage extends MeasuredOutage {
+  readonly patience: Patience;
+}
+
+/** Failed calls that no line of a scenario is about. */
+export interface UnjudgedCalls {
+  readonly operation: string;
+  /** Null unless all of them have timed out after this time. */
+  readonly timeout: number | null;
 }
 
 export interface FaultPeriod extends Period {

@@ -23,6 +23,7 @@ export interface Measured {
   readonly doubt?: string | null;
   readonly cause?: string | undefined;
   readonly declared?: Declared | undefined;
+  readonly isUnfinished?: boolean | undefined;
 }
 
 export interface Judgement {
@@ -57,9 +58,9 @@ export function judge(condition: Expression, samples: readonly RunSample[], syst
 export function judgeRun(condition: Expression, run: RunSample, system: System): Judgement & { readonly decided: boolean } {
   const judgement = judge(condition, [run], system);
   const measured = judgement.measured.map((each) => {
-    const { doubt = null, cause, aside, outage, declared } = estimateIn(each.metric, run) ?? {};
+    const { doubt = null, cause, aside, outage, declared, isUnfinished } = estimateIn(each.metric, run) ?? {};
     const reason = outage?.facts.length ? phraseOutage(outage) : (cause ?? firstRepeated(each, run));
-    return { ...each, doubt, cause: [reason, aside].filter(Boolean).join(', ') || undefined, declared };
+    return { ...each, doubt, cause: [reason, aside].filter(Boolean).join(', ') || undefined, declared, isUnfinished };
   });
   const distorted = measured.map(({ metric }) => doubtBundles(metric, run)).find(Boolean);
   if (distorted)
@@ -76,7 +77,13 @@ export function judgeRun(condition: Expression, run: RunSample, system: System):
   );
   const isUnknown = judgement.isMissing && measured.some(({ value, doubt }) => value === null && doubt !== null);
   const decided = !spansRuns(condition) && !isUnknown && judgeValues(condition, longest, system).held === judgement.held;
-  return { ...judgement, measured, decided };
+  return { ...judgement, measured: decided ? measured : measured.map(focusOnDoubt), decided };
+}
+
+/** The cause of an outage would hide why the run can't judge it, unless that is because it hasn't ended. */
+function focusOnDoubt(measured: Measured): Measured {
+  const { metric, value, doubt } = measured;
+  return doubt && !measured.isUnfinished ? { metric, value, doubt } : measured;
 }
 
 /** An example for `repeated_results`. */
@@ -219,7 +226,7 @@ function describeMetric({ metric, value, doubt, cause }: Measured): string {
 function declaredText({ value, declared }: Measured): string {
   if (declared === undefined) return '';
   const part = declared.amount >= (value ?? 0) ? 'all' : formatQuantity(declared.amount, 'duration');
-  return `; ${part} of it is declared, not measured: ${declared.reasons.join(', ')}`;
+  return `; ${part} of it is calculated from your settings, not simulated: ${declared.reasons.join(', ')}`;
 }
 
 function valueText(metric: Metric, value: number | null): string {

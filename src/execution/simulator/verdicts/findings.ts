@@ -1,11 +1,13 @@
+import { judgedByGoals } from '../../../analysis/needs/judged-by-goals.ts';
 import { isLibraryUri, type Span } from '../../../base/source.ts';
 import { counted, formatInstant } from '../../../base/units.ts';
 import type { Finding, Label } from '../../../findings/finding.ts';
 import { phraseOutcome } from '../../../findings/words/headline.ts';
-import type { Scenario } from '../../../language/model/scenario.ts';
+import type { Expectation, Scenario } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
-import { missedGuarantee } from '../cause/property.ts';
+import { missedGuarantee, propertiesOf } from '../cause/property.ts';
 import type { RunError, Violation } from '../result.ts';
+import { metricsOf } from './expectations.ts';
 import { programAdvice } from './program-findings.ts';
 import { seedsOf, type TalliedOutcome } from './tally.ts';
 import type { BrokenProperty, FailedExpectation, ScenarioVerdicts } from './verdicts.ts';
@@ -101,11 +103,29 @@ function propertyFinding(system: System, scenario: Scenario, { violation, seed, 
     span,
     message: `${guarantee ? `${phraseOutcome(guarantee)}. ` : ''}${told}`,
     why,
-    help: `If the property should break here, add \`expect violated(${violation.property})\`.`,
+    help: guarantee
+      ? adviseOnStop(system, scenario, violation)
+      : `If the property should break here, add ${writeViolated(system, violation)}.`,
     notes: [failsWith(seeds, runs), ...hidden],
     labels,
     witness: { kind: 'run', scenario: scenario.name, seed, time: violation.time },
   };
+}
+
+/** For a liveness property of the library, whose name the user has never seen. */
+function adviseOnStop(system: System, { expectations }: Scenario, violation: Violation): string {
+  const { called } = system.deployments[violation.deployment]!;
+  const lead = `If \`${called}\` may stop here, add`;
+  const isOfService = ({ expect }: Expectation): boolean =>
+    expect.kind === 'metric' && metricsOf(expect.condition).some((metric) => metric.kind === 'downtime' && 'service' in metric);
+  const goal = judgedByGoals(system).has(called) && expectations.find(isOfService);
+  if (goal) return `${lead} \`expect ${goal.text}\` to the scenario, which then judges the service instead.`;
+  return `${lead} ${writeViolated(system, violation)} to the scenario. That is the library's name for the guarantee that it misses.`;
+}
+
+function writeViolated({ deployments, protocols }: System, { deployment, property }: Violation): string {
+  const owners = deployments.filter(({ protocol }) => propertiesOf(protocols[protocol]!).some(({ name }) => name === property));
+  return `\`expect violated(${owners.length > 1 ? `${deployments[deployment]?.called}.` : ''}${property})\``;
 }
 
 function propertyMessage(scenario: Scenario, { property, kind, time, detail }: Violation, seed: number): string {

@@ -62,7 +62,7 @@ export function measureLoadGoal(
 function measureAmong(calls: ServedCalls, metric: RequestMetric, isJudged: RowFilter): Estimate {
   const counts = calls.record.count(isJudged);
   if (sumEnded(counts) === 0) return { value: null, doubt: null };
-  return metric.kind === 'latency'
-    ? measureLatency({ ...calls, isJudged }, metric)
-    : { value: counts.good / sumEnded(counts), doubt: null };
+  if (metric.kind === 'latency') return measureLatency({ ...calls, isJudged }, metric);
+  const total = sumEnded(counts);
+  return { value: counts.good / total, doubt: null, judged: { failed: total - counts.good, total } };
 }

@@ -112,9 +112,7 @@ describe('without a liar', () => {
 
   test('what never came names the nodes that were down', () => {
     const { cause } = run('examples/etcd-two-zones.dsys', 1, 'EtcdInTwoZones');
-    expect(writeCause(cause!.explanation)).toBe(
-      '`Etcd` fails to ensure that a leader is elected. `etcd[0]`, `etcd[2]` and `client[0]` are down.',
-    );
+    expect(writeCause(cause!.explanation)).toBe('`Etcd` fails to ensure that a leader is elected. `etcd[0]` and `etcd[2]` are down.');
     expect(cause?.explanation.asides).toMatchObject([
       { property: 'LeaderElected', how: 'deadline', at: 20e9 },
       { remark: 'suspect-nodes' },
