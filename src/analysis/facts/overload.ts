@@ -32,6 +32,8 @@ export type Overload =
       /** The overloaded members, the busiest first, or the ends of a saturated link, or all members at a ceiling. */
       readonly nodes: readonly number[];
       readonly utilisation: number;
+      /** Set if this is full, and not the members themselves. */
+      readonly line?: Pick<LineLoad, 'kind' | 'bandwidth'> | undefined;
       /** Null if it takes no fault. */
       readonly faults: FaultSet | null;
       readonly cut?: readonly LinkId[];
@@ -201,7 +203,8 @@ function judge(
     return { kind: 'unknown', deployment, reason: 'hit-rate' };
   const nodes = isNode ? overloaded.map(({ node }) => node) : [worst.from, worst.to];
   if (areSpare(subject, isNode ? nodes : [worst.to], outage)) return { kind: 'unknown', deployment, reason: 'spare' };
-  return { kind: 'overloaded', deployment, nodes, utilisation: worst.utilisation, faults, ...(outage?.cut && { cut: outage.cut }) };
+  const line = isNode ? undefined : { kind: worst.kind, bandwidth: worst.bandwidth };
+  return { kind: 'overloaded', deployment, nodes, utilisation: worst.utilisation, line, faults, ...(outage?.cut && { cut: outage.cut }) };
 }
 
 /** Whether calls needn't wait for these nodes, as for a slow follower. */

@@ -9,6 +9,7 @@ import { failuresIn } from '../needs/what-if.ts';
 import { explainChain, explainNeeds } from '../services/chain-facts.ts';
 import { componentAt, neededBy } from '../services/graph.ts';
 import type { Link } from '../services/what-if.ts';
+import { explainLostRelay } from './lost-relay.ts';
 import { explainSplit } from './network.ts';
 import { explainPlacement, stateAfter } from './quorums.ts';
 import { explainStranded } from './stranded.ts';
@@ -51,7 +52,7 @@ function listBreachFacts(engine: Engine, component: number, model: FaultModel | 
   if (chain.length > 0) return explainChain(graph, chain, stateAfter(breach.faults));
   const stranded = explainStranded(engine, component, breach);
   if (stranded) return stranded;
-  const split = explainSplit(system, breach.sides, breach.how === 'apart');
+  const split = explainLostRelay(system, breach) ?? explainSplit(system, breach.sides, breach.how === 'apart');
   const [needs, lack] = findSplitNeed(engine, component, breach.sides) ?? [[], explainSides(engine, component, breach.sides)];
   return [...needs, ...split, lack];
 }

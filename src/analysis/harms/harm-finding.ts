@@ -1,4 +1,5 @@
-import { findFact } from '../../findings/explanation/explanation.ts';
+import { formatBandwidth, listed } from '../../base/units.ts';
+import { type Explanation, findFact } from '../../findings/explanation/explanation.ts';
 import type { Finding } from '../../findings/finding.ts';
 import type { Suggestion } from '../../findings/suggestion.ts';
 import { tell } from '../../findings/words/findings.ts';
@@ -35,6 +36,13 @@ function adviseOnWaiting({ scope, moments, jams }: Timeline, service: number): S
   return canAvoid ? { kind: 'least-busy', groups: [...new Set(nodes.map((node) => scope.graph.nodes[node]!.group))] } : 'Add capacity';
 }
 
+function adviseOnBandwidth({ facts }: Explanation): string | null {
+  const full = findFact(facts, 'link-load');
+  if (!full) return null;
+  const attribute = full.line === 'link' ? 'bandwidth' : full.line;
+  return `Raise the \`${attribute}\` of ${listed(full.names)} above ${formatBandwidth(full.offered)}, send less`;
+}
+
 const againstLies =
   'Wait for more matching answers than there can be Byzantine nodes (`atleast`), check each answer (`verifies` instead of `needs`)';
 
@@ -65,6 +73,7 @@ export function harmFinding(engine: Engine, component: number, under: FaultModel
     (timeline && adviseOnCongestion(timeline, component)) ||
     (findFact(explanation.facts, 'storm') && 'Retry less often, add capacity') ||
     (findFact(explanation.facts, 'forked') && 'Make these dependencies safe') ||
+    adviseOnBandwidth(explanation) ||
     remedies[harm.cause.kind] ||
     'Give that dependency an alternative';
   return {

@@ -1,6 +1,6 @@
 import { certainStop } from '../../findings/explanation/check-outcomes.ts';
 import type { Explanation, Fact } from '../../findings/explanation/explanation.ts';
-import type { Trigger } from '../../findings/explanation/trigger.ts';
+import { noTrigger, type Trigger } from '../../findings/explanation/trigger.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { FaultSet } from '../../theory/quorums/fault-sets.ts';
 import { hasFaults, noFaults } from '../../theory/quorums/fault-sets.ts';
@@ -35,7 +35,12 @@ export function explainHarm(engine: Engine, component: number, model: PlannedFau
     case 'risk':
       return { ...plain, facts: [...needs, explainRisk(cause)] };
     case 'overloaded':
-      return { ...plain, outcome: certainStop, facts: [...needs, { kind: 'busy', names: [name], utilization: cause.utilisation }] };
+      return {
+        ...plain,
+        outcome: certainStop,
+        ...(cause.faults === null && { trigger: noTrigger }),
+        facts: [...needs, explainOverload(engine, name, cause)],
+      };
     case 'deception': {
       const { requirement, failure, facts } = cause.violation;
       const names = nodeNames(system, cause.deceived);
@@ -97,6 +102,14 @@ function findFaults(cause: Harm['cause']): FaultSet | null | undefined {
 }
 
 type CauseOf<Kind extends Harm['cause']['kind']> = Extract<Harm['cause'], { readonly kind: Kind }>;
+
+function explainOverload({ system }: Engine, name: string, { line, nodes, utilisation }: CauseOf<'overloaded'>): Fact {
+  if (!line) return { kind: 'busy', names: [name], utilization: utilisation };
+  const { kind, bandwidth } = line;
+  const ends = nodeNames(system, nodes);
+  const names = kind === 'link' ? [ends.join(' -- ')] : ends.slice(0, 1);
+  return { kind: 'link-load', line: kind, names, offered: utilisation * bandwidth, capacity: bandwidth, limit: null };
+}
 
 function explainRisk({ risk, facts }: CauseOf<'risk'>): Fact {
   if (risk === null) return { kind: 'copies-lost' };

@@ -91,13 +91,19 @@ export function listViolationFacts(requirement: Requirement, failure: Requiremen
   const isArithmetic = failure.cause.kind === 'numbers';
   const sentence = findSentence(requirement, failure, facts, !isArithmetic);
   if (sentence !== null && isArithmetic) return [...found, ...quoteAuthor(sentence)];
-  if (sentence !== null) return [...quoteAuthor(sentence), ...(isBesideThePoint(requirement, failure, facts) ? [] : found)];
+  if (sentence !== null)
+    return [...quoteAuthor(sentence), ...(isBesideThePoint(requirement, failure, facts) ? [] : found.filter(addsToAuthor))];
   if (found.length > 0 && (!isArithmetic || facts.deployment.goal)) return found;
   const because = requirement.because?.trim().replace(/\.$/, '');
   const reason: Fact[] = because ? [{ kind: 'authored', sentence: because }] : [];
   const bound = explainBound(failure.part, facts);
   const all = [...found, ...reason, ...(bound ? [bound] : explainValues(failure.part, facts))];
   return all.length > 0 ? all : [{ kind: 'unmet', requirement: requirement.kind }];
+}
+
+/** The author's sentence says which copies are lost, and they needn't be a quorum in the user's sense. */
+function addsToAuthor(fact: Fact): boolean {
+  return fact.kind !== 'forgotten' || (fact.isUnsynced && fact.isAlone);
 }
 
 /** Each sentence is one fact. */
@@ -185,7 +191,7 @@ function isBesideThePoint({ kind }: Requirement, { cause, part }: RequirementFai
 }
 
 /** Whether a quorum is defined to need all its nodes. A majority of two doesn't count, since adding a third node helps. */
-export function needsAll(name: string, { system, deployment }: Facts): boolean {
+export function needsAll(name: string, { system, deployment }: Pick<Facts, 'system' | 'deployment'>): boolean {
   const quorum = deployment.quorums.find((each) => each.name === name)?.system;
   if (quorum?.kind !== 'atleast' || quorum.count < 2 || quorum.count !== quorum.of.length) return false;
   const written = system.protocols[deployment.protocol]?.quorums.find((each) => each.name === name)?.value;
@@ -198,16 +204,14 @@ function listAsides(failure: RequirementFailure, facts: Facts): Fact[] {
   const { cause, network } = failure;
   if (network && facts.deployment.goal) return listOtherCuts(facts, network);
   if (cause.kind === 'available')
-    return [...explainPlacement(facts.system, cause.nodes, cause.loss.faults), ...listImpliedRoles(cause.quorum, facts)];
+    return [...explainPlacement(facts.system, cause.nodes, cause.loss.faults), ...listImpliedRoles(cause.quorum, failure.part, facts)];
   return cause.kind === 'numbers' ? listInputs(failure, facts) : [];
 }
 
 /** A lost quorum is a riddle if it consists of a role that the user's file never mentions. */
-function listImpliedRoles(quorum: string, { system, deployment }: Facts): Fact[] {
-  const counted = mentioned(
-    system.protocols[deployment.protocol]?.quorums.find(({ name }) => name === quorum),
-    'role',
-  );
+function listImpliedRoles(quorum: string, clause: Expression, { system, deployment }: Facts): Fact[] {
+  const protocol = system.protocols[deployment.protocol]!;
+  const counted = mentioned(protocol.quorums.find(({ name }) => name === quorum) ?? withDependencies(protocol, clause), 'role');
   return deployment.roles.flatMap(({ name, nodes, implied }): Fact[] => {
     if (implied === undefined || nodes.length === 0 || !counted.has(name)) return [];
     return [{ kind: 'implied-role', role: implied, names: groupAndNodeNames(system, nodes) }];

@@ -1,7 +1,7 @@
 import { foldNames } from '../../base/copy-names.ts';
 import type { Fact } from '../../findings/explanation/explanation.ts';
 import type { DownState } from '../../findings/explanation/service-facts.ts';
-import { componentAt, leavesOf, type ServiceGraph } from './graph.ts';
+import { componentAt, isMet, leavesOf, type ServiceGraph } from './graph.ts';
 import type { Link, Reason } from './what-if.ts';
 
 /**
@@ -18,11 +18,21 @@ export function explainChain(graph: ServiceGraph, chain: readonly Link[], state:
   if (reason.total === 0 && !reason.load) return [...explainNeeds(graph, chain), { kind: 'unsatisfiable', name }];
   const isOwn = `${reason.nodes.toSorted((a, b) => a - b)}` === `${members}`;
   const names = isOwn ? [name] : foldNodeNames(graph, reason.nodes);
+  const isOfPair = needsBothMembers(graph, last.component) && reason.nodes.every((node) => members.includes(node));
+  const needed = isOfPair ? listNodeNames(graph, members) : names;
   return [
-    ...explainNeeds(graph, chain, isOwn ? [] : names),
+    ...explainNeeds(graph, chain, isOwn ? [] : needed),
     ...explainShift(graph, reason, names),
     explainShortfall(graph, reason, names, state),
   ];
+}
+
+/** Whether a deployment has two members, and can spare neither. */
+export function needsBothMembers(graph: ServiceGraph, component: number): boolean {
+  const { kind, members, needs } = componentAt(graph, component);
+  const isUp = (): boolean => true;
+  const isNeeded = (member: number): boolean => needs.some((need) => !isMet(need, (node) => node !== member, isUp));
+  return kind === 'deployment' && members.length === 2 && members.every(isNeeded);
 }
 
 /** How the first component of a chain depends on the last, and through that on `beyond`. */

@@ -8,6 +8,8 @@ export type NetworkFact =
   | { readonly kind: 'split'; readonly sizes: readonly number[]; readonly names: readonly string[] }
   | { readonly kind: 'no-side'; readonly name: string }
   | { readonly kind: 'no-path'; readonly from: readonly string[]; readonly to: readonly string[] }
+  /** A failed node on the route that is taken without faults. */
+  | { readonly kind: 'lost-relay'; readonly from: string; readonly to: string; readonly relay: string }
   /** The only nodes to which a client sends some calls. With `areFaulty`, the trigger names the same ones. */
   | { readonly kind: 'targets'; readonly from: string; readonly names: readonly string[]; readonly areFaulty?: true }
   /** A client reaches these nodes, but they lack what the service or deployment `name` needs. */

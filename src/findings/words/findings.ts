@@ -1,8 +1,10 @@
+import { sameSpan } from '../../base/source.ts';
+import { uniqueBy } from '../../base/unique-by.ts';
 import { listed } from '../../base/units.ts';
-import type { Explanation, Fact } from '../explanation/explanation.ts';
+import type { Explanation, Fact, Outcome } from '../explanation/explanation.ts';
 import { findDecisiveFact, findFact } from '../explanation/explanation.ts';
 import type { Finding, Fix, FurtherHarm, Label } from '../finding.ts';
-import { describeFact, labelFact } from './facts.ts';
+import { describeFact, labelFact, phraseFact } from './facts.ts';
 import { labelFaultLine, phraseFaults } from './faults.ts';
 import { countAll } from './grammar.ts';
 import { describeUntoldFaults, phrasePredicate, writeHeadline, writeLine } from './headline.ts';
@@ -68,8 +70,12 @@ function introduce(alternative: string | undefined): string {
 }
 
 export function listLabels({ trigger, facts, asides = [] }: Explanation): Label[] {
+  const placed = [...facts, ...asides].flatMap((fact) => (fact.span ? { fact, span: fact.span } : []));
+  // The copies of a part share a line, so only whole sentences tell their facts apart.
+  const isShared = (own: (typeof placed)[number]): boolean =>
+    placed.some((other) => other !== own && other.fact.kind === own.fact.kind && sameSpan(other.span, own.span));
   return [
-    ...[...facts, ...asides].flatMap((fact) => (fact.span ? { span: fact.span, message: labelFact(fact) } : [])),
+    ...placed.map((each) => ({ span: each.span, message: isShared(each) ? phraseFact(each.fact) : labelFact(each.fact) })),
     ...(trigger.lines ?? []).map((line) => ({ span: line.span, message: labelFaultLine(line) })),
   ];
 }
@@ -83,7 +89,9 @@ export function listReasons({ explanation }: Pick<Finding, 'explanation'>, isWan
 export function listRemarks(finding: Finding): string[] {
   const { explanation, affected = [], further = [] } = finding;
   const { asides = [] } = explanation ?? {};
-  const facts = asides.filter(({ span }) => span === undefined);
+  const unplaced = asides.filter(({ span }) => span === undefined);
+  // Merged findings each have a share of the same partitions, and two figures for "this" would contradict each other.
+  const facts = uniqueBy(unplaced, (fact) => (fact.kind === 'partitions' ? fact.name : fact));
   const told = (explanation?.facts ?? []).flatMap((fact) => [
     ...('chain' in fact ? fact.chain : []),
     ...('names' in fact ? fact.names : []),
@@ -92,7 +100,7 @@ export function listRemarks(finding: Finding): string[] {
   if (names.length > 0) facts.push({ kind: 'affected', names });
   return [
     ...new Set([
-      ...further.map((other) => describeOther(other, explanation as Explanation)),
+      ...further.map((other) => describeOther(other, explanation as Explanation, findExtraHelp(finding))),
       ...facts.map(describeFact),
       ...describeTwins(finding),
     ]),
@@ -115,15 +123,24 @@ export function writeWhy(finding: Finding): string | undefined {
 /** A further harm with more facts or words keeps only the decisive fact. */
 const maxFurther = { facts: 3, words: 48 };
 
-/** It repeats neither the subject, nor the trigger, nor a fact of the first harm. */
-function describeOther({ explanation: { outcome, trigger, facts }, help }: FurtherHarm, first: Explanation): string {
+/** It repeats neither the subject, nor the trigger, nor the outcome, a fact or the help of the first harm. */
+function describeOther({ explanation, help }: FurtherHarm, first: Explanation, firstHelp: string | undefined): string {
+  const { outcome, trigger, facts } = explanation;
   const isSame = trigger.faults.length === 0 || JSON.stringify(trigger.faults) === JSON.stringify(first.trigger.faults);
-  const lead = `Besides, it ${phrasePredicate(outcome)}${isSame ? '' : ` if ${phraseFaults(trigger)}`}.`;
+  const isTold = isSame && isOutcomeOf(first, outcome);
+  const lead = isTold ? 'Another cause:' : `Besides, it ${phrasePredicate(outcome)}${isSame ? '' : ` if ${phraseFaults(trigger)}`}.`;
+  const advice = help === firstHelp ? [] : [help];
   const told = first.facts.map(describeFact);
   const untold = facts.filter((fact) => !told.includes(describeFact(fact)));
-  const tell = (kept: readonly Fact[]): string => [lead, ...kept.map(describeFact), help].join(' ');
+  const tell = (kept: readonly Fact[]): string => [lead, ...kept.map(describeFact), ...advice].join(' ');
+  if (isTold && untold.length === 0) return help;
   const isLong = untold.length > maxFurther.facts || tell(untold).split(' ').length > maxFurther.words;
   return tell(isLong && untold.length > 1 ? [findDecisiveFact({ facts: untold }) as Fact] : untold);
+}
+
+function isOutcomeOf({ outcome: told, facts }: Explanation, outcome: Outcome): boolean {
+  if (outcome.kind === 'outage' && outcome.time === findFact(facts, 'too-slow')?.takes) return true;
+  return phrasePredicate(outcome) === phrasePredicate(told);
 }
 
 /** The preferred fix comes first. */

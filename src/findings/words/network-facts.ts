@@ -27,6 +27,9 @@ export const networkFacts: FactTable<NetworkFact> = {
   },
   'no-side': { sentence: ({ name }) => `no side has everything that ${quote(name)} needs` },
   'no-path': { sentence: ({ from, to }) => `${listNames(from)} can't reach ${to.length === 0 ? 'the other members' : listNames(to)}` },
+  'lost-relay': {
+    sentence: ({ from, to, relay }) => `the route from ${quote(from)} to ${quote(to)} crosses ${quote(relay)}, which fails`,
+  },
   targets: { sentence: ({ from, names, areFaulty }) => `${quote(from)} calls only ${areFaulty ? 'these nodes' : listNames(names)}` },
   'idle-targets': {
     sentence: ({ name, names }) => `${listNames(names)} ${agree(names, 'is', 'are')} up, but cut off from what ${quote(name)} needs`,
@@ -35,7 +38,7 @@ export const networkFacts: FactTable<NetworkFact> = {
     sentence({ from, to, ends, cause }) {
       const route = `the route from ${quote(from)} to ${quote(to)}`;
       const link = `link ${quote(ends.join(' -- '))}`;
-      if (cause === 'omission') return `${route} still crosses ${quote(ends[1])}, which drops messages`;
+      if (cause === 'omission') return `${route} crosses ${quote(ends[1])}, which stays up but drops messages`;
       if (cause === 'hold') return `${route} takes ${link}, which holds messages`;
       return `${route} still takes ${link}, whose \`reroute\` is ${formatTime(cause.reroute)}`;
     },

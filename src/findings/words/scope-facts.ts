@@ -6,9 +6,10 @@ import { agree, listNames, quote } from './grammar.ts';
 export const scopeFacts: FactTable<ScopeFact> = {
   placement: {
     sentence: ({ name, count, total, zones }) =>
-      `${quote(name)} has ${formatCount(count)} of ${counted(total, 'node')} in ${listNames(zones)}`,
-    label({ count, total, zones }) {
-      if (count === total) return `${agree(total, 'the only node is', `all ${counted(total, 'node')} are`)} in ${listNames(zones)}`;
+      `${quote(name)} ${total === 1 ? 'is' : `has ${formatCount(count)} of ${counted(total, 'node')}`} in ${listNames(zones)}`,
+    label({ name, count, total, zones }) {
+      if (total === 1) return `${quote(name)} is in ${listNames(zones)}`;
+      if (count === total) return `${total === 2 ? 'both nodes' : `all ${counted(total, 'node')}`} are in ${listNames(zones)}`;
       return `${formatCount(count)} of the ${counted(total, 'node')} ${agree(count, 'is', 'are')} in ${listNames(zones)}`;
     },
   },

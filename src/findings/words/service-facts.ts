@@ -61,7 +61,9 @@ function describeNodesLeft({ names, left, total, needed, part, areFaulty, quorum
 }
 
 function describeWeightLeft({ names, left, total, needed, part, areFaulty, weightName = 'weight' }: FactOf<'too-few'>): string {
-  const keeps = `${areFaulty ? 'without the Byzantine nodes, ' : ''}${listNames(names)} ${agree(names, 'keeps', 'keep')}`;
+  // A list would start with members that may be the failed ones.
+  const holders = agree(names, `${listNames(names)} keeps`, 'the remaining members have');
+  const keeps = `${areFaulty ? 'without the Byzantine nodes, ' : ''}${holders}`;
   const has = part ? `${parts[part]} has` : keeps;
   // The next whole unit of a small total can be far above the share that the protocol asks for.
   if (needed > total || (Number.isInteger(total) && (total < 100 || needed - left <= 1)))

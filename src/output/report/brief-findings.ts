@@ -63,6 +63,9 @@ function causeOf(finding: Finding, overloaded: ReadonlySet<string>): Finding | s
   if (code === 'DS3005' && severity === 'error' && witness)
     return JSON.stringify([faultModel, witness, finding.explanation?.trigger.lines?.map((line) => spanKey(line.span))]);
   if (operatedIn === undefined || severity !== 'error' || code === 'DS3906') return finding;
+  const { facts = [], trigger } = finding.explanation ?? {};
+  const isAlwaysFull = code === 'DS3901' && trigger?.faults.length === 0 && facts.at(-1)?.kind === 'link-load';
+  if (isAlwaysFull) return JSON.stringify([operatedIn, facts]);
   if (outcomes?.join() === 'stops' && faultModel !== undefined && witness?.kind === 'fault-set') {
     const { left: _, ...faults } = witness;
     return JSON.stringify([operatedIn, faultModel, faults, followsFromOverload(finding, overloaded)]);
@@ -70,15 +73,17 @@ function causeOf(finding: Finding, overloaded: ReadonlySet<string>): Finding | s
   return requirementIndex === undefined ? finding : `${spanKey(span)} ${requirementIndex}`;
 }
 
+function subjectOf({ service, deployment, caller }: Finding): string {
+  return service ?? deployment ?? caller ?? '';
+}
+
 function merged(group: readonly Finding[]): Finding {
   const rankOf = ({ service, sharedRank = 0 }: Finding): number => (service === undefined ? -Infinity : sharedRank);
   const leader = group.reduce((best, next) => (rankOf(next) > rankOf(best) ? next : best));
   if (group.length === 1) return leader;
   const others = group.filter((each) => each !== leader);
-  const names = new Set(
-    group.flatMap(({ service, deployment, caller, affected = [] }) => [service ?? deployment ?? caller ?? '', ...affected]),
-  );
-  names.delete(leader.service ?? leader.deployment ?? leader.caller ?? '');
+  const names = new Set(group.flatMap((each) => [subjectOf(each), ...(each.affected ?? [])]));
+  names.delete(subjectOf(leader));
   const models = [...new Set(others.flatMap(({ faultModel }) => (faultModel === leader.faultModel ? [] : (faultModel ?? []))))];
   const kept = {
     ...withAsides(leader, models.length > 0 ? [{ kind: 'other-models', names: models, isMet: false }] : []),
@@ -86,11 +91,14 @@ function merged(group: readonly Finding[]): Finding {
   };
   // Each part needs a fix of its own, so the alternatives for one of them would mislead.
   const firsts = uniqueBy(
-    [leader, ...others].flatMap((each) => each.fixes?.slice(0, 1) ?? []),
-    ({ title }) => title,
+    [leader, ...others].flatMap((each) => each.fixes?.slice(0, 1).map((fix) => ({ fix, owner: subjectOf(each) })) ?? []),
+    ({ fix }) => fix.title,
   );
   if (firsts.length <= 1 || !leader.fixes?.length || leader.code === 'DS3005') return kept;
-  const partial = firsts.slice(0, maxFixes).map((fix): Fix => ({ ...fix, title: `For one part: ${fix.title}`, isPartial: true }));
+  // What the headline isn't about gets one fix.
+  const partial = uniqueBy(firsts, (each) => (each.owner === subjectOf(leader) ? each : each.owner))
+    .slice(0, maxFixes)
+    .map(({ fix, owner }): Fix => ({ ...fix, title: `For \`${owner}\`: ${fix.title}`, isPartial: true }));
   return amendFinding(kept, { fixes: partial, help: undefined });
 }
 

@@ -23,16 +23,5 @@ function shorten(statement: Statement): Statement {
 
 /** No gap can change the verdict on a system that fails. */
 function listNeeded(ofSystem: readonly Statement[]): readonly Statement[] {
-  const breaks = ofSystem.find(({ kind }) => kind === 'breaks');
-  if (!breaks) return ofSystem;
-  const failedModels = breaks.failedModels ?? [];
-  const isOfSameFaults = ({ risk, trigger, isTriggered }: Statement): boolean =>
-    isTriggered === true && trigger !== undefined && failedModels.some((model) => risk?.faultModels.includes(model));
-  // Those faults need an answer first, so such a risk gets no advice of its own.
-  const dropAdvice = (each: Statement): Statement => {
-    if (each.kind !== 'risk' || !isOfSameFaults(each)) return each;
-    const { risk: _, ...rest } = each;
-    return rest;
-  };
-  return ofSystem.flatMap((each) => (each.kind === 'not-checked' ? [] : dropAdvice(each)));
+  return ofSystem.some(({ kind }) => kind === 'breaks') ? ofSystem.filter(({ kind }) => kind !== 'not-checked') : ofSystem;
 }

@@ -48,7 +48,7 @@ const outages = [
   [routed(twoPaths('40s'), 'crash 1 of r', 'survives F with (rto: 5s)'), /^DS3906 .*`Web` is down for 40s, but its `rto` is 5s/],
   [routed(twoPaths('2min'), 'cut 1 of user + r'), /^DS3902 `users` stops for up to 2min if link `user -- r\[0\]` is cut/],
   [routed(onePath, 'crash 1 of r', 'requires downtime <= 10s'), /^DS3904 .*`Web` is down for 2min, but its downtime goal is 10s/],
-  [routed(twoPaths('0s'), 'omission 1 of r'), /^DS3902 `users` can stop if `r\[0\]` drops messages: the route .* still crosses `r\[0\]`/],
+  [routed(twoPaths('0s'), 'omission 1 of r'), /^DS3902 `users` can stop if `r\[0\]` drops messages: the route .* crosses `r\[0\]`/],
   [routed(twoPaths('0s'), 'byzantine 1 of r'), /^DS3902 `users` can stop if `r\[0\]` is Byzantine/],
   [
     routed(twoPaths('6h'), 'crash 1 of r').replace(/service.*/s, 'traffic user -> api with (rate: 1Mbps) }'),

@@ -210,6 +210,7 @@ test('where no text fits, the message says how the same is done', () => {
   expect(messages('protocol P { message M(a: Int, to: Node) }')).toEqual([
     "`to` is a reserved word, so it can't be used as a name Choose another one.",
   ]);
+  expect(inSystem('run P on a + b, backup: c')).toEqual([expect.stringContaining('`on ROLE: a + b, backup: c`')]);
   expect(inSystem('run P(server: a)')).toEqual([expect.stringMatching(/^a run needs `on` and its nodes /)]);
   expect(inSystem('scenario A (duration: 9s) { slow 10% }')).toEqual([
     expect.stringMatching(/^the arguments of `slow` go in parentheses /),

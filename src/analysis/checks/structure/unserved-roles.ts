@@ -4,6 +4,7 @@ import { displayName } from '../../../language/model/product.ts';
 import type { System } from '../../../language/model/system.ts';
 import { walkStatements } from '../../../language/model/walk.ts';
 import { mentioned } from '../../facts/mentions.ts';
+import { groupAndNodeNames } from '../../wording/names.ts';
 import { listedNodes } from './names.ts';
 
 /** DS2018: nodes of a role on which a used protocol is called, but which don't offer the operation. Quorums still count on them. */
@@ -15,7 +16,7 @@ export function unservedRoles(system: System): Finding[] {
       // If no node runs it at all, that is already an error.
       if (code === undefined || used === undefined || runs.length === 0) return [];
       const calls = callsToRoles(code, use.name);
-      return roles.flatMap(({ name, nodes, span }): Finding[] => {
+      return roles.flatMap(({ name, nodes, span, implied }): Finding[] => {
         for (const { operation } of calls.filter(({ role }) => role === name)) {
           const offeredBy = used.operations.find((each) => each.name === operation)?.role ?? null;
           const serving = new Set(runs.flatMap((run) => run.roles.find((role) => role.name === offeredBy)?.nodes ?? run.members));
@@ -25,12 +26,27 @@ export function unservedRoles(system: System): Finding[] {
           const lack = `${listedNodes(system, missing)} ${missing.length === 1 ? "doesn't" : "don't"} ${offer}`;
           const message = `\`${called}\` calls \`${operation}\` on its role \`${name}\`, but ${lack}.`;
           const why = 'Calls to these nodes fail, although the requirements count them as working members.';
-          return [{ code: 'DS2018', severity: 'warning', span, message, why, help: `Give \`${name}\` only nodes that ${offer}.` }];
+          const help = implied ? adviseOnPlacing(system, code, nodes, implied, [...serving]) : `Give \`${name}\` only nodes that ${offer}.`;
+          return [{ code: 'DS2018', severity: 'warning', span, message, why, help }];
         }
         return [];
       });
     }),
   );
+}
+
+/** For a role of a product that the `run` line leaves to its default. */
+function adviseOnPlacing(
+  system: System,
+  { product }: ProtocolCode,
+  nodes: readonly number[],
+  role: string,
+  serving: readonly number[],
+): string {
+  const write = (some: readonly number[]): string => groupAndNodeNames(system, some).join(' + ');
+  const { otherwise } = product?.roles.find(({ name }) => name === role) ?? {};
+  const main = otherwise?.kind === 'parameter' ? `${otherwise.name}: ${write(nodes)}` : '…';
+  return `The role \`${role}\` isn't placed, so it runs on \`${write(nodes)}\`. Write \`on ${main}, ${role}: ${write(serving)}\`.`;
 }
 
 /** Each `call use.Operation(…) to …` whose target names a single role. */

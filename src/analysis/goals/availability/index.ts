@@ -18,7 +18,7 @@ import { Stops } from '../staying-up/stops.ts';
 import { riskedStopsOf } from '../staying-up/words.ts';
 import { availabilityFinding, yearlyText } from './findings.ts';
 import { type Availability, type AvailabilityGap, allowedDowntime, availabilityOf } from './verdict.ts';
-import { omissionText, yearlyCauses } from './words.ts';
+import { describeUntimedStop, omissionText, yearlyCauses } from './words.ts';
 
 interface AvailabilityScore extends ScoreKey, Availability {
   readonly goal: Goal;
@@ -104,7 +104,7 @@ function describeGap(card: Scorecard, gap: AvailabilityGap): GapItem {
     case 'connections':
       return { ...ofGoal, rest: `, because the yearly downtime leaves out the connections of ${listed(gap.deployments)}` };
     case 'untimed-stop':
-      return affectedBy(`stops of ${nameOf(graph, gap.origin)} that a repair may not end`);
+      return affectedBy(`stops of ${nameOf(graph, gap.origin)} that a repair may not end${describeUntimedStop(card.engine, gap)}`);
     default:
       return affectedBy(omissionText(graph, gap));
   }

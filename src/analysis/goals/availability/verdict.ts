@@ -1,6 +1,6 @@
 import { type Verdict, verdictOn } from '../../../findings/verdict.ts';
 import type { Calls, Goal } from '../../../language/model/service-goal.ts';
-import type { Deployment } from '../../../language/model/system.ts';
+import type { Deployment, FaultModel } from '../../../language/model/system.ts';
 import type { Engine, Omission, YearlyDowntime } from '../../engine/index.ts';
 import { crashesOf } from '../../facts/worst-pause.ts';
 import { listChosenCallers, mayLoseCallee } from '../../needs/caller-goals.ts';
@@ -17,7 +17,7 @@ export type AvailabilityGap =
   /** These deployments run over connections, which can fail while enough nodes are up. */
   | { readonly kind: 'connections'; readonly deployments: readonly string[] }
   /** Crashes violate a requirement of this deployment, although enough of its members are left or come back. */
-  | { readonly kind: 'untimed-stop'; readonly origin: number }
+  | { readonly kind: 'untimed-stop'; readonly origin: number; readonly model: FaultModel }
   /** Some of these callers can lose their targets or routes while their callee is up. */
   | { readonly kind: 'callers'; readonly calls: Calls }
   /** The goal is met only if no outage is much longer than its `mttr`, because those would outlast a `grace(…)`. */
@@ -90,6 +90,6 @@ function untimedStops(engine: Engine, yearly: YearlyDowntime, service: number): 
   const models = engine.system.faultModels.filter(({ budgets }) => budgets.some(({ kind }) => kind === 'crash' || kind === 'outage'));
   return models.flatMap((model): AvailabilityGap | [] => {
     const origin = yearly.findUntimedStop(service, model);
-    return origin === null ? [] : { kind: 'untimed-stop', origin };
+    return origin === null ? [] : { kind: 'untimed-stop', origin, model };
   });
 }

@@ -1,6 +1,11 @@
 import { enumerated, listed } from '../../../base/units.ts';
-import type { Omission, YearlyDowntime, YearlyPart } from '../../engine/index.ts';
+import { ifDecided } from '../../../base/work.ts';
+import { phraseFacts } from '../../../findings/words/facts.ts';
+import type { FaultModel } from '../../../language/model/system.ts';
+import type { Engine, Omission, YearlyDowntime, YearlyPart } from '../../engine/index.ts';
 import { unmodelledText } from '../../harms/gap-words.ts';
+import { adviseOnSettings } from '../../harms/settings.ts';
+import { listViolationFacts } from '../../harms/violation.ts';
 import { componentAt, type Failures, type ServiceGraph } from '../../services/graph.ts';
 import { failuresText, nameOf, nodesText } from '../../wording/service-words.ts';
 
@@ -92,4 +97,13 @@ export function omissionText(graph: ServiceGraph, omission: Omission): string {
     case 'restart-cycle':
       return 'the time until a person breaks a restart cycle';
   }
+}
+
+/** The cause and the remedy, to follow the mention of such a stop. */
+export function describeUntimedStop(engine: Engine, { origin, model }: { readonly origin: number; readonly model: FaultModel }): string {
+  const [violation] = ifDecided(() => engine.violationsOf(origin, model)) ?? [];
+  if (!violation) return '';
+  const cause = phraseFacts(listViolationFacts(violation.requirement, violation.failure, violation.facts));
+  const advice = adviseOnSettings({ kind: 'requirement', ...violation });
+  return `: ${cause}${advice ? `. ${advice}` : ''}`;
 }

@@ -43,12 +43,12 @@ export function describeOutage(system: System, caller: Caller, model: FaultModel
 function advise(system: System, { line }: Caller, outage: CallerOutage, limit: OutageLimit): string {
   const { route, targets } = outage;
   if (route && route.reroute < Infinity) return `Lower \`reroute\` below ${formatTime(limit.time)}`;
+  if (route) return `Routes only avoid a relay that is down. Add \`link ${nodeNames(system, [route.from, route.to]).join(' -- ')}\``;
   const [from] = nodeNames(system, [outage.from]);
-  if (route) return `Keep the routes of \`${from}\` off the relays that can drop messages`;
   const { working, reached } = findReachedTargets(system, outage);
   const hasOthers = line !== undefined && targets.length < listServers(system, line).length;
   if (working.length === 0 && !hasOthers) return 'Let more nodes answer this call';
-  if (working.length > reached.length || !hasOthers) return `Give \`${from}\` a second path`;
+  if (working.length > reached.length || !hasOthers) return `Add a \`link\` that gives \`${from}\` a second path`;
   return line.isNearest && targets.length < line.targets.length
     ? 'Add `retries`, which go to the next nearest nodes'
     : 'Give this call more targets';

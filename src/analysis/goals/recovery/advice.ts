@@ -8,6 +8,7 @@ import { type Course, type Engine, exceeds, type Harm, type LostData } from '../
 import { acceptHead } from '../../harms/accept-lines.ts';
 import { findLastingCongestion } from '../../harms/congestion.ts';
 import { findStandby } from '../../harms/copies.ts';
+import { adviseOnSettings, dependsOnPlacement } from '../../harms/settings.ts';
 import { adviseSharing } from '../../harms/shared-load.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
 import { explainChain } from '../../services/chain-facts.ts';
@@ -22,6 +23,7 @@ import { conditionText } from '../../wording/recovery-words.ts';
 import { nameOf, nodesText } from '../../wording/service-words.ts';
 import { failoverSettings } from '../downtime/findings.ts';
 import { adviseOnCatchUp } from './catch-up-advice.ts';
+import { adviseOnLastingOutage } from './lasting-advice.ts';
 
 export type GoalHarm = Harm & { readonly cause: { readonly kind: 'rto' | 'rpo' } };
 
@@ -56,7 +58,10 @@ export function adviseOnMiss(engine: Engine, service: number, harm: GoalHarm): s
   if (ofLoad) return ofLoad;
   if (root?.kind === 'nodes' && root.load && root.load.capacity > 0)
     return `${adviseSharing(graph, service, root.nodes) ?? `Add capacity to ${nodesText(graph, root.nodes)} in a place that survives this`}.`;
-  const help = catchUpHelp(engine, course, goal, parts) ?? timeHelp(engine, course, goal, plainGroupOf(engine, root));
+  const help =
+    catchUpHelp(engine, course, goal, parts) ??
+    adviseOnLastingOutage(engine, service, course) ??
+    timeHelp(engine, course, goal, plainGroupOf(engine, root));
   const awaited = course.details && findAwaitedStart(course.details().timeline, service, course);
   if (!awaited) return help;
   return `Let ${nameOf(graph, awaited.user)} start without ${conditionText(graph, awaited.need)} (\`starts_after\`). Or ${uncapitalised(help)}`;
@@ -118,8 +123,8 @@ function catchUpHelp({ system, graph }: Engine, course: Course, { rto }: Recover
 function timeHelp(engine: Engine, course: Course, { rto }: RecoveryGoal, stateless: string | undefined): string {
   const { system, graph } = engine;
   if (course.time === Infinity && stateless !== undefined)
-    return `Give that need an alternative in a place that survives this. If \`${stateless}\` holds no data, you can write \`rebuild ${stateless} (takes: …)\`.`;
-  if (course.time === Infinity) return 'Give that need an alternative or a `standby` in a place that survives this.';
+    return `Give \`${stateless}\` an alternative in a place that survives this. If it holds no data, you can write \`rebuild ${stateless} (takes: …)\`.`;
+  if (course.time === Infinity) return 'Add an alternative or a `standby` in a place that survives this.';
   if (course.time >= openEnded) return 'Add a `standby` in a place that survives this, or state the time of the repair with `mttr`.';
   if (rto === null)
     return `Without an \`rto\`, only automatic failovers count. If this is soon enough, add \`rto: ${durationLiteral(course.time)}\`.`;
@@ -138,11 +143,19 @@ function timeHelp(engine: Engine, course: Course, { rto }: RecoveryGoal, statele
   return `${isCorrupt ? 'Restore' : 'Add a `standby` in a place that survives this, restore'} faster, or raise the \`rto\`.`;
 }
 
+function adviseOnStore(name: string, { cause }: Harm): string {
+  const setting = adviseOnSettings(cause);
+  if (setting) return setting;
+  return dependsOnPlacement(cause)
+    ? `Spread the nodes of \`${name}\` over more zones`
+    : `Replace \`${name}\` with a store that keeps its writes`;
+}
+
 function lossHelp(graph: ServiceGraph, { store, amount, copies = [], cutOff }: LostData, { rpo }: RecoveryGoal): string {
   const { name, kind } = componentAt(graph, store);
   const isAll = typeof amount === 'number' ? amount === Infinity : amount.outcomes.includes('data_loss');
   const accept = `\`${acceptHead(isAll ? 'data_loss' : 'lost_writes', name)} because "…"\``;
-  if (typeof amount !== 'number') return `Change the settings or the placement of \`${name}\`, or write ${accept}.`;
+  if (typeof amount !== 'number') return `${adviseOnStore(name, amount)}, or write ${accept}.`;
   const apart = 'If these faults never come together, move the `partition` to a fault model of its own.';
   if (cutOff === Infinity) return `Say how long a partition lasts, as in \`partition with (for: 1min)\`. ${apart}`;
   if (cutOff && rpo !== null) return `End partitions sooner (\`for\`), or raise the \`rpo\` to ${durationLiteral(amount)}. ${apart}`;

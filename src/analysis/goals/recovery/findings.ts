@@ -97,7 +97,9 @@ export function goalReport(engine: Engine, service: Service, model: FaultModel, 
     finding,
     causes.filter((each) => !told.includes(each)),
   );
-  return { finding: complete, related, nodes: root?.kind === 'nodes' && !hasCopies ? root.nodes : [], course };
+  // The fixes may be for one of the further harms.
+  const keepsHelp = complete.further !== undefined;
+  return { finding: complete, related, nodes: root?.kind === 'nodes' && !hasCopies ? root.nodes : [], course, keepsHelp };
 }
 
 function isSameDisaster(first: Course, second: Course): boolean {

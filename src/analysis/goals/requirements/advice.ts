@@ -3,6 +3,8 @@ import { isRandom } from '../../../language/model/budget.ts';
 import type { Requirement } from '../../../language/model/code.ts';
 import { conjuncts } from '../../../language/model/conjuncts.ts';
 import { networkFigures } from '../../../language/model/network-goal.ts';
+import { zoneNames } from '../../../language/model/text/node-names.ts';
+import { nameWeights } from '../../../language/model/weight-name.ts';
 import { hasHostAmong } from '../../../theory/paths/sides.ts';
 import { codeSummaryOf } from '../../facts/cost/code-summary.ts';
 import type { Facts } from '../../facts/facts.ts';
@@ -24,6 +26,9 @@ import { asWritten } from '../../wording/expression-text.ts';
 
 export const noQuorumHelp =
   'Add nodes to the quorum system, or correct its threshold. A lower threshold takes fewer nodes to make a decision.';
+
+const lossRemedy =
+  "If your connections resend lost messages, remove the `loss`, and add the time for that to the links' `latency`. Otherwise use a protocol that resends";
 
 /** The clause that fixes the size of the role that these nodes have, such as `broker.size == 1`. */
 function sizeClause(nodes: readonly number[], { system, deployment }: Facts): string | null {
@@ -83,7 +88,10 @@ export function helpOf(requirement: Requirement, failure: RequirementFailure, fa
         );
       }
       if (cause.isWeighted && haveWeights(cause.nodes, facts)) {
-        return 'Share the weight among more members, or more evenly, so that less of it can fail at once.';
+        const failed = zoneNames(facts.system, cause.loss.faults.outages);
+        const weight = nameWeights(facts.system) ?? 'weight';
+        if (failed.length > 0) return `Move members or ${weight} out of ${listed(failed)}, so that less of it can fail at once.`;
+        return `Share the ${weight} among more members, or more evenly, so that less of it can fail at once.`;
       }
       return 'Add members that fail independently, or spread them over more failure domains.';
     case 'no-quorum':
@@ -128,6 +136,7 @@ function settingsHelp(requirement: Requirement, failure: RequirementFailure, fac
   const fault = ruledOut(failure.part);
   if (fault === undefined)
     return lastResort(requirement, facts, 'Change the nodes or links so that the requirement is met. Otherwise, use another protocol');
+  if (fault === 'message_loss') return lastResort(requirement, facts, lossRemedy);
   return fault === 'wiped'
     ? lastResort(
         requirement,

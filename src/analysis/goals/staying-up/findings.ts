@@ -3,7 +3,7 @@ import { sameSpan } from '../../../base/source.ts';
 import { hottestShare } from '../../../base/traffic.ts';
 import { formatRoundedRate, listed } from '../../../base/units.ts';
 import type { Explanation, Fact } from '../../../findings/explanation/explanation.ts';
-import { addAsides } from '../../../findings/explanation/explanation.ts';
+import { addAsides, findFact } from '../../../findings/explanation/explanation.ts';
 import type { Finding, Witness } from '../../../findings/finding.ts';
 import { tell } from '../../../findings/words/findings.ts';
 import type { Service } from '../../../language/model/service.ts';
@@ -16,6 +16,7 @@ import { mentioned, withDependencies } from '../../facts/mentions.ts';
 import { moreZonesAdvice } from '../../fixes/fatal-failures.ts';
 import { type Advice, acceptHead, adviseRepair, canGrow, narrowest, orAccept } from '../../harms/accept-lines.ts';
 import { explainBreach, findBrokenRule, nameComponent, traceBreach } from '../../harms/breach.ts';
+import { adviseOnPair } from '../../harms/pairs.ts';
 import { adviseSharing } from '../../harms/shared-load.ts';
 import { explainViolation } from '../../harms/violation.ts';
 import { rateLongStop } from '../../needs/stated-outages.ts';
@@ -102,18 +103,23 @@ export function breachReport(
   const rule = findBrokenRule(engine, chain, model);
   const cause = rule && related.find(({ span }) => sameSpan(span, rule.facts.deployment.nameSpan));
   const mistake = allNodesHelp(chain, engine) ?? sharedLoadHelp(chain, graph) ?? storeHelp(chain, graph, under);
+  const explanation = explainBreach(engine, service.index, model, breach);
   const remedy =
-    mistake ?? overloadHelp(chain, graph) ?? settingsHelp(rule) ?? independenceHelp(chain, graph) ?? remedyFor(system, model, how);
+    mistake ??
+    overloadHelp(chain, graph) ??
+    settingsHelp(rule) ??
+    independenceHelp(chain, graph) ??
+    remedyFor(system, model, how, explanation);
   const adviceWith = (text: string): Advice => orAccept(`${text}${narrowerGoals(engine, service, under)}`, accept);
   const asides = [...otherLosses(engine, service, chain, breach), ...otherSinglePoints(engine, service.index, under, faults)];
   const finding: Finding = {
     code: 'DS3901',
     severity: 'error',
     span: service.nameSpan,
-    ...tell(addAsides(explainBreach(engine, service.index, model, breach), asides)),
+    ...tell(addAsides(explanation, asides)),
     ...serviceStops(service, under),
     why: cause?.why,
-    ...adviceWith(remedy ?? 'Add redundancy in other failure domains'),
+    ...adviceWith(remedy ?? adviseOnPair(engine, chain) ?? 'Add redundancy in other failure domains'),
     witness: breachWitness(system, under, breach),
     sharedCause: `${system.name} ${under?.name} ${how} ${chain.length === 0 ? sides[0] : nodes.length === 0 ? service.name : nodes}`,
     sharedRank: heightOf(graph, service.index) + 1 + (hasGoal(service) ? goalRank : 0),
@@ -127,8 +133,10 @@ export function breachReport(
   };
 }
 
-function remedyFor(system: System, model: FaultModel | null, how: Breach['how']): string | null {
+function remedyFor(system: System, model: FaultModel | null, how: Breach['how'], { facts }: Explanation): string | null {
   if (how === 'too-few') return moreZonesAdvice(system, model?.budgets ?? []);
+  const lost = findFact(facts, 'lost-relay');
+  if (lost) return `Add a \`link\` that gives \`${lost.from}\` a route without \`${lost.relay}\``;
   return how === 'apart' ? 'Add a second route between them' : 'Give each side everything that it needs';
 }
 

@@ -14,6 +14,7 @@ import { Violations } from '../requirements/remedies.ts';
 import { breachReport, disruptionFinding, type StopReport, violationReport } from './findings.ts';
 import { markInsufficient, survivalFixes } from './remedies.ts';
 import { sequenceFinding } from './sequence-findings.ts';
+import { captionFixes } from './words.ts';
 
 interface ServiceStop {
   readonly service: Service;
@@ -105,7 +106,8 @@ export class Stops {
       const help = found === null || found.isEnough || stop.course ? helpWith(fixes) : { help: notEnough(service) };
       const victims = byCause.get(cause) ?? [];
       for (const { finding, keepsHelp, unfixed } of victims.map((each) => each.stop)) {
-        if (fixes.length > 0) report.amend(finding, { fixes, ...(keepsHelp ? { help: finding.help } : help) });
+        if (fixes.length > 0)
+          report.amend(finding, { fixes: captionFixes(fixes, stop.finding, finding), ...(keepsHelp ? { help: finding.help } : help) });
         else if (unfixed && trials.isComplete) report.amend(finding, unfixed);
       }
       if (!stop.course) this.markForTopVictim(trials, victims, service, fixes);

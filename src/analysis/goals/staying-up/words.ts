@@ -1,4 +1,5 @@
 import { formatDuration, listed } from '../../../base/units.ts';
+import type { Finding, Fix } from '../../../findings/finding.ts';
 import { gapId } from '../../../findings/gap-names.ts';
 import type { FaultModel } from '../../../language/model/system.ts';
 import { type Engine, type Gap, isWorkLimit } from '../../engine/index.ts';
@@ -25,4 +26,11 @@ export function describeStopGap(engine: Engine, kind: 'stop' | 'restart', model:
   if (gap.kind === 'traffic' || gap.kind === 'surges') return { ...words, id: leftToRuns(gapId('service-load'), canRunsDecide(gap)) };
   const id = gapUnder(isAboutSequences(gap) ? 'service-sequence' : `service-${kind}`, model);
   return { ...words, id: leftToRuns(id, kind === 'stop' && canRunsDecide(gap)), isLimit: isWorkLimit(gap) || gap.kind === 'requirement' };
+}
+
+/** Says which data fixes save, if they are shown under the headline of another harm. */
+export function captionFixes(fixes: readonly Fix[], fixed: Finding, shown: Finding): readonly Fix[] {
+  const outcome = fixed.explanation?.outcome;
+  if (outcome?.kind !== 'loss' || fixed.service !== shown.service || shown.explanation?.outcome.kind === 'loss') return fixes;
+  return fixes.map((fix) => ({ ...fix, caption: `For the data of \`${outcome.store}\`: ${fix.caption ?? fix.title}` }));
 }
