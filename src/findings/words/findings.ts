@@ -100,7 +100,7 @@ export function listRemarks(finding: Finding): string[] {
   if (names.length > 0) facts.push({ kind: 'affected', names });
   return [
     ...new Set([
-      ...further.map((other) => describeOther(other, explanation as Explanation, findExtraHelp(finding))),
+      ...further.map((other, at) => describeOther(other, finding, further[at - 1]?.explanation)),
       ...facts.map(describeFact),
       ...describeTwins(finding),
     ]),
@@ -123,13 +123,17 @@ export function writeWhy(finding: Finding): string | undefined {
 /** A further harm with more facts or words keeps only the decisive fact. */
 const maxFurther = { facts: 3, words: 48 };
 
-/** It repeats neither the subject, nor the trigger, nor the outcome, a fact or the help of the first harm. */
-function describeOther({ explanation, help }: FurtherHarm, first: Explanation, firstHelp: string | undefined): string {
+/** It repeats neither the subject, trigger, facts and help of the finding, nor the outcome that was told just before. */
+function describeOther({ explanation, help }: FurtherHarm, finding: Finding, previous: Explanation | undefined): string {
+  const first = finding.explanation as Explanation;
   const { outcome, trigger, facts } = explanation;
-  const isSame = trigger.faults.length === 0 || JSON.stringify(trigger.faults) === JSON.stringify(first.trigger.faults);
-  const isTold = isSame && isOutcomeOf(first, outcome);
+  const hasSameFaults = ({ trigger: { faults } }: Explanation): boolean =>
+    faults.length === 0 || JSON.stringify(faults) === JSON.stringify(first.trigger.faults);
+  const isSame = hasSameFaults(explanation);
+  const before = previous ?? first;
+  const isTold = isSame && hasSameFaults(before) && isOutcomeOf(before, outcome);
   const lead = isTold ? 'Another cause:' : `Besides, it ${phrasePredicate(outcome)}${isSame ? '' : ` if ${phraseFaults(trigger)}`}.`;
-  const advice = help === firstHelp ? [] : [help];
+  const advice = help === findExtraHelp(finding) ? [] : [help];
   const told = first.facts.map(describeFact);
   const untold = facts.filter((fact) => !told.includes(describeFact(fact)));
   const tell = (kept: readonly Fact[]): string => [lead, ...kept.map(describeFact), ...advice].join(' ');

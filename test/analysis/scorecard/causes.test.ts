@@ -11,7 +11,12 @@ test.each([
   ['help-etcd', [/`db` waits 10min for `store`\. Make `store` fail over faster, or raise the `rto`\.$/]],
   [
     'shop',
-    [/all of `events`/, /2min of `db`.*Lower the lag/, /500\/s, but can serve only 450\/s\. Add capacity/, /needs `events`.*`standby`/],
+    [
+      /all of `events`/,
+      /2min of `db`.*Lower the lag/,
+      /500\/s, but can serve only 450\/s\. Add capacity/,
+      /Another cause: `Checkout` needs `events`.*`standby NAME of events/,
+    ],
   ],
   ['cause-left-out', [/`api` can't start without `config`/, /Let `api` start without `config`/]],
   ['two-thirds', [/a stake of 2 of 4, and 3 is needed/]],

@@ -183,3 +183,23 @@ test('a gap in the availability says which setting closes it', () => {
   expect(listQuoted(findGap('')?.text)).toContain('auto_unseal: true');
   expect(findGap('(auto_unseal: true)')).toBeUndefined();
 });
+
+test('each fix of merged errors says whom it helps', () => {
+  const text = `import Etcd from "dsys/products"
+  system S {
+    zone a, b, c
+    node x[3] in [a, a, b]
+    node y[3] in [a, a, c]
+    run Etcd as one on x
+    run Etcd as two on y
+    faults Site { outage any zone }
+  }`;
+  const [merged] = briefFindings(checkOne(text, { fixes: true }).problems);
+  expect(merged?.fixes?.map(({ title }) => listQuoted(title)[0])).toEqual(['one', 'two']);
+});
+
+test('a protocol that needs reliable links is told what replaces a loss', () => {
+  const text = `import GossipSub from "dsys/broadcast/gossipsub"
+  system S { node peer[8]  run GossipSub on peer  faults Lossy { loss 10% } }`;
+  expect(listQuoted(find(text, 'DS3002')?.help).slice(0, 2)).toEqual(['loss', 'latency']);
+});

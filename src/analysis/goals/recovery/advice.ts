@@ -123,7 +123,7 @@ function catchUpHelp({ system, graph }: Engine, course: Course, { rto }: Recover
 function timeHelp(engine: Engine, course: Course, { rto }: RecoveryGoal, stateless: string | undefined): string {
   const { system, graph } = engine;
   if (course.time === Infinity && stateless !== undefined)
-    return `Give \`${stateless}\` an alternative in a place that survives this. If it holds no data, you can write \`rebuild ${stateless} (takes: …)\`.`;
+    return `Give \`${stateless}\` an alternative elsewhere. If it holds no data, write \`rebuild ${stateless} (takes: …)\`.`;
   if (course.time === Infinity) return 'Add an alternative or a `standby` in a place that survives this.';
   if (course.time >= openEnded) return 'Add a `standby` in a place that survives this, or state the time of the repair with `mttr`.';
   if (rto === null)

@@ -28,7 +28,7 @@ export const noQuorumHelp =
   'Add nodes to the quorum system, or correct its threshold. A lower threshold takes fewer nodes to make a decision.';
 
 const lossRemedy =
-  "If your connections resend lost messages, remove the `loss`, and add the time for that to the links' `latency`. Otherwise use a protocol that resends";
+  "If your connections resend lost messages, remove the `loss` and raise the links' `latency` instead. Otherwise use another protocol";
 
 /** The clause that fixes the size of the role that these nodes have, such as `broker.size == 1`. */
 function sizeClause(nodes: readonly number[], { system, deployment }: Facts): string | null {
