@@ -21,7 +21,7 @@ export function writeRunHelp(explanation: Explanation): string {
 
 function writeRemedy({ facts, trigger }: Explanation): string {
   const forSide = facts.filter(({ kind }) => kind === 'wrong-side');
-  const help = [...facts, ...forSide].map(helpWith).findLast(Boolean);
+  const help = [...facts, ...forSide].map(helpWith).findLast(Boolean) ?? facts.map(helpWithSymptom).findLast(Boolean);
   if (help) return help;
   const survive = trigger.faults.length > 0 ? 'Make the system survive this fault' : 'Change the system';
   return `${survive}, or relax the expectation.`;
@@ -70,6 +70,24 @@ function helpWith(fact: Fact): string | null {
     case 'full-uplink':
     case 'uplink-time':
       return wayHelp.uplinks;
+    default:
+      return null;
+  }
+}
+
+/** For facts that a deeper cause may explain. */
+function helpWithSymptom(fact: Fact): string | null {
+  switch (fact.kind) {
+    case 'queue-wait':
+      return `Give ${quote(fact.name)} more nodes or more \`capacity\`, or relax the expectation.`;
+    case 'timing-out':
+      return `Give the calls of ${listNames(fact.names)} a longer \`timeout\`, or add \`capacity\` to what they wait for.`;
+    case 'awaits-switch':
+      return `Shorten the \`failover\` of ${quote(fact.name)}, or relax the expectation.`;
+    case 'weak-takeover':
+      return 'Give what takes over more nodes or more `capacity`.';
+    case 'empty-cache':
+      return `Give what is behind ${quote(fact.name)} enough \`capacity\` for an empty cache.`;
     default:
       return null;
   }

@@ -44,7 +44,7 @@ const obstacles: Readonly<Record<RunObstacle, string>> = {
 const unobservedLayer =
   'Nothing in a run shows it. It takes a `workload`, and a broadcast needs `requires max(time_to_reach(EVENT, 90%)) <= …`.';
 
-const undecidedLoad: string = 'Its runs end too close to the goal to decide it. Add capacity, or relax the goal.';
+const undecidedLoad: string = "Its runs don't decide it either. For a clear margin, add capacity or relax the goal.";
 
 export function adviseOnGap({ name, subjects, obstacle }: GapId): string | null {
   if (name === 'connections' && obstacle === 'unobserved') return unobservedLayer;
