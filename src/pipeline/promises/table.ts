@@ -99,10 +99,10 @@ class CellJudge {
 
   cellOf(promise: Promised, column: Column): PromiseCell | null {
     const own = this.judgeAlone(promise, column);
+    if (promise.kind === 'load' && own?.mark !== 'breaks' && this.isVoidLoad(promise, column)) return null;
     if (own?.mark !== 'holds' || column === undefined) return own;
     if (promise.kind === 'served') return this.followCallees(promise, column, own);
     if (promise.kind === 'safe') return this.followDeployments(promise, column, own);
-    if (promise.kind === 'load') return this.isStopped(promise, column) ? null : own;
     if (promise.kind !== 'runs') return own;
     const followed = this.followNeeds(promise, column, own);
     return followed.mark === 'holds' && this.isDoubted(promise, column) ? { mark: 'open', reasons: [doubtedByRun] } : followed;
@@ -182,9 +182,10 @@ class CellJudge {
     );
   }
 
-  /** Nobody knows the load after the faults that stop a service. */
-  private isStopped({ subject }: Promised, column: string): boolean {
-    return this.cellOf({ subject, kind: 'runs' }, column)?.mark === 'breaks';
+  /** Nobody knows the load after the faults that stop a service. An item about that goal still needs its cell. */
+  private isVoidLoad(promise: Promised, column: Column): boolean {
+    if (this.listItems(promise, column, false).length > 0) return false;
+    return this.cellOf({ subject: promise.subject, kind: 'runs' }, column)?.mark === 'breaks';
   }
 
   /** A caller is promised answers only while its callees run, and `traffic` while the network meets its goals. */

@@ -10,6 +10,7 @@ import { acceptHead, narrowest, orAccept } from '../../harms/accept-lines.ts';
 import { explainCallerOutage, findReachedTargets } from '../../harms/caller-outage.ts';
 import { type Caller, type CallerOutage, listServers } from '../../needs/callers.ts';
 import { deploymentAt } from '../../needs/service-graph.ts';
+import { groupAndNodeNames } from '../../wording/names.ts';
 import { faultSetWitness } from '../../wording/witnesses.ts';
 import { replayOutage } from './replay.ts';
 import type { OutageLimit } from './scores.ts';
@@ -49,9 +50,8 @@ function advise(system: System, { line }: Caller, outage: CallerOutage, limit: O
   const hasOthers = line !== undefined && targets.length < listServers(system, line).length;
   if (working.length === 0 && !hasOthers) return 'Let more nodes answer this call';
   if (working.length > reached.length || !hasOthers) return `Add a \`link\` that gives \`${from}\` a second path`;
-  return line.isNearest && targets.length < line.targets.length
-    ? 'Add `retries`, which go to the next nearest nodes'
-    : 'Give this call more targets';
+  if (line.isNearest && targets.length < line.targets.length) return 'Add `retries`, which go to the next nearest nodes';
+  return `Give this call more targets with \`to any(${groupAndNodeNames(system, listServers(system, line)).join(' + ')})\``;
 }
 
 /** DS2103. DS2101 reports the clients that have no link at all. */

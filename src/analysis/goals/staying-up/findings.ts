@@ -137,7 +137,7 @@ function remedyFor(system: System, model: FaultModel | null, how: Breach['how'],
   if (how === 'too-few') return moreZonesAdvice(system, model?.budgets ?? []);
   const lost = findFact(facts, 'lost-relay');
   if (lost) return `Add a \`link\` that gives \`${lost.from}\` a route without \`${lost.relay}\``;
-  return how === 'apart' ? 'Add a second route between them' : 'Give each side everything that it needs';
+  return how === 'apart' ? 'Add a `link` between the parts that are cut off' : 'Give each side everything that it needs';
 }
 
 /** More nodes don't help one that gets all calls, or all calls of one key. */

@@ -72,7 +72,7 @@ function toReason({ gap, text, help, span, forTwins }: Statement): OpenReason {
 /** A file with errors gets no generated runs. */
 function mergeUnplayed(reasons: readonly OpenReason[]): OpenReason[] {
   const [first] = reasons;
-  const text = 'what only generated runs can decide, which wait until the errors are fixed';
+  const text = 'what only a simulation can decide. Fix the errors first, and dsys simulates it';
   return first ? [{ ...first, ids: reasons.flatMap(({ ids }) => ids), text, help: null }] : [];
 }
 
