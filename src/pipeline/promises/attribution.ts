@@ -78,8 +78,10 @@ export function concernsModel({ faultModels }: GapId, model: string | null | und
 }
 
 /** Whether an item can be why the calculation has left a cell open: it is about its subject, about what that relies on, or about nobody. */
-export function mayExplain(system: System, gap: GapId, { subject, faultModel }: Pick<ScoredCell, 'subject' | 'faultModel'>): boolean {
+export function mayExplain(system: System, gap: GapId, { subject, kind, faultModel }: Omit<ScoredCell, 'verdict'>): boolean {
   if (gap.name === 'measured-goal' || !concernsModel(gap, faultModel)) return false;
+  // No other promise rests on these goals.
+  if ((gap.name === 'load-goal' || kindsOfGaps[gap.name] === availability) && !concernsKind(gap, kind)) return false;
   const named = listNamedPromises(system, gap).map((each) => each.subject);
   if (named.length === 0 || named.includes(subject)) return true;
   const owner = listOwners(system).find(({ name }) => name === subject);
@@ -95,8 +97,7 @@ export function listUnexplained({ code, cells = [] }: CheckedSystem, system: Sys
       code.acceptances.some(
         (line) => line.outcome === 'stops' && line.deployment === subject && (line.faultModel ?? faultModel) === faultModel,
       ));
-  const isExplained = (cell: ScoredCell): boolean =>
-    items.some(({ gap }) => fateOf(gap) !== 'hint' && (gap.name !== 'load-goal' || cell.kind === 'load') && mayExplain(system, gap, cell));
+  const isExplained = (cell: ScoredCell): boolean => items.some(({ gap }) => fateOf(gap) !== 'hint' && mayExplain(system, gap, cell));
   const left = cells.filter((cell) => cell.verdict === 'open' && !isWithdrawn(cell) && !isExplained(cell));
   return [...Map.groupBy(left, ({ subject }) => subject)].map(([subject, own]) => {
     const models = [...new Set(own.flatMap(({ faultModel }) => faultModel ?? []))];

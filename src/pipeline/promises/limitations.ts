@@ -21,7 +21,7 @@ export interface Limitation extends Promised {
   readonly mark: 'breaks' | 'at-risk' | 'withdrawn';
   /** Null if it takes no faults, or is about all of them. */
   readonly faultModel: string | null;
-  /** Set if the scores of those that need its subject leave it out: it is a declared risk, or only a run has shown it. */
+  /** Set if the scores of those that need its subject leave it out: it is a declared risk or a lack of links, or only a run has shown it. */
   readonly isUnscored: boolean;
 }
 
@@ -34,7 +34,7 @@ export function listLimitations(report: CheckReport, checked: CheckedSystem, sys
     const key = keyOf(finding);
     const mark = lowered.has(key) ? 'withdrawn' : markFinding(reported.get(key) ?? finding);
     if (mark === null) return [];
-    const isUnscored = finding.code === 'DS3014' || finding.code === 'DS5040';
+    const isUnscored = ['DS2102', 'DS3014', 'DS5040'].includes(finding.code);
     const faultModel = finding.faultModel ?? null;
     return listHarmed(checked, system, finding).map((promise): Limitation => ({ ...promise, mark, faultModel, isUnscored }));
   });
@@ -51,6 +51,7 @@ function listHarmed(checked: CheckedSystem, system: System, finding: Finding): P
   const { code, severity, service, deployment, caller, outcomes, faultModel } = finding;
   if (caller !== undefined) return [{ subject: isWorkload(system, caller) ? caller : 'traffic', kind: 'served' }];
   if (code === 'DS2101' || code === 'DS2103') return listUnserved(checked);
+  if (code === 'DS2102') return listSplitDeployments(system, finding);
   const subject = service ?? deployment;
   const rest: Promised[] = faultModel !== undefined || code === 'DS5040' ? [{ subject: system.name, kind: 'rest' }] : [];
   if (subject === undefined) return code === 'DS5040' ? (findMissedGoal(checked, system, finding) ?? rest) : rest;
@@ -71,6 +72,10 @@ function listHarmed(checked: CheckedSystem, system: System, finding: Finding): P
 function listUnserved({ cells = [] }: CheckedSystem): Promised[] {
   const unserved = cells.filter(({ kind, faultModel, verdict }) => kind === 'served' && faultModel === null && verdict === 'breaks');
   return unserved.map(({ subject, kind }) => ({ subject, kind }));
+}
+
+function listSplitDeployments({ deployments }: System, { span }: Finding): Promised[] {
+  return deployments.filter(({ nameSpan }) => contains(nameSpan, span)).map(({ called }) => ({ subject: called, kind: 'runs' }));
 }
 
 /** @param cells those of the subject of the finding. */

@@ -103,6 +103,7 @@ class CellJudge {
     if (own?.mark !== 'holds' || column === undefined) return own;
     if (promise.kind === 'served') return this.followCallees(promise, column, own);
     if (promise.kind === 'safe') return this.followDeployments(promise, column, own);
+    if (promise.kind === 'downtime') return this.followRuns(promise, column, own);
     if (promise.kind !== 'runs') return own;
     const followed = this.followNeeds(promise, column, own);
     return followed.mark === 'holds' && this.isDoubted(promise, column) ? { mark: 'open', reasons: [doubtedByRun] } : followed;
@@ -153,7 +154,7 @@ class CellJudge {
     const all = this.items.filter(({ gap }) => concernsColumn(gap, column));
     const naming = all.filter(({ named }) => named.some((each) => keyOf(each) === keyOf(promise)));
     if (!isUndecided || naming.some(({ state }) => state !== 'confirmed')) return naming;
-    const related = all.filter(({ gap }) => mayExplain(this.system, gap, { subject: promise.subject }));
+    const related = all.filter(({ gap }) => mayExplain(this.system, gap, promise));
     const closest = [...naming, ...related.filter(({ gap }) => concernsKind(gap, promise.kind))];
     return closest.length > 0 ? closest : related;
   }
@@ -180,6 +181,12 @@ class CellJudge {
     return this.checked.code.acceptances.some(
       ({ outcome, deployment, faultModel }) => outcome === 'stops' && deployment === subject && (faultModel ?? column) === column,
     );
+  }
+
+  /** If a subject may stop for good, its downtime is open too. */
+  private followRuns({ subject }: Promised, column: string, own: PromiseCell): PromiseCell {
+    const runs = this.cellOf({ subject, kind: 'runs' }, column);
+    return runs?.mark === 'open' ? runs : own;
   }
 
   /** Nobody knows the load after the faults that stop a service. An item about that goal still needs its cell. */
@@ -229,9 +236,17 @@ class CellJudge {
     if (engine.outageOf({ components: [needed] }).isUp(component)) return false;
     const limits = this.limitsByPromise.get(keyOf({ subject: need, kind: 'runs' })) ?? [];
     if (limits.some(({ faultModel, isUnscored }) => isUnscored && isIn(column, faultModel))) return true;
+    if (this.isOpenBeyondScores(need, column)) return true;
     // A service has cells of its own for all that the engine knows.
     if (component < system.services.length) return false;
     return stopVerdict(engine.assess(component, system.faultModels.find(({ name }) => name === column)!)).kind !== 'holds';
+  }
+
+  /** Whether an item doubts that a subject runs, although the engine doesn't. */
+  private isOpenBeyondScores(subject: string, column: string): boolean {
+    const promise: Promised = { subject, kind: 'runs' };
+    const scored = (this.scored.get(keyOf(promise)) ?? []).filter(({ faultModel }) => isIn(column, faultModel));
+    return this.judgeAlone(promise, column)?.mark === 'open' && scored.every(({ verdict }) => verdict === 'holds');
   }
 
   private listNeeds(subject: string): string[] {

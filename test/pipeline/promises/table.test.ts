@@ -134,6 +134,25 @@ test('a goal for load has no ✓ under the faults that stop its service', async 
   ]);
 });
 
+const managed = (attributes: string) =>
+  shopWith(
+    `node sql[2] in [a, b]  node api[2] in [a, b] ${attributes}  link sql -- api  link mesh(web + left + middle + right + api)
+    run RDS(multi_az: true) as index on sql  service Find { needs atleast(1, api), index  requires downtime <= 10min }`,
+    'import RDS from "dsys/products"',
+  );
+
+test("members that can't reach each other break their deployment, and what needs it", async () => {
+  const { marks, codes } = await tabulate(managed('(forwards: false)'));
+  expect(codes).toContain('DS2102');
+  expect([marks('index'), marks('Find')].flat()).toEqual(['breaks', 'breaks', 'breaks', 'breaks']);
+});
+
+test('a doubt about a need leaves no ✓ on its service, nor on the downtime of that', async () => {
+  const { marks, codes } = await tabulate(managed(''));
+  expect(codes).toContain('DS3303');
+  expect([marks('index')![0], marks('Find')![0], marks('Find', 'downtime')![0]]).toEqual(['open', 'open', 'open']);
+});
+
 test('a deployment on nodes without a zone is open under zone outages', async () => {
   const { marks } = await tabulate(shopWith().replace('left[3] in [a, b, c]', 'left[3]'));
   expect([marks('db0'), marks('db1')]).toEqual([
