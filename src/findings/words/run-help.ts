@@ -39,7 +39,7 @@ function helpWith(fact: Fact): string | null {
       return 'Lower `retries`, or add enough `capacity` for all tries.';
     case 'pile-up':
     case 'overload':
-      return `Give ${listNames(fact.names)} more nodes or more \`capacity\`.`;
+      return `Raise the \`capacity\` of ${listNames(fact.names)}, or add nodes.`;
     case 'too-few':
       return fact.part ? 'Add links or move nodes, so that one part keeps enough of them.' : "Add nodes that these faults don't hit.";
     case 'down':

@@ -1,12 +1,13 @@
 import stringWidth from 'fast-string-width';
 import { printable, printableLine } from '../../base/printable.ts';
 import { isLibraryUri } from '../../base/source.ts';
-import { counted, enumerated, formatDuration, formatSeconds, listed } from '../../base/units.ts';
+import { counted, durationLiteral, enumerated, formatDuration, formatSeconds, listed } from '../../base/units.ts';
 import { shortenHashes } from '../../base/value-tree.ts';
 import type { Cause } from '../../execution/simulator/cause/cause.ts';
 import { isOpen, type RunResult, type ScenarioResult, type Verdict, type Violation } from '../../execution/simulator/result.ts';
 import { hasFewerCauses, type ShrinkReport, sizesText } from '../../execution/simulator/shrink/report.ts';
 import { roundedText } from '../../execution/simulator/summary/limit.ts';
+import type { OutlastingGoal } from '../../execution/simulator/summary/summary.ts';
 import { frequencyText } from '../../execution/simulator/verdicts/frequency.ts';
 import { resultOfScenario, resultOfVerdict } from '../../execution/simulator/verdicts/not-checked.ts';
 import { writeCause } from '../../findings/words/cause.ts';
@@ -81,11 +82,20 @@ function repeatLines({ repeat, repeats = [] }: ScenarioReport, style: Style, ver
 
 /** Why a scenario passes although its calls fail. */
 function unjudgedLines(report: ScenarioReport): string[] {
-  const { unjudged } = report.result.summary ?? {};
+  const { unjudged, outlasting } = report.result.summary ?? {};
+  if (outlasting) return outlastingLines(outlasting);
   if (!unjudged || markOfScenario(report) !== 'holds') return [];
   const why = unjudged.timeout === null ? '' : `The calls time out after ${formatDuration(unjudged.timeout)}. `;
   const line = `expect success(${unjudged.operation}) >= 99%`;
   return [`  ${printable(`${why}The scenario passes because no line judges them; to change that, add \`${line}\`.`)}`];
+}
+
+function outlastingLines({ name, limit, duration }: OutlastingGoal): string[] {
+  const why: string = `The run ends before \`${name}\` has been down for the ${formatDuration(limit)} that its goal allows`;
+  return [
+    `  ${printable(why)}, so only \`dsys check\` judges that goal.`,
+    `  To test it here too, write \`duration: ${durationLiteral(duration)}\`.`,
+  ];
 }
 
 function measureLines(report: ScenarioReport): string[] {

@@ -1,6 +1,5 @@
 import { valueIfAny } from '../../../analysis/wording/expression-text.ts';
 import { WeakMemo } from '../../../base/memo.ts';
-import { formatRatio } from '../../../base/units.ts';
 import type { Arrivals } from '../../../findings/explanation/arrivals.ts';
 import type { Fact } from '../../../findings/explanation/explanation.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
@@ -185,7 +184,7 @@ function timeToReach(host: DeploymentHost, { values }: EventLog, share: number, 
   };
   if (value !== Infinity) return { value, doubt: null, explain, follow };
   const fewest = judged.reduce((least, { reached }) => Math.min(least, reached), needed);
-  return { value, doubt: null, follow, cause: `(a value had reached ${formatRatio(fewest / correct.size)} when the run ended)` };
+  return { value, doubt: null, follow, cause: `(one value reaches only ${fewest} of the ${correct.size} members that are up at the end)` };
 }
 
 function listHops({ contents }: MessageLog): number[] {

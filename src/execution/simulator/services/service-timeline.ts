@@ -7,8 +7,7 @@ import { nameOf } from '../../../analysis/wording/service-words.ts';
 import { getOrInsert } from '../../../base/get-or-insert.ts';
 import { formatDuration } from '../../../base/units.ts';
 import type { Fact } from '../../../findings/explanation/explanation.ts';
-import type { MeasuredOutage } from '../../../findings/explanation/measured-outage.ts';
-import type { Period } from '../summary/summary.ts';
+import type { Period, RequestOutage } from '../summary/summary.ts';
 import type { CongestedPhase } from '../traffic/congestion-watch.ts';
 import { type Estimate, unfinishedOutage } from '../verdicts/metrics.ts';
 import type { RunCourse } from './course.ts';
@@ -31,6 +30,8 @@ const minRecoveries = 2;
 
 /** A later fault would have these effects too. */
 const lastingCauses: readonly Fact['kind'][] = ['overload', 'pile-up', 'timing-out', 'weak-takeover', 'awaits-switch'];
+/** Beside the worst outage, one with this share of the failures is worth naming. */
+const furtherShare: number = 0.1;
 
 /** Combines the faults and the answers to the probes of one finished run into the outages of its services. */
 export class ServiceTimeline {
@@ -143,7 +144,10 @@ export class ServiceTimeline {
   }
 
   /** The outages of a service, and the cause of the one in which most of these times fall. */
-  explainAt(service: number, times: readonly number[]): { readonly periods: Period[]; readonly worst: MeasuredOutage } | null {
+  explainAt(
+    service: number,
+    times: readonly number[],
+  ): { readonly periods: Period[]; readonly worst: Omit<RequestOutage, 'patience'> } | null {
     const all: Phase[][] = [[]];
     for (const phase of this.phases) {
       if (!phase.down.includes(service)) all.push([]);
@@ -158,7 +162,9 @@ export class ServiceTimeline {
     if (!worst?.count) return null;
     const { from, to, phases } = worst;
     const cause = new OutageCauses(this.operators.scope.graph, this.probes, this.phases).of(service, phases, this.end);
-    return { periods: outages, worst: { from, to, isUnfinished: to === this.end, ...cause } };
+    const later = outages.find((each) => each.from >= to && each.count >= furtherShare * times.length);
+    const next: Period | undefined = later && { from: later.from, to: later.to };
+    return { periods: outages, worst: { from, to, isUnfinished: to === this.end, ...cause, next } };
   }
 
   /** A pause at the end doesn't count if the service keeps recovering from longer ones, as a chain does that skips failed proposers. */

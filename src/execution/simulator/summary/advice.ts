@@ -8,6 +8,7 @@ import { findPatience, type Patience } from '../clients/patience.ts';
 import type { ObservedRun } from './account.ts';
 import { findDecisiveSetting } from './explain-calls.ts';
 import { findOperation, findRequests } from './explain-expectation.ts';
+import { findShareUp } from './explain-figures.ts';
 import type { Period } from './summary.ts';
 
 /** A time during which a deployment gives no answers, although it has enough nodes. */
@@ -26,8 +27,16 @@ const longestWait: number = 30e9;
 export function adviseOnMiss(run: ObservedRun, explanation: Explanation, metric: Metric): string {
   const { outcome, asides = [] } = explanation;
   if (outcome.kind === 'loses-data') return adviseOnLoss(outcome.time, outcome.store);
+  const up: number | null = outcome.kind === 'spreads' && outcome.time === Infinity ? findShareUp(explanation.arrivals) : null;
+  if (up !== null && metric.kind === 'time_to_reach') return adviseOnShare(metric.event, up);
   const pause = findFact(asides, 'never-answered') ? null : findPause(run, explanation, metric);
   return pause ? adviseOnPause(run, pause) : (adviseOnTimeouts(run, explanation, metric) ?? writeRunHelp(explanation));
+}
+
+function adviseOnShare(event: string, up: number): string {
+  const share: string = `${Math.floor(100 * up + 1e-9)}%`;
+  const why: string = `Only ${share} of the members were up, but all count that are back when the run ends`;
+  return `${why}. Ask for \`time_to_reach(${event}, ${share})\`, or let members fetch what they missed.`;
 }
 
 function adviseOnLoss(time: number, store: string | null | undefined): string {

@@ -1,15 +1,17 @@
-import { addAsides, type Explanation, type Fact } from '../../../findings/explanation/explanation.ts';
+import { addAsides, type Explanation, type Fact, findFact } from '../../../findings/explanation/explanation.ts';
 import { callersOf, callersText } from '../../../language/model/callers.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { Expectation } from '../../../language/model/scenario.ts';
 import type { System } from '../../../language/model/system.ts';
 import { subjectText } from '../../../language/model/text/metric-text.ts';
+import { sumEnded } from '../clients/call-record.ts';
 import type { RunResult, Verdict } from '../result.ts';
 import { spansRuns } from '../verdicts/expectations.ts';
-import type { ObservedRun } from './account.ts';
+import { explainHarm, type ObservedRun } from './account.ts';
+import { periodOf } from './blame.ts';
 import { explainFailures, explainLatency, explainLostWrites, explainStall } from './explain-calls.ts';
-import { explainFigure, explainReach, type Figure } from './explain-figures.ts';
-import { explainDowntime, explainLostData, explainRequests, explainSlowRequests } from './explain-services.ts';
+import { explainFigure, explainReach, type Figure, findShareUp } from './explain-figures.ts';
+import { explainDowntime, explainLostData, explainRequests, explainSlowRequests, explainThroughput } from './explain-services.ts';
 import { addSplit } from './explain-splits.ts';
 import { addTurnFacts, explainTurns } from './explain-turns.ts';
 import { limitOf } from './limit.ts';
@@ -43,7 +45,8 @@ export function explainMiss(run: ObservedRun, figure: Figure, { span }: Expectat
   const general =
     explainTurns(run, metric) ??
     nameCallers(specific ?? explainReach(run, metric, limit, false) ?? explainFigure(run, figure, false), metric);
-  const withSplit = addSplit(run, general, 'deployment' in metric ? metric.deployment : undefined);
+  const lacksMembers: boolean = findShareUp(general.arrivals) !== null && value === Infinity;
+  const withSplit = lacksMembers ? general : addSplit(run, general, 'deployment' in metric ? metric.deployment : undefined);
   // The turns of a chain say nothing about a service that fails by itself.
   const isOfOwnNodes = 'service' in metric && !withSplit.facts.some(({ kind }) => kind === 'needs');
   const explanation = isOfOwnNodes ? withSplit : addTurnFacts(run, withSplit);
@@ -89,8 +92,28 @@ function explainExcess(run: ObservedRun, { metric, value, limit }: Figure): Expl
   return metric.kind === 'lost_data' ? explainLostData(run, metric, value, limit.value) : null;
 }
 
-function explainShortage(run: ObservedRun, { metric }: Figure): Explanation | null {
-  return metric.kind === 'success' ? explainUnserved(run, metric) : null;
+function explainShortage(run: ObservedRun, figure: Figure): Explanation | null {
+  const { metric, limit } = figure;
+  if (metric.kind === 'success') return explainUnserved(run, metric);
+  if (metric.kind !== 'throughput' || !limit.operator.startsWith('>')) return null;
+  const requests: ObservedRequests | undefined = findRequests(run, metric);
+  return requests ? explainThroughput(run, requests, figure) : null;
+}
+
+/** Why a latency has no value. Null unless calls were made, and none was answered. */
+export function explainSilence(run: ObservedRun, metric: Metric): Explanation | null {
+  const operation = metric.kind === 'latency' ? findOperation(run, metric) : undefined;
+  if (!operation || operation.counts.good > 0 || sumEnded(operation.counts) === 0) return null;
+  const explanation: Explanation = explainFailures(run, operation);
+  const { findFirstStranding, record, ended } = operation;
+  if (run.faults.some(({ from }) => from <= record.startOf(ended[0]!))) return nameCallers(explanation, metric);
+  // The calls failed before any fault.
+  const { facts = [] } = findFirstStranding?.() ?? {};
+  const side = findFact(facts, 'wrong-side');
+  const isAlone: boolean = findFact(facts, 'too-few')?.left === 0;
+  const causes: Fact[] = side && isAlone ? [{ kind: 'no-path', from: [side.client], to: [side.name], nodes: side.nodes }] : [];
+  const course: Fact[] = [{ kind: 'failure-period', ...periodOf(record, ended) }];
+  return nameCallers(explainHarm(run, explanation.subject, explanation.outcome, { faults: [], causes }, course), metric);
 }
 
 function explainUnserved(run: ObservedRun, metric: Metric): Explanation | null {

@@ -8,6 +8,7 @@ import { metricText } from '../../../language/model/text/metric-text.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { type Blame, explainHarm, explainHarmless, type ObservedRun } from './account.ts';
 import { blameAt, blameOutage, listFaultsBehindSpread, listOutagesOf } from './blame.ts';
+import type { InjectedFault } from './fault-periods.ts';
 import { blameHoldUp } from './held-up.ts';
 import type { ObservedSpread } from './observe.ts';
 
@@ -23,11 +24,33 @@ export function explainFigure(run: ObservedRun, figure: Figure, isMet: boolean):
   const arrivals = followSpread(run, figure.metric);
   const isPartial = outcome.kind === 'connected' && outcome.share < 1;
   if (isMet && !isPartial) return addArrivals(explainHarmless(run, subject, outcome), arrivals, figure.limit, isMet);
+  if (arrivals && figure.value === Infinity && findShareUp(arrivals) !== null)
+    return addArrivals(explainHarm(run, subject, outcome, blameAbsence(run, arrivals)), arrivals, figure.limit, isMet);
   const { faults, causes: facts } = blameFigure(run, figure, arrivals);
   const victims = facts.filter(({ kind }) => kind === 'carried');
   const unreached = arrivals && figure.value === Infinity ? [tellUnreached(run, arrivals.missed, arrivals)] : [];
   const causes = facts.filter((fact) => !victims.includes(fact));
   return addArrivals(explainHarm(run, subject, outcome, { faults, causes }, [...victims, ...unreached]), arrivals, figure.limit, isMet);
+}
+
+/** The share of the counted members that were up while a value spread. Null unless that is less than it had to reach. */
+export function findShareUp(arrivals: Arrivals | undefined): number | null {
+  if (!arrivals?.share) return null;
+  const { nodes, missed, down, byzantine, away = [], share } = arrivals;
+  const counted: number = nodes.length + missed.length - new Set([...down, ...byzantine]).size;
+  const up: number = (counted - away.length) / counted;
+  return up < share - 1e-9 ? up : null;
+}
+
+function blameAbsence(run: ObservedRun, arrivals: Arrivals): Blame {
+  const { away = [] } = arrivals;
+  const faults = listStopsDuring(run, arrivals).filter(({ nodes }) => nodes.some((node) => away.includes(node)));
+  return { faults, causes: [tellUnreached(run, away, arrivals)] };
+}
+
+function listStopsDuring({ faults }: ObservedRun, { times }: Arrivals): InjectedFault[] {
+  const during = faults.filter(({ from, to }) => from <= (times.at(-1) ?? -1) && to >= (times[0] ?? Infinity));
+  return during.filter(({ fault }) => fault.kind === 'crash' || fault.kind === 'outage');
 }
 
 /** Null unless the metric is the `reach` of an event among several members. */
@@ -84,9 +107,8 @@ function followSpread(run: ObservedRun, metric: Metric): Arrivals | undefined {
 }
 
 function findAway(run: ObservedRun, arrivals: Arrivals): Arrivals {
-  const { times, missed, down, byzantine } = arrivals;
-  const during = run.faults.filter(({ from, to }) => from <= (times.at(-1) ?? -1) && to >= (times[0] ?? Infinity));
-  const hit = new Set(during.flatMap(({ fault, nodes }) => (fault.kind === 'crash' || fault.kind === 'outage' ? nodes : [])));
+  const { missed, down, byzantine } = arrivals;
+  const hit = new Set(listStopsDuring(run, arrivals).flatMap(({ nodes }) => nodes));
   for (const node of [...down, ...byzantine]) hit.delete(node);
   return { ...arrivals, away: missed.filter((node) => hit.has(node)) };
 }

@@ -5,13 +5,15 @@ import { counted } from '../../../base/units.ts';
 import { addAsides, type Explanation } from '../../../findings/explanation/explanation.ts';
 import { describeFact } from '../../../findings/words/facts.ts';
 import { tell } from '../../../findings/words/findings.ts';
-import type { Scenario } from '../../../language/model/scenario.ts';
+import type { Expectation, Scenario } from '../../../language/model/scenario.ts';
 import { spanKey } from '../../../language/model/span-key.ts';
 import type { System } from '../../../language/model/system.ts';
 import { reportsTurns } from '../../../language/model/turns.ts';
 import type { ScenarioResult, Verdict } from '../result.ts';
+import type { ObservedRun } from './account.ts';
 import { adviseOnMiss } from './advice.ts';
-import { explainMiss, findFigure, findRequests } from './explain-expectation.ts';
+import { explainMiss, explainSilence, findFigure, findRequests } from './explain-expectation.ts';
+import { limitOf } from './limit.ts';
 import type { ObservedSeed } from './worst-seed.ts';
 
 interface Explained {
@@ -36,8 +38,9 @@ export function explainFindings(
     if (passed || !measured || seed === null || !expectation) return null;
     const { result: run, observations } = observe(seed) ?? {};
     const figure = findFigure(system, { expectation, verdict, outcome: run?.expectations[at] });
-    if (!figure || !observations || observations.conflicts[at]) return null;
+    if (!observations || observations.conflicts[at]) return null;
     const observed = { ...observations, system, scenario: scenario.name };
+    if (!figure) return explainMissingFigure(observed, expectation);
     const explanation = explainMiss(observed, figure, expectation);
     const requests = findRequests(observed, figure.metric);
     const judged = observations.findJudged?.(figure.metric);
@@ -65,6 +68,12 @@ export function explainFindings(
       return notes.length > 0 ? { ...finding, notes: [...notes, ...(finding.notes ?? [])] } : finding;
     }),
   };
+}
+
+function explainMissingFigure(run: ObservedRun, expectation: Expectation): Explained | null {
+  const metric = limitOf(run.system, expectation)?.metric;
+  const explanation = metric && explainSilence(run, metric);
+  return explanation ? { explanation, help: adviseOnMiss(run, explanation, metric), spared: 0, hasCaveats: true } : null;
 }
 
 function noteSpared({ spared }: Explained): { readonly notes?: string[] } {

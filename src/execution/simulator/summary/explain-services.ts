@@ -3,10 +3,13 @@
 import type { Explanation, Fact, Outcome, Subject } from '../../../findings/explanation/explanation.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import type { ServiceMetric } from '../../../language/model/metric.ts';
+import { metricText } from '../../../language/model/text/metric-text.ts';
 import { type Blame, explainHarm, explainHarmless, type ObservedRun } from './account.ts';
 import { blameFor, blameOutage, coversMost, listFaultsAtStart } from './blame.ts';
+import type { Figure } from './explain-figures.ts';
 import type { InferredOutage } from './inferred-outages.ts';
 import type { ObservedRequests, ObservedService } from './observe.ts';
+import type { Period, RequestOutage } from './summary.ts';
 
 export function explainDowntime(run: ObservedRun, service: ObservedService, limit: number | null): Explanation {
   const { name, outage, doubt } = service;
@@ -44,7 +47,31 @@ export function explainRequests(run: ObservedRun, requests: ObservedRequests): E
   if (!failures)
     return explainHarmless({ ...run, faults }, subject, { kind: 'calls-answered', of: 'service', total, slowest: latency?.max ?? 0 });
   const outcome: Outcome = { kind: 'calls-fail', of: 'service', total, count: total - succeeded };
-  return explainHarm(run, subject, outcome, blameRequests(run, requests), [{ kind: 'failure-period', ...failures }]);
+  const blame: Blame = blameRequests(run, requests);
+  return explainHarm(run, subject, outcome, blame, [{ kind: 'failure-period', ...failures }, ...listLaterFaults(requests, blame)]);
+}
+
+/** Null unless the requests that failed would have made up for what is missing. */
+export function explainThroughput(run: ObservedRun, requests: ObservedRequests, { metric, value, limit }: Figure): Explanation | null {
+  const { calls, succeeded, failures, outage } = requests;
+  if (!failures || value * calls < limit.value * succeeded) return null;
+  const blame: Blame = blameRequests(run, requests);
+  const course: Fact[] = countFailures(requests);
+  if (outage && blame.causes === outage.facts)
+    course.push({ kind: 'outage-period', from: outage.from, to: outage.to, isUnfinished: outage.isUnfinished });
+  else course.push({ kind: 'failure-period', ...failures });
+  return explainHarm(run, { kind: 'metric', name: metricText(metric) }, { kind: 'figure', value, limit }, blame, course);
+}
+
+/** The faults behind a later outage that the blame doesn't cover. */
+function listLaterFaults({ outage, faults }: ObservedRequests, blame: Blame): Fact[] {
+  const next: Period | undefined = outage?.next;
+  const last = next && listFaultsAtStart(faults, next).at(-1);
+  if (!next || !last || blame.faults.includes(last) || blame.causes !== outage?.facts) return [];
+  return [
+    { kind: 'injected', fault: last.fault, at: last.from, span: last.span },
+    { kind: 'other-causes', from: next.from },
+  ];
 }
 
 export function explainSlowRequests(
@@ -65,14 +92,17 @@ export function explainLostData(run: ObservedRun, { service, name }: ServiceMetr
   return explainHarm(run, nameSubject(run, name), outcome, { faults: run.faults, causes: [] });
 }
 
-/** The longer of an outage and a jam. */
+/** The longer of an outage and a jam, unless most requests fail during a longer pause, which only probes see. */
 function blameRequests(run: ObservedRun, requests: ObservedRequests): Blame {
   const { service, jam, lost, faults, failures: { from, to } = { from: 0, to: 0 } } = requests;
-  const outage = run.outages.find((each) => each.name === service && each.from <= to && each.to >= from);
+  const worst: RequestOutage | undefined = lost ? undefined : requests.outage;
+  const isMinor = (period: Period): boolean =>
+    worst !== undefined && !coversMost(period, worst) && period.to - period.from < worst.to - worst.from;
+  const outage = run.outages.find((each) => each.name === service && each.from <= to && each.to >= from && !isMinor(each));
   if (outage && (!jam || outage.to - outage.from >= jam.to - jam.from)) return blameOutage(run, outage);
-  const jammed = blameJam(requests);
+  const jammed = jam && !isMinor(jam) ? blameJam(requests) : null;
   if (jammed) return jammed;
-  if (requests.outage && !lost) return blameFor(run, requests.outage.facts, listFaultsAtStart(faults, requests.outage));
+  if (worst) return blameFor(run, worst.facts, listFaultsAtStart(faults, worst));
   return { faults: listFaultsAtStart(faults, { from, to }), causes: lost ? [lost] : [] };
 }
 

@@ -30,6 +30,7 @@ export interface RunSummary {
   readonly explainsDelay?: boolean;
   /** Set if the sentence is about such calls. */
   readonly unjudged?: UnjudgedCalls | undefined;
+  readonly outlasting?: OutlastingGoal | undefined;
   /** Whether the summary says how many acknowledged writes were lost. */
   readonly countsLostWrites?: boolean;
   /** Further sentences with the cause and the expectation. May be empty. */
@@ -65,6 +66,16 @@ export interface ExplainedPeriod extends Period {
 /** An outage that has made requests fail. */
 export interface RequestOutage extends MeasuredOutage {
   readonly patience: Patience;
+  /** The next outage in which many of them fail. */
+  readonly next?: Period | undefined;
+}
+
+/** A calculated goal for downtime that is no line of the result, because the run ends during an outage that is still within it. */
+export interface OutlastingGoal {
+  readonly name: string;
+  readonly limit: number;
+  /** A run of this length would decide it. */
+  readonly duration: number;
 }
 
 /** Failed calls that no line of a scenario is about. */

@@ -1,7 +1,7 @@
 /* A service's goals for latency and `success` in a run. `check` calculates them for the long run, while the service is up. Times are in ns. */
 
 import { maxBriefStop } from '../../../analysis/rules/disruptions.ts';
-import { counted } from '../../../base/units.ts';
+import { counted, durationLiteral, formatTime } from '../../../base/units.ts';
 import type { RequestMetric } from '../../../language/model/metric.ts';
 import { type RowFilter, sumEnded } from '../clients/call-record.ts';
 import { findWarmTime, isDuring } from '../clients/caller-outages.ts';
@@ -14,7 +14,8 @@ import { createSparing } from './spared-callers.ts';
 /** A run refutes such a goal only with this many calls, which are this many times as bad as it allows. */
 const evidence = { calls: 10, factor: 2 };
 
-const unjudgedOutage: string = 'an outage misses it, and no `requires downtime` says how long one may last';
+/** A limit for an outage leaves room for other seeds. */
+const outageMargin: number = 1.25;
 
 /** @param findIdleTime when the queues of the service have worked off what they had at some time. */
 export function measureLoadGoal(
@@ -49,7 +50,9 @@ export function measureLoadGoal(
   );
   if (harm <= allowed && paid.length < outages.length) {
     const withOutages = measureAmong(calls, metric, leaveOut(paid)).value;
-    if (withOutages !== null && toHarm(withOutages) > allowed) return { value: null, doubt: unjudgedOutage, hidesOutage: true };
+    const unpaid: Period[] = outages.filter((outage) => !paid.includes(outage));
+    if (withOutages !== null && toHarm(withOutages) > allowed)
+      return { value: null, doubt: phraseUnjudged(metric, unpaid, kernel.end), hidesOutage: true };
   }
   const isLate: RowFilter = (row) => metric.kind === 'latency' && record.endOf(row) - record.startOf(row) > evidence.factor * limit;
   const witnesses = sumEnded(record.count((row) => isJudged(row) && (record.isFailed(row) || isLate(row))));
@@ -57,6 +60,14 @@ export function measureLoadGoal(
   if (mayBeChance) return { value: null, doubt: 'the run is too short to tell' };
   const hidden = sumEnded(record.count((row) => record.isMeasured(row) && record.isFailed(row) && !isJudged(row)));
   return hidden === 0 || found.cause ? found : { ...found, aside: `besides ${counted(hidden, 'failed call')} that it doesn't judge` };
+}
+
+function phraseUnjudged({ name }: RequestMetric, outages: readonly Period[], end: number): string {
+  const lengthOf = ({ from, to }: Period): number => Math.min(to, end) - from;
+  const longest: Period = outages.reduce((most, each) => (lengthOf(each) > lengthOf(most) ? each : most));
+  const limit: string = durationLiteral(Math.ceil((outageMargin * lengthOf(longest)) / 1e9) * 1e9);
+  const outage: string = `an outage of ${formatTime(lengthOf(longest))} from ${formatTime(longest.from)}`;
+  return `the goal is met only without ${outage}; to allow that, add \`requires downtime(${name}) <= ${limit}\``;
 }
 
 function measureAmong(calls: ServedCalls, metric: RequestMetric, isJudged: RowFilter): Estimate {
