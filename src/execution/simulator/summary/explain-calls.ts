@@ -4,7 +4,9 @@ import type { Explanation, Fact, FactOf, Outcome, Subject } from '../../../findi
 import type { MeasuredOutage } from '../../../findings/explanation/measured-outage.ts';
 import type { Statistic } from '../../../language/model/builtins/metrics.ts';
 import type { System } from '../../../language/model/system.ts';
+import { nodeNames } from '../../../language/model/text/node-names.ts';
 import { walkExpression } from '../../../language/model/walk.ts';
+import { Paths } from '../../../theory/paths/paths.ts';
 import { mergeLatencies, type RowFilter, sumEnded } from '../clients/call-record.ts';
 import { statistic } from '../verdicts/statistic.ts';
 import { explainHarm, explainHarmless, type ObservedRun } from './account.ts';
@@ -57,6 +59,20 @@ export function explainFailures(run: ObservedRun, operation: ObservedOperation):
   const course: Fact[] = [{ kind: 'failure-period', ...period }];
   if (hasOutage && counts.good > 0) course.push({ kind: 'no-answers', ...longestWait });
   return explainHarm(run, { kind: 'operation', name }, outcome, blameCalls(run, operation, failed), course);
+}
+
+/** For an operation that has answered no call. No fault is to blame if its callers have no path to it anyway. */
+export function explainUnanswered(run: ObservedRun, operation: ObservedOperation): Explanation {
+  const { network, nodes, deployments } = run.system;
+  const { record, ended, deployment } = operation;
+  const { members, called } = deployments[deployment]!;
+  const explanation: Explanation = explainFailures(run, operation);
+  const paths: Paths = new Paths(network, nodes.length);
+  const callers: number[] = [...new Set(Array.from(ended, (row) => record.sourceOf(row).caller))];
+  if (callers.some((caller) => members.some((member) => member === caller || paths.findRoute(caller, member)))) return explanation;
+  const from: string[] = nodeNames(run.system, callers);
+  const causes: Fact[] = [{ kind: 'no-path', from, to: [called], nodes: from }];
+  return explainHarm(run, explanation.subject, explanation.outcome, { faults: [], causes });
 }
 
 function countFailures({ counts }: ObservedOperation): number {

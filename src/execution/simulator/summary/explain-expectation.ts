@@ -1,4 +1,4 @@
-import { addAsides, type Explanation, type Fact, findFact } from '../../../findings/explanation/explanation.ts';
+import { addAsides, type Explanation, type Fact } from '../../../findings/explanation/explanation.ts';
 import { callersOf, callersText } from '../../../language/model/callers.ts';
 import type { Metric } from '../../../language/model/metric.ts';
 import type { Expectation } from '../../../language/model/scenario.ts';
@@ -7,9 +7,8 @@ import { subjectText } from '../../../language/model/text/metric-text.ts';
 import { sumEnded } from '../clients/call-record.ts';
 import type { RunResult, Verdict } from '../result.ts';
 import { spansRuns } from '../verdicts/expectations.ts';
-import { explainHarm, type ObservedRun } from './account.ts';
-import { periodOf } from './blame.ts';
-import { explainFailures, explainLatency, explainLostWrites, explainStall } from './explain-calls.ts';
+import type { ObservedRun } from './account.ts';
+import { explainFailures, explainLatency, explainLostWrites, explainStall, explainUnanswered } from './explain-calls.ts';
 import { explainFigure, explainReach, type Figure, findShareUp } from './explain-figures.ts';
 import { explainDowntime, explainLostData, explainRequests, explainSlowRequests, explainThroughput } from './explain-services.ts';
 import { addSplit } from './explain-splits.ts';
@@ -104,16 +103,7 @@ function explainShortage(run: ObservedRun, figure: Figure): Explanation | null {
 export function explainSilence(run: ObservedRun, metric: Metric): Explanation | null {
   const operation = metric.kind === 'latency' ? findOperation(run, metric) : undefined;
   if (!operation || operation.counts.good > 0 || sumEnded(operation.counts) === 0) return null;
-  const explanation: Explanation = explainFailures(run, operation);
-  const { findFirstStranding, record, ended } = operation;
-  if (run.faults.some(({ from }) => from <= record.startOf(ended[0]!))) return nameCallers(explanation, metric);
-  // The calls failed before any fault.
-  const { facts = [] } = findFirstStranding?.() ?? {};
-  const side = findFact(facts, 'wrong-side');
-  const isAlone: boolean = findFact(facts, 'too-few')?.left === 0;
-  const causes: Fact[] = side && isAlone ? [{ kind: 'no-path', from: [side.client], to: [side.name], nodes: side.nodes }] : [];
-  const course: Fact[] = [{ kind: 'failure-period', ...periodOf(record, ended) }];
-  return nameCallers(explainHarm(run, explanation.subject, explanation.outcome, { faults: [], causes }, course), metric);
+  return nameCallers(explainUnanswered(run, operation), metric);
 }
 
 function explainUnserved(run: ObservedRun, metric: Metric): Explanation | null {
