@@ -54,11 +54,11 @@ function listBreachFacts(engine: Engine, component: number, model: FaultModel | 
   if (stranded) return stranded;
   const split = explainLostRelay(system, breach) ?? explainSplit(system, breach.sides, breach.how === 'apart');
   const [needs, lack] = findSplitNeed(engine, component, breach.sides) ?? [[], explainSides(engine, component, breach.sides)];
-  return [...needs, ...split, lack];
+  return [...needs, ...split, ...lack];
 }
 
 /** How a component depends on a deployment that has too few members on every side, and that count. */
-function findSplitNeed(engine: Engine, component: number, sides: Breach['sides']): [Fact[], Fact] | undefined {
+function findSplitNeed(engine: Engine, component: number, sides: Breach['sides']): [Fact[], Fact[]] | undefined {
   const { graph, outageOf } = engine;
   const placed = new Set(sides.flat());
   for (const need of neededBy(graph, component)) {
@@ -66,21 +66,24 @@ function findSplitNeed(engine: Engine, component: number, sides: Breach['sides']
     if (kind !== 'deployment' || !members.every((node) => placed.has(node))) continue;
     const lack = explainSides(engine, need, sides);
     const without = outageOf({ components: [need] });
-    if (lack.kind === 'too-few' && !without.isUp(component)) return [explainNeeds(graph, without.chainOf(component)), lack];
+    if (lack[0]?.kind === 'too-few' && !without.isUp(component)) return [explainNeeds(graph, without.chainOf(component)), lack];
   }
   return undefined;
 }
 
 /** The numbers of the largest side, if no side has enough of the same nodes. */
-export function explainSides({ graph, outageOf }: Engine, component: number, sides: Breach['sides']): Fact {
+function explainSides({ graph, outageOf }: Engine, component: number, sides: Breach['sides']): Fact[] {
   const [largest = [], ...others] = sides.toSorted((a, b) => b.length - a.length);
   const inside = new Set(largest);
   const outage = outageOf({ nodes: [...graph.nodes.keys()].filter((node) => !inside.has(node)) });
-  const { name, kind, members } = componentAt(graph, component);
-  const [only, ...rest] = kind === 'deployment' && !outage.isUp(component) ? explainChain(graph, outage.chainOf(component)) : [];
-  const isMost = (left: number): boolean => others.every((side) => side.filter((node) => members.includes(node)).length <= left);
-  if (only?.kind === 'too-few' && only.unit === 'nodes' && rest.length === 0 && isMost(only.left)) return { ...only, part: 'largest' };
-  return { kind: 'no-side', name };
+  const { name, kind } = componentAt(graph, component);
+  const chain = kind === 'deployment' && !outage.isUp(component) ? outage.chainOf(component) : [];
+  const facts = chain.length === 1 ? explainChain(graph, chain) : [];
+  const lack = facts.at(-1);
+  const counted = chain[0]?.reason.kind === 'nodes' ? chain[0].reason.nodes : [];
+  const isMost = (left: number): boolean => others.every((side) => side.filter((node) => counted.includes(node)).length <= left);
+  if (lack?.kind !== 'too-few' || lack.unit !== 'nodes' || !isMost(lack.left)) return [{ kind: 'no-side', name }];
+  return facts.with(-1, { ...lack, part: 'largest' });
 }
 
 /**

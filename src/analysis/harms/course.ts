@@ -1,6 +1,8 @@
 import { uniqueBy } from '../../base/unique-by.ts';
 import type { Explanation, Fact, Outcome } from '../../findings/explanation/explanation.ts';
+import type { System } from '../../language/model/system.ts';
 import type { Course, Engine, Harm, LostData } from '../engine/index.ts';
+import { deploymentAt, hasOtherPartitions } from '../needs/service-graph.ts';
 import { explainChain, explainNeeds } from '../services/chain-facts.ts';
 import { componentAt } from '../services/graph.ts';
 import { copiesOf } from '../services/stores.ts';
@@ -47,8 +49,20 @@ export function explainOutage(engine: Engine, service: number, course: Course, e
   const copies = time < openEnded ? [] : [...stores].flatMap((store) => explainUselessCopies(course, service, store));
   // The jam of other requests can keep it down once its needs are back.
   const aftermath = time === Infinity && !course.line && isFlowing ? explainCongestion(timeline, service) : [];
-  const facts = [...cause, ...explainWaits(engine, service, course, timeline), ...(jam ? jammed : [...copies, ...aftermath])];
+  const facts = [
+    ...cause.map((fact) => addShard(system, last.component, fact)),
+    ...explainWaits(engine, service, course, timeline),
+    ...(jam ? jammed : [...copies, ...aftermath]),
+  ];
   return { outcome, facts: uniqueBy(facts, (fact) => JSON.stringify(fact)), asides: explainPlacement(system, nodes, faults) };
+}
+
+/** Marks a count of all nodes of a sharded deployment, which only the placement of its copies explains. */
+function addShard(system: System, component: number, fact: Fact): Fact {
+  const sharding = deploymentAt(system, component)?.sharding;
+  if (!sharding || !hasOtherPartitions(system, component) || fact.kind !== 'too-few') return fact;
+  const isOfCopies = fact.total === sharding.nodes.length && fact.needed < fact.total && !fact.areFaulty;
+  return isOfCopies ? { ...fact, shard: sharding.unit ?? 'partition' } : fact;
 }
 
 /** Why it is down although no need of it is missing. */

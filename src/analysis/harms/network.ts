@@ -13,6 +13,7 @@ import { isSplit, listSidesAfter } from '../facts/network-figures.ts';
 import { countSinglePoints } from '../rules/cut-off.ts';
 import { traceRoute } from '../rules/slow-route.ts';
 import { explainParts } from '../rules/split-fact.ts';
+import { groupAndNodeNames } from '../wording/names.ts';
 import type { JudgedHarm } from '../wording/network-words.ts';
 import { explainCarriers } from './carriers.ts';
 
@@ -28,7 +29,7 @@ export function explainDamage(facts: Facts, harm: JudgedHarm, limit: number | nu
   const draws: Fact[] = sample ? [{ kind: 'draws', misses, total: sample.values.length, risk: deployment.goal ? sample.risk : null }] : [];
   const sides = isSplit(harm) ? listSidesAfter(facts, harm) : [];
   const split = [
-    ...explainSplit(system, sides, !harm.sides),
+    ...(harm.sides ? explainSplit(system, sides, false) : explainApart(system, sides, harm.cut)),
     ...explainCarriers(facts.carried, harm, harm.sides ? [] : sides, deployment.carriers),
   ];
   if (figure === 'connected_share')
@@ -59,6 +60,25 @@ export function explainSplit(system: System, sides: Sides, blamesLinks: boolean)
     ...fact,
     span: blamesLinks ? findLinkLine(system, parts.slice(1).flat()) : undefined,
   }));
+}
+
+/** Sides overlap in nodes that don't forward. Those that are cut off then still reach some of the others. */
+function explainApart(system: System, sides: Sides, cut: NetworkHarm['cut']): Fact[] {
+  const parts = separateSides(sides);
+  const apart = new Set(parts.slice(1).flat());
+  const reached = new Set(sides.filter((side) => side.some((node) => apart.has(node))).flat());
+  const [largest = []] = parts;
+  const lost = largest.filter((node) => !reached.has(node));
+  const isPartly = parts.length === 2 && lost.length > 0 && lost.length < largest.length;
+  const span = findCutLine(system, apart, cut) ?? findLinkLine(system, [...apart]);
+  return explainParts(system, parts).map((fact) => ({ ...fact, span, ...(isPartly && { unreached: groupAndNodeNames(system, lost) }) }));
+}
+
+/** The line that declares a cut link of one of these nodes. */
+function findCutLine({ network }: System, nodes: ReadonlySet<number>, cut: NetworkHarm['cut']): Span | undefined {
+  const ends = cut.find(([from, to]) => nodes.has(from) || nodes.has(to))?.slice(0, 2) ?? [];
+  const link = network.from.findIndex((from, at) => ends.includes(from) && ends.includes(network.to[at] as number));
+  return network.lines?.[network.line?.[link] ?? -1]?.span;
 }
 
 /** The line that declares the first link of one of these nodes. */

@@ -95,5 +95,6 @@ export function moveExplanation(explanation: Explanation, move: (span: Span) => 
 /** The last fact that is no comparison. That a need is down goes without saying, so the need itself then decides. */
 export function findDecisiveFact({ facts }: Pick<Explanation, 'facts'>): Fact | undefined {
   const last = facts.findLast(({ kind }) => kind !== 'random-share');
+  if (last?.kind === 'load-goal' && last.value === Infinity && facts.at(-2)?.kind === 'workers') return facts.at(-2);
   return last?.kind === 'down' && last.state === 'down' ? (facts.at(-2) ?? last) : last;
 }

@@ -4,8 +4,8 @@
 export type RelayDoubt = { readonly kind: 'job'; readonly name: string } | { readonly kind: 'members-only' };
 
 export type NetworkFact =
-  /** The sizes of the parts, descending. `names` are the nodes outside the largest. */
-  | { readonly kind: 'split'; readonly sizes: readonly number[]; readonly names: readonly string[] }
+  /** The sizes of the parts, descending. `names` are the nodes outside the largest. If they reach some of it, `unreached` is the rest. */
+  | { readonly kind: 'split'; readonly sizes: readonly number[]; readonly names: readonly string[]; readonly unreached?: readonly string[] }
   | { readonly kind: 'no-side'; readonly name: string }
   | { readonly kind: 'no-path'; readonly from: readonly string[]; readonly to: readonly string[] }
   /** A failed node on the route that is taken without faults. */

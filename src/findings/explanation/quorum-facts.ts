@@ -34,7 +34,8 @@ export type QuorumFact =
   | { readonly kind: 'quorum-split' }
   | { readonly kind: 'quorum-away' }
   | { readonly kind: 'no-quorum'; readonly quorum: string | null }
-  | { readonly kind: 'not-running'; readonly names: readonly string[]; readonly protocol: string }
+  /** `setting` is the one that names them, if the quorum comes from it. */
+  | { readonly kind: 'not-running'; readonly names: readonly string[]; readonly protocol: string; readonly setting?: string }
   /** Quorums of these sizes share only nodes that can be Byzantine, at once or `inTurn`. `stake` is their share of the weight. */
   | {
       readonly kind: 'overlap';

@@ -32,6 +32,8 @@ export type ServiceFact =
       /** Set if the user has named it. */
       readonly quorum?: string | null;
       readonly part?: 'largest' | 'own' | undefined;
+      /** What it calls a partition, if `needed` is that high because the missing nodes can hold copies of the same one. */
+      readonly shard?: string | undefined;
     }
   /** Rates are per second. `usual` is the utilization without faults. */
   | {

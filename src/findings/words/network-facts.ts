@@ -17,7 +17,8 @@ import { agree, listNames, quote } from './grammar.ts';
 
 export const networkFacts: FactTable<NetworkFact> = {
   split: {
-    sentence({ sizes, names }) {
+    sentence({ sizes, names, unreached }) {
+      if (unreached) return `${listNames(names)} can't reach ${listNames(unreached)}`;
       const [largest = 0] = sizes;
       if (sizes.length > 2 && largest === 1) return `all ${counted(sizes.length, 'node')} are cut off from each other`;
       const others = `the other ${agree(largest, 'node', counted(largest, 'node'))}`;

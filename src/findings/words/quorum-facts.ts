@@ -49,8 +49,8 @@ export const quorumFacts: FactTable<QuorumFact> = {
     sentence: ({ quorum }) => `${quorum ? quote(quorum) : 'it'} can never form a quorum, even with every node up`,
   },
   'not-running': {
-    sentence: ({ names, protocol }) =>
-      `its quorum counts on ${listNames(names)}, which ${agree(names, "doesn't", "don't")} run ${quote(protocol)}`,
+    sentence: ({ names, protocol, setting }) =>
+      `${setting ? `${quote(setting)} names only` : 'its quorum counts on'} ${listNames(names)}, which ${agree(names, "doesn't", "don't")} run ${quote(protocol)}`,
   },
   overlap: { sentence: describeOverlap },
   'list-overlap': {

@@ -48,12 +48,13 @@ export const serviceFacts: FactTable<ServiceFact> = {
 
 const parts = { largest: 'the largest part', own: 'that side' } as const;
 
-function describeNodesLeft({ names, left, total, needed, part, areFaulty, quorum }: FactOf<'too-few'>): string {
+function describeNodesLeft({ names, left, total, needed, part, areFaulty, quorum, shard }: FactOf<'too-few'>): string {
   const need = quorum ? `${quote(quorum)} needs ${formatCount(needed)}` : `${formatCount(needed)} ${agree(needed, 'is', 'are')} needed`;
   const has = `${listNames(names)} ${agree(names, 'has', 'have')}`;
   if (needed > total) return `${has} only ${counted(total, 'node')}, and ${need}`;
   const share = `${formatCount(left)} of ${counted(total, 'node')}`;
   if (part) return `${parts[part]} has ${share}, and ${need}`;
+  if (shard) return `${has} ${share} left, and ${need}: the lost ones can hold copies of the same ${shard}`;
   if (areFaulty) return `${has} ${share} that work correctly, and ${need}`;
   if (names.length > 3) return `${share} ${agree(left, 'is', 'are')} left, and ${need}`;
   if (names.length === total) return `of ${listNames(names)}, ${formatCount(left)} ${agree(left, 'is', 'are')} left, and ${need}`;

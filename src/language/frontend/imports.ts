@@ -39,7 +39,7 @@ export function readImports(parsed: ParsedFile, targets: readonly ImportTarget[]
   const imports = parsed.ast.imports.map((node, index) => {
     const target = targets[index] as ImportTarget;
     const pathSpan = spanOfProperty(node, 'path');
-    const problem = targetProblem(pathSpan, target, suggestions);
+    const problem = targetProblem(node, pathSpan, target, suggestions);
     if (problem) findings.push(problem);
     const files = filesOf(target);
     const importedNames: CheckedImport['names'][number][] = [];
@@ -94,7 +94,7 @@ function unknownProduct(name: string, span: Span, products: readonly string[], s
   return { ...finding, ...didYouMean(near, span, `Its products are ${listed(products, products.length)}.`) };
 }
 
-function targetProblem(span: Span, target: ImportTarget, suggestions: Suggestions): Finding | undefined {
+function targetProblem(node: Import, span: Span, target: ImportTarget, suggestions: Suggestions): Finding | undefined {
   switch (target.outcome) {
     case 'file':
     case 'products': {
@@ -123,7 +123,9 @@ function targetProblem(span: Span, target: ImportTarget, suggestions: Suggestion
       const wanted = fileName(target.path);
       const files = suggestions.files();
       const byName = files.filter((path) => fileName(path) === wanted);
-      const near = byName[0] ?? nearest(target.path, files) ?? nearestByName(wanted, files);
+      const inLibrary = target.path.startsWith('dsys/');
+      const home = inLibrary ? suggestions.libraryNames().find(({ name }) => name === node.names[0]?.name)?.path : undefined;
+      const near = byName[0] ?? home ?? nearest(target.path, files) ?? nearestByName(wanted, files);
       const edit = { uri: span.uri, start: span.start, end: span.end };
       const fixes: Fix[] = near
         ? [
@@ -135,7 +137,6 @@ function targetProblem(span: Span, target: ImportTarget, suggestions: Suggestion
             },
           ]
         : [];
-      const inLibrary = target.path.startsWith('dsys/');
       const otherwise = inLibrary
         ? 'Import a product such as `Etcd` from "dsys/products". The other files are named after protocols, as in "dsys/consensus/raft".'
         : 'Start the path of a file with `./` or `../`, and one from the library with `dsys/`, as in "dsys/consensus/raft".';

@@ -53,7 +53,7 @@ const RULE_NAMES: Readonly<Record<string, string>> = {
   WorkloadCall: '`call`',
   ScenarioMember: '`expect`, `measure`, `vary`, `call` or a fault action',
   ScenarioCall: '`call`',
-  SystemMember: 'a part of a system such as `node` or `run`',
+  SystemMember: 'a line such as `node` or `run`',
   ProtocolMember: 'a part of a protocol such as `var` or `on`',
   AdversaryMember: '`var`, `on` or `fun`',
   SpecificationMember: '`var`, `operation` or `fun`',

@@ -41,7 +41,7 @@ system S {
 }`).said;
 
 const calls = 'rate: 5/s, timeout: 1s, retries: 3';
-const slowTransfer = /not-checked: how `Raft` copes with up to .* to pass on/;
+const slowTransfer = /not-checked: how `Raft` copes with slow transfers \(sending .* to all neighbors takes up to /;
 const slowDetour = 'link line(q) with (metric: 1, latency: 8ms)  link q[0] -- q[2] with (metric: 9, latency: 1ms)';
 const slowReroute = 'node hub[2]  link hub -- q with (reroute: 1h)  service Api { needs Raft  requires downtime <= 1min }';
 const bundled = 'workload many on q { call Submit(payload(1B, cpu: 1ms)) with (rate: 5000/s, bundle: 1s) }';

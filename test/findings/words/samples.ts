@@ -32,6 +32,7 @@ export function factSamples(count: number): Fact[] {
       { ...few, areFaulty: true },
       { ...few, part: 'largest' },
       { ...few, part: 'own' },
+      { ...few, shard: 'partition' },
       { ...few, unit: 'weight' },
       { ...few, unit: 'weight', names: ['big', 'small'] },
       { ...few, total: count },
@@ -44,7 +45,10 @@ export function factSamples(count: number): Fact[] {
     'quorum-split': [{}],
     'quorum-away': [{}],
     'no-quorum': [{ quorum: 'Write' }, { quorum: null }],
-    'not-running': [{ names, protocol: 'Log' }],
+    'not-running': [
+      { names, protocol: 'Log' },
+      { names, protocol: 'Log', setting: 'boot' },
+    ],
     overlap: [
       { sizes: [count + 2, count + 2], shared: count },
       { sizes: [count + 3, count + 2], shared: count, inTurn: true },
@@ -75,6 +79,7 @@ export function factSamples(count: number): Fact[] {
     partitions: both.flatMap((isAtOnce) => [0.5, 1].map((share) => ({ ...shards, share, isAtOnce }))),
     split: [
       { sizes: [some, some], names },
+      { sizes: [some, some], names, unreached: ['relay'] },
       { sizes: [some + 2, some, 1], names },
     ],
     'no-side': [{ name }],

@@ -1,6 +1,7 @@
 import { uniqueBy } from '../../../base/unique-by.ts';
 import { counted, formatDuration } from '../../../base/units.ts';
 import type { Finding, Fix } from '../../../findings/finding.ts';
+import { countAmount } from '../../../language/model/amounts.ts';
 import { isWithinCuts, linksCutBy } from '../../../language/model/cut-links.ts';
 import { zonesPhrase } from '../../../language/model/domains.ts';
 import { type ActiveFault, type BudgetExcess, budgetCovers, excessOf } from '../../../language/model/fault-budget.ts';
@@ -49,7 +50,7 @@ function scenarioBeyond(system: System, scenario: Scenario, model: FaultModel, w
     if (isWithinCuts(system, model, scenario.actions, action)) return [];
     const uncovered = uncoveredFault(system, scenario, model, action);
     if (uncovered !== null) return [notAllowed(action, uncovered)];
-    const excess = excesses.find((each) => each.action === action);
+    const excess = excesses.find((each) => each.action === action) ?? findDrawnExcess(system, scenario, model, action);
     if (excess === undefined) {
       const links = uncoveredLinks(system, scenario, model, action);
       return links ? [notAllowed(action, links)] : [];
@@ -82,6 +83,18 @@ function scenarioBeyond(system: System, scenario: Scenario, model: FaultModel, w
   });
 }
 
+/** The excess of an action such as `crash(any(peer, 6))`, if it alone is too much whichever nodes a run draws. */
+function findDrawnExcess(system: System, { actions }: Scenario, model: FaultModel, timed: FaultAction): BudgetExcess | undefined {
+  const { choices: [choice, ...others] = [], ...ofAll } = timed;
+  if (!choice?.amount || choice.state || choice.parts || others.length > 0) return undefined;
+  const ends = actions.filter(({ action, at }) => (action.kind === 'recover' || action.kind === 'join') && at >= timed.at);
+  const [excess] = excessOf(system, model, [ofAll, ...ends]);
+  if (!excess) return undefined;
+  const covered = excess.all.filter((fault) => !excess.faults.includes(fault));
+  const faults = excess.faults.slice(0, Math.max(0, countAmount(choice.amount, excess.all.length) - covered.length));
+  return faults.length > 0 ? { ...excess, action: timed, faults, all: [...covered, ...faults] } : undefined;
+}
+
 /** A fix that raises the first literal budget that covers all the excess faults, by their number. */
 function raisedBudget(system: System, model: FaultModel, unpaid: readonly ActiveFault[], { harm }: FixTrials): Fix[] {
   const kind = (unpaid[0] as ActiveFault).kind;
@@ -103,7 +116,7 @@ function raisedBudget(system: System, model: FaultModel, unpaid: readonly Active
 
 function describe(
   system: System,
-  { faults, all, coveredZones }: BudgetExcess,
+  { action, faults, all, coveredZones }: BudgetExcess,
 ): { readonly kind: string; readonly nodes: string[]; readonly count: number } {
   const worst = (faults[0] as ActiveFault).kind;
   const alike = all.filter((fault) => fault.kind === worst);
@@ -118,8 +131,9 @@ function describe(
   } as const;
   const affected = alike.map((fault) => fault.target).sort((a, b) => a - b);
   const outages = coveredZones.length > 0 ? ` in addition to the outage of ${zonesPhrase(system, coveredZones)}` : '';
+  const which = action.choices ? '' : ` (${listedNodes(system, affected)})`;
   return {
-    kind: `${counted(affected.length, 'node is', 'nodes are')} ${words[worst]}${affected.length > 1 ? ' at once' : ''} (${listedNodes(system, affected)})${outages}`,
+    kind: `${counted(affected.length, 'node is', 'nodes are')} ${words[worst]}${affected.length > 1 ? ' at once' : ''}${which}${outages}`,
     nodes: nodeNames(system, affected),
     count: affected.length,
   };

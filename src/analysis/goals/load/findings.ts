@@ -1,5 +1,5 @@
 import { uniqueBy } from '../../../base/unique-by.ts';
-import type { Explanation, Fact, Outcome } from '../../../findings/explanation/explanation.ts';
+import type { Explanation, Fact, FactOf, Outcome } from '../../../findings/explanation/explanation.ts';
 import { noTrigger, type Trigger } from '../../../findings/explanation/trigger.ts';
 import type { Finding } from '../../../findings/finding.ts';
 import type { LoadMeasure, Replay, ReplayFault } from '../../../findings/replay.ts';
@@ -18,7 +18,7 @@ import { explainGauge } from '../../rules/gauge-facts.ts';
 import { foldNodeNames } from '../../services/chain-facts.ts';
 import type { Source } from '../../services/graph.ts';
 import type { Station } from '../../services/traffic/hops.ts';
-import { nameServers } from '../../services/traffic/jam-facts.ts';
+import { explainWorkers, nameServers } from '../../services/traffic/jam-facts.ts';
 import { timeoutsInQueue } from '../../services/traffic/node-waits.ts';
 import { bottleneckOf } from '../../services/traffic/visits.ts';
 import { stationText } from '../../wording/load-words.ts';
@@ -50,9 +50,10 @@ export class LoadFindings {
     const { measure, limit, span } = goal;
     const { sample, value, isBound } = miss;
     const busiest = bottleneckOf(graph, sample.hops);
+    const waiting = busiest && busiest.utilization >= 1 ? explainWorkers(graph, busiest.station, busiest.utilization) : null;
     const cause: Fact[] =
       busiest && (measure !== 'failures' || busiest.utilization > busy)
-        ? [{ kind: 'busy', ...nameServers(graph, busiest.station), utilization: busiest.utilization }]
+        ? [waiting ?? { kind: 'busy', ...nameServers(graph, busiest.station), utilization: busiest.utilization }]
         : [];
     const compared: Fact = { kind: 'load-goal', figure: measure, value, limit, isEstimate: miss.isEstimate, ...(isBound && { isBound }) };
     const figure =
@@ -74,7 +75,7 @@ export class LoadFindings {
           miss,
         ),
       ),
-      help: adviseOnMiss(measure, miss, busiest?.utilization ?? 0),
+      help: adviseOnMiss(measure, miss, busiest?.utilization ?? 0, waiting),
       numbers: { [measure]: value, goal: limit },
       replay: this.replayOf(this.faultsOf(sample), {
         ...figure,
@@ -91,7 +92,7 @@ export class LoadFindings {
     return {
       ...about,
       code: 'DS3909',
-      ...this.rate(value, about, adviseOnMiss('failures', miss, 0)),
+      ...this.rate(value, about, adviseOnMiss('failures', miss, 0, null)),
       span,
       ...tell(this.explain(sample, { kind: 'lost-requests', share: value }, this.explainLink(miss) ?? [], miss)),
       numbers: { failures: value },
@@ -224,12 +225,15 @@ function addLosses(model: FaultModel, trigger: Trigger): Trigger {
   return { ...trigger, faults: [...trigger.faults, ...faults], lines: uniqueBy([...(trigger.lines ?? []), ...lines], ({ span }) => span) };
 }
 
-function adviseOnMiss(measure: LoadMetric, { sample, fullLink, lossyLink, value }: LoadMiss, utilization: number): string {
+function adviseOnMiss(measure: LoadMetric, miss: LoadMiss, utilization: number, waiting: FactOf<'workers'> | null): string {
+  const { sample, fullLink, lossyLink, value } = miss;
   if (fullLink) return 'Give that link more `bandwidth`, or send less `traffic` across it.';
   if (lossyLink?.share === 1) return 'Give the requests a route without that link.';
   if (lossyLink && (measure === 'failures' || value === Infinity)) return 'Give the calls a `timeout` and more `retries`.';
   if (lossyLink) return 'Shorten the `timeout` of the calls, so that they retry sooner.';
   if (sample.isDetour) return 'Add a faster backup link, or make fewer calls.';
+  if (waiting?.needed) return 'Add `workers` or nodes there, or send it fewer calls.';
+  if (waiting) return `Limit the wait where the service names it: \`serving(${waiting.awaited[0] ?? 'NAME'}, timeout: …)\`.`;
   if (measure === 'utilization' || utilization > busy) return 'Add nodes there, or send it fewer calls.';
   if (measure === 'failures') return 'Raise the timeouts and limits on its way, or move an item to `prefers`.';
   return 'Make fewer calls, or shorten their `cpu` or their links.';

@@ -1,7 +1,7 @@
 import { contains, spanNear } from '../../../base/source.ts';
 import { formatDuration } from '../../../base/units.ts';
 import { certainStop } from '../../../findings/explanation/check-outcomes.ts';
-import type { Fact } from '../../../findings/explanation/explanation.ts';
+import type { Fact, FactOf } from '../../../findings/explanation/explanation.ts';
 import { noTrigger } from '../../../findings/explanation/trigger.ts';
 import type { Finding, FindingCode, Label, Witness } from '../../../findings/finding.ts';
 import { predicateOf } from '../../../findings/outcomes.ts';
@@ -11,12 +11,12 @@ import type { Requirement } from '../../../language/model/code.ts';
 import { displayName, hiddenParameters } from '../../../language/model/product.ts';
 import { isMet, nodesOfQuorum } from '../../../language/model/quorum-values.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
-import { isQuorum } from '../../../language/model/value-operations.ts';
+import { isQuorum, nodesOf } from '../../../language/model/value-operations.ts';
 import type { QuorumSystem } from '../../../language/model/values.ts';
 import { type FaultSet, goneNodes, noFaults } from '../../../theory/quorums/fault-sets.ts';
 import { silentNodes } from '../../facts/answering.ts';
 import type { Facts } from '../../facts/facts.ts';
-import { mentioned } from '../../facts/mentions.ts';
+import { mentioned, withDependencies } from '../../facts/mentions.ts';
 import { explainQuorumLoss } from '../../harms/quorums.ts';
 import { explainViolation, listSilent, nameDeployment, nameQuorum } from '../../harms/violation.ts';
 import { requirementReplay, stopReplay } from '../../replay/replays.ts';
@@ -257,6 +257,11 @@ export function noQuorumFinding(name: string, facts: Facts): Finding {
     replay,
   } as const;
   const about = { subject: nameDeployment(system, deployment), outcome: certainStop, trigger: noTrigger };
+  const outsiders = findOutsiders(name, facts);
+  if (outsiders) {
+    const help = `Set \`${outsiders.setting}\` to nodes that run \`${outsiders.protocol}\`, or add its nodes after \`on\`.`;
+    return { ...finding, ...tell({ ...about, facts: [outsiders] }), help };
+  }
   if (silent.length > 0) {
     const protocol = displayName(system.protocols[deployment.protocol]);
     return {
@@ -276,6 +281,20 @@ export function noQuorumFinding(name: string, facts: Facts): Finding {
     }),
     help: noQuorumHelp,
   };
+}
+
+/** A setting that leaves a quorum without nodes, because it names no member. */
+function findOutsiders(name: string, { system, deployment }: Facts): FactOf<'not-running'> | null {
+  const quorum = deployment.quorums.find((each) => each.name === name)?.system;
+  if (!quorum || nodesOfQuorum(quorum).length > 0) return null;
+  const protocol = system.protocols[deployment.protocol]!;
+  const read = mentioned(withDependencies(protocol, protocol.quorums.find((each) => each.name === name)?.value), 'parameter');
+  const isOfNodes = (setting: string): boolean =>
+    protocol.parameters.some(({ name, type }) => name === setting && type.kind === 'Set' && type.of.kind === 'Node');
+  const [only, ...others] = deployment.arguments.filter((each) => each.span && read.has(each.name) && isOfNodes(each.name));
+  const nodes = (only && others.length === 0 && nodesOf(only.value)) || [];
+  if (!only || nodes.length === 0 || nodes.some((node) => deployment.members.includes(node))) return null;
+  return { kind: 'not-running', names: nodeNames(system, nodes), protocol: displayName(protocol), setting: only.name };
 }
 
 /** A threshold that exceeds its nodes, under the name of the setting that it comes from. */

@@ -1,4 +1,4 @@
-import type { Fact, Whereabouts } from '../../../findings/explanation/explanation.ts';
+import type { Fact, FactOf, Whereabouts } from '../../../findings/explanation/explanation.ts';
 import type { Servers } from '../../../findings/explanation/load-facts.ts';
 import { foldNodeNames, listNodeNames } from '../chain-facts.ts';
 import { componentAt, componentsIn, leavesOf, type ServiceGraph } from '../graph.ts';
@@ -19,14 +19,20 @@ export function countWaitingWorkers({ loads = [], slowdowns }: Station): number 
   return isWaiting ? loads.reduce((sum, { held }) => sum + (held?.workers ?? 0), 0) : 0;
 }
 
+/** What the workers of an overloaded station wait for. Null if they don't wait. */
+export function explainWorkers(graph: ServiceGraph, station: Station, utilization: number): FactOf<'workers'> | null {
+  const workers = countWaitingWorkers(station);
+  if (workers === 0) return null;
+  const slowest = station.loads?.find((load) => load.awaited)?.awaited;
+  const awaited = slowest ? nameHop(graph, slowest) : [];
+  return { kind: 'workers', ...nameServers(graph, station), workers, awaited, needed: utilization > 1e3 ? null : utilization * workers };
+}
+
 /** Why a jam doesn't end. */
 export function explainJam(graph: ServiceGraph, { station, utilization, cause }: Jam): Fact {
   const servers = nameServers(graph, station);
-  const workers = countWaitingWorkers(station);
-  const slowest = station.loads?.find((load) => load.awaited)?.awaited;
-  const awaited = slowest ? nameHop(graph, slowest) : [];
-  if (workers > 0 && utilization > 1e3) return { kind: 'workers', ...servers, workers, awaited, needed: null };
-  if (workers > 0 && cause.kind === 'overload') return { kind: 'workers', ...servers, workers, awaited, needed: utilization * workers };
+  const waiting = explainWorkers(graph, station, utilization);
+  if (waiting && (waiting.needed === null || cause.kind === 'overload')) return waiting;
   if (cause.kind === 'retries') return { kind: 'storm', ...servers, utilization, recoversBelow: cause.recoversBelow };
   if (cause.kind === 'cold') return { kind: 'cold-cache', ...servers, utilization };
   return { kind: cause.kind === 'backlog' ? 'backlog' : 'busy', ...servers, utilization };

@@ -67,7 +67,8 @@ export function resolveSubject(node: NameUse, enclosing: string | null, system: 
   }
   if (named && meansDeployment(node, named, system)) {
     const deployed = system.resolveRun(named);
-    return deployed ? chooseOnly(node, hasNodes ? listCalled([deployed], system) : listOfDeployment(node, deployed, system), system) : null;
+    if (!deployed) return null;
+    return chooseOnly(node, hasNodes ? listCalled([deployed], system) : listOfDeployment(node, deployed, system), system, deployed);
   }
   const workload = allows(node, 'workload') ? findWorkload(node, system) : undefined;
   if (workload) return resolveWorkload(node, workload, system);
@@ -192,15 +193,42 @@ function listCalled(
   return uniqueBy(candidates, ({ text }) => text);
 }
 
-function chooseOnly(node: NameUse, candidates: readonly Candidate[], system: SystemContext): Subject | null {
+/** Whether a call names nothing that the system offers, which has an error of its own. */
+function isUnknownCall(call: WorkloadCall | ScenarioCall, system: SystemContext): boolean {
+  if (call.$type === 'WorkloadCall' && callsService(call, system)) return !system.services.has(call.operation);
+  return listCalled(system.deployments, system, [call]).length === 0;
+}
+
+function reportNoCalls(node: NameUse, system: SystemContext, deployed: ElaboratedRun | undefined): null {
+  const calls = listCalls(system);
+  if (calls.some((call) => isUnknownCall(call, system))) return null;
+  const lacking = `no workload or scenario calls an operation${deployed ? ` of \`${calledAs(deployed)}\`` : ''}`;
+  const hasServiceCalls = calls.some((call) => call.$type === 'WorkloadCall' && callsService(call, system));
+  system.context.error('DS1260', spanOf(node), `\`${node.name}\` has nothing to measure, because ${lacking}`, {
+    ...(hasServiceCalls && { why: "Calls to a service don't count, because they run no operation of its needs." }),
+    help: suggestWorkload(deployed ?? system.deployments[0]),
+  });
+  return null;
+}
+
+function suggestWorkload(deployed: ElaboratedRun | undefined): string {
+  // A write usually has more parameters than a read.
+  const [operation] = [...(deployed?.protocol.environment.operations.values() ?? [])].sort((a, b) => b.fields.length - a.fields.length);
+  if (!deployed || !operation) return 'Add a `workload` with a `call`.';
+  const call = `${calledAs(deployed)}.${operation.name}(${operation.fields.map(({ name }) => `${name}: …`).join(', ')})`;
+  return `Add \`workload NAME on NODES { call ${call} with (rate: 10/s) }\`.`;
+}
+
+/** @param deployed the deployment that the metric names, if any. */
+function chooseOnly(node: NameUse, candidates: readonly Candidate[], system: SystemContext, deployed?: ElaboratedRun): Subject | null {
   const [only, ...others] = candidates;
   if (only && others.length === 0) return only.subject;
   if (system.incomplete) return null;
   const span = spanOf(node);
+  if (!only && allows(node, 'operation')) return reportNoCalls(node, system, deployed);
   if (!only) {
-    const lacking = allows(node, 'operation') ? 'no workload or scenario makes a call that it could measure' : 'the system has no service';
-    const help = allows(node, 'operation') ? 'Add a `workload` with a `call`.' : 'Add one, as in `service Shop { needs db }`.';
-    system.context.error('DS1260', span, `\`${node.name}\` is about nothing, because ${lacking}`, { help });
+    const help = 'Add one, as in `service Shop { needs db }`.';
+    system.context.error('DS1260', span, `\`${node.name}\` has nothing to measure, because the system has no service`, { help });
     return null;
   }
   const texts = candidates.map(({ text }) => `${node.name}(${text})`);

@@ -36,5 +36,6 @@ function correct({ write, says, help }: ForeignPattern, match: RegExpExecArray, 
   const replacement = typeof write === 'string' ? filled(write) : write?.(match, text, start);
   if (replacement === null) return null;
   const message = says === undefined ? `write \`${(replacement ?? '').trim()}\` instead of \`${match[0].trim()}\`` : filled(says);
-  return { start, end: start + match[0].length, message, text: replacement ?? null, ...(help === undefined ? {} : { help: filled(help) }) };
+  const advice = typeof help === 'string' ? filled(help) : help?.(match);
+  return { start, end: start + match[0].length, message, text: replacement ?? null, ...(advice === undefined ? {} : { help: advice }) };
 }
