@@ -54,7 +54,7 @@ function describeNodesLeft({ names, left, total, needed, part, areFaulty, quorum
   if (needed > total) return `${has} only ${counted(total, 'node')}, and ${need}`;
   const share = `${formatCount(left)} of ${counted(total, 'node')}`;
   if (part) return `${parts[part]} has ${share}, and ${need}`;
-  if (shard) return `${has} ${share} left, and ${need}: the lost ones can hold copies of the same ${shard}`;
+  if (shard) return `${has} ${share} left, but needs ${formatCount(needed)}, or some ${shard} can lose too many copies`;
   if (areFaulty) return `${has} ${share} that work correctly, and ${need}`;
   if (names.length > 3) return `${share} ${agree(left, 'is', 'are')} left, and ${need}`;
   if (names.length === total) return `of ${listNames(names)}, ${formatCount(left)} ${agree(left, 'is', 'are')} left, and ${need}`;
