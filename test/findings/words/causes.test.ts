@@ -1,144 +1,88 @@
-// A finding names the cause in the user's own names, and what it says to write works.
+// Harms whose headline has only a figure. Their facts must say where it comes from.
 import { expect, test } from 'vitest';
-import { coalitionsOf } from '../../../src/analysis/views/overview/coalitions.ts';
-import type { Finding } from '../../../src/findings/finding.ts';
-import { nodeLibrary } from '../../../src/language/frontend/node-library.ts';
-import { Workspace } from '../../../src/language/frontend/workspace.ts';
-import { checkFile } from '../../../src/pipeline/check.ts';
+import { defaultLimits } from '../../../src/pipeline/api.ts';
+import { findExample } from '../../support/manual.ts';
 import { checkOne } from '../../support/one-system.ts';
+import { runScenarios } from '../../support/run-scenarios.ts';
 import { factsOf } from '../../support/told.ts';
 
-const uri = 'file:///work/a.dsys';
-const workspace = new Workspace({ readText: () => undefined, library: nodeLibrary(import.meta.url) });
-
-function check(text: string): readonly Finding[] {
-  workspace.setText(uri, text);
-  return checkFile(workspace, uri).findings.filter(({ severity }) => severity === 'error' || severity === 'warning');
+function explainRun(text: string) {
+  const { code } = checkOne(text).checked;
+  const request = { code, scenarios: [], seed: null, runs: 1, trace: false, summary: true, constants: {}, limits: defaultLimits };
+  return runScenarios(request).results[0]!.summary!.explanation!;
 }
 
-function find(text: string, code: string): Finding | undefined {
-  return check(text).find((each) => each.code === code);
-}
-
-function listQuoted(text: string | undefined): string[] {
-  return [...(text ?? '').matchAll(/`([^`]+)`/g)].map(([, quoted]) => quoted!);
-}
-
-test.each([
-  ['', 'Site in a'],
-  ['size: Int, ', 'Site(size: max(1, 2)) in a'],
-  ['', 'Site in [a, b]'],
-])('a copy with `in` is told how to pass its zone: %s%s', (parameters, copy) => {
-  const write = (part: string, line: string) => `${part}\nsystem S {\n  zone a, b\n  part site = ${line}\n}`;
-  const [call, , parameter, place] = listQuoted(find(write(`part Site(${parameters}) { node web[2] }`, copy), 'DS0002')?.help);
-  const errors = check(write(`part Site(${parameters}${parameter}) { node web[2] ${place} }`, call!));
-  expect(errors.filter(({ severity }) => severity === 'error')).toEqual([]);
+test('a run names the busiest link and its detour', () => {
+  const scenario = 'scenario Dig (duration: 2s) { at 1s cut(pop[1], pop[2])  expect link_utilization <= 80% }';
+  const { outcome, facts } = explainRun(findExample('guides/networks').replace('requires', `${scenario} requires`));
+  expect(outcome).toMatchObject({ kind: 'busiest-link', share: expect.closeTo(1.1) });
+  expect(facts).toMatchObject([{ kind: 'detour' }, { kind: 'link-load', names: ['pop[0] -- pop[4]'] }]);
 });
 
-test('a wrong path of the library is corrected by the imported name', () => {
-  const finding = find('import PeerDiscovery from "dsys/dht/peer-discovery"', 'DS1201');
-  expect(finding?.fixes?.[0]?.edits[0]?.text).toBe('"dsys/dht/discovery"');
+test('slow requests name the queue in which they wait', () => {
+  const { facts } = explainRun(`system S {
+    node api[3] (cpu: 10ms)
+    service Buy { needs serving(api) }
+    workload fans { call Buy with (rate: 180/s) }
+    scenario X (duration: 10s) { at 1s crash(api[0])  expect p99(latency(Buy)) <= 50ms }
+  }`);
+  expect(facts).toContainEqual(expect.objectContaining({ kind: 'queue-wait', name: 'api' }));
 });
 
-const shop = (lines: string) => `import Postgres, Etcd from "dsys/products"
-system S { node pg[3]  node user  run Etcd on pg  run Postgres as db on pg  service Shop { needs db }  ${lines} }`;
-
-test.each(['call Transfer(1)', 'call Shoop'])('a metric of a workload with `%s` adds no second error', (call) => {
-  const codes = check(shop(`workload payers on user { ${call} with (rate: 1/s) }  requires p99(latency(payers)) <= 5s`));
-  expect(codes.filter(({ severity }) => severity === 'error')).toHaveLength(1);
+test('a route that is too slow has its links', () => {
+  const text = 'system S { node r[8]  link ring(r) with (latency: 5ms)  faults C { cut 1 of r }  requires worst_latency <= 25ms }';
+  expect(checkOne(text).problems[0]?.explanation?.facts.at(-1)?.links).toHaveLength(7);
 });
 
-test('a metric of a deployment asks for a call of its own operation', () => {
-  const lines = 'workload buyers { call Shop with (rate: 1/s) }  scenario A (duration: 1s) { expect lost_writes(db) == 0 }';
-  const finding = find(shop(lines), 'DS1260');
-  expect(finding?.why).toBeDefined();
-  expect(listQuoted(finding?.help)[0]).toContain('call db.Write(');
-});
-
-test.each([
-  ['crash(any(peer, 6))', 1],
-  ['crash(any(peer, 40%))', 2],
-  ['crash(any(peer, 5))', undefined],
-  ['crash(any(peer + spare, 6))', undefined],
-  ['crash(any(peer + spare, 8))', 2],
-])('%s exceeds its budgets by %s', (action, beyond) => {
-  const text = `system S { node peer[19]  node spare[2]  faults F { crash 30% of peer  crash 1 of spare }
-    scenario A under F (duration: 30s) { at 10s ${action} } }`;
-  expect(find(text, 'DS2111')?.numbers?.beyond).toBe(beyond);
-});
-
-test('workers that wait for a preferred item name it, and a timeout frees them', () => {
-  const write = (item: string) => `import RabbitMQQuorumQueue from "dsys/products"
+test('a slow spread names an uplink that is enough', () => {
+  const write = (uplink: string) => `import GossipSub from "dsys/broadcast/gossipsub"
   system S {
-    node app[4] (cpu: 5ms, workers: 50)
-    node mq[3]
-    run RabbitMQQuorumQueue as queue on mq
-    faults Patch { crash 2 of mq with (for: 5min) }
-    service Pay { needs serving(app)  prefers ${item}  requires p99(latency) <= 800ms }
-    workload tills { call Pay with (rate: 12/s, timeout: 1s) }
+    node peer[60] (uplink: ${uplink})
+    link random(peer, degree: 8) with (latency: 30ms)
+    run GossipSub on peer
+    scenario Block (duration: 20s) {
+      at 2s call Publish(payload(1MB)) from peer[0] to peer[0]
+      expect max(time_to_reach(Heard, 95%)) <= 2s
+    }
   }`;
-  const finding = find(write('queue'), 'DS3907');
-  expect(factsOf(finding, 'workers')).toMatchObject([{ names: ['app'], awaited: ['queue'] }]);
-  expect(listQuoted(finding?.message)).toContain('queue');
-  expect(find(write(listQuoted(finding?.help)[0]!.replace('…', '200ms')), 'DS3907')).toBeUndefined();
+  const [lack] = factsOf(checkOne(write('10Mbps'), { fixes: true }).problems[0], 'spread-uplink');
+  expect(checkOne(write(`${Math.ceil((10 * lack!.needed) / lack!.uplink)}Mbps`)).problems).toEqual([]);
 });
 
-test('a split names the role that no side has enough of', () => {
-  const text = `import MongoDB from "dsys/products"
+test('a spread that a crash has cut short names the nodes behind it', () => {
+  const write = (ttl: number, crashed: number) => `import Flooding from "dsys/broadcast/flooding"
   system S {
-    node core (forwards: true)  node mongo[2]  node arb
-    link mongo + arb -- core
-    faults Wan { cut any link }
-    run MongoDB(w: "majority") as orders on data: mongo, arbiter: arb
+    node v[7]
+    link tree(v)
+    run Flooding(ttl: ${ttl}) on v
+    scenario X (duration: 3s) { at 1s crash(v[${crashed}])  at 2s call Flood() from v[0] to v[0]  expect reach(Heard) >= 90% }
   }`;
-  expect(factsOf(find(text, 'DS3910'), 'too-few')).toMatchObject([{ names: ['mongo'], left: 1, needed: 2, part: 'largest' }]);
+  expect(explainRun(write(9, 2)).facts).toMatchObject([{ kind: 'split', names: ['v[5]', 'v[6]'] }]);
+  expect(explainRun(write(1, 6))).toMatchObject({ trigger: { faults: [] }, facts: [{ kind: 'unreached' }] });
 });
 
-test('a sharded store says why it needs so many nodes', () => {
-  const text = `import Cassandra from "dsys/products"
-  system S {
-    zone r1, r2, r3
-    node cass[6] in [r1, r2, r3]
-    backup nightly of metrics in r1 (every: 24h, restore: 6h)
-    faults Rack { outage any zone }
-    run Cassandra(replication_factor: 3, write_consistency: "QUORUM") as metrics on cass
-    service Board { needs metrics  survives Rack with (rto: 1min) }
+test('an outage that outlasts the crash of a cache says that it stays empty', () => {
+  const write = (fault: string) => `system S {
+    node cache (capacity: 5000/s)
+    node sql[3] (cpu: 20ms)
+    service Browse { needs serving(sql, behind: cache, hits: 90%) }
+    workload fans { call Browse with (rate: 220/s, timeout: 1s) }
+    scenario X (duration: 30s) { at 1s ${fault}  expect downtime(Browse) <= 10s }
   }`;
-  expect(factsOf(find(text, 'DS3906'), 'too-few')).toMatchObject([{ left: 4, needed: 5, shard: 'partition' }]);
+  const listKinds = (fault: string) => explainRun(write(fault)).facts.map(({ kind }) => kind);
+  expect(listKinds('crash(cache, for: 5s)')).toEqual(['empty-cache', 'pile-up']);
+  expect(listKinds('crash(cache)')).not.toContain('empty-cache');
 });
 
-test('a host that keeps its peers is told whom it loses, at the line of the cut link', () => {
-  const text = `system S {
-    node relay (forwards: true)  node peer[3] (forwards: false)
-    link peer -- peer
-    link peer -- relay
-    faults Cable { cut 1 link }
-    requires stays_connected
-  }`;
-  const [split] = factsOf(find(text, 'DS3005'), 'split');
-  expect(split?.unreached).toBeDefined();
-  expect(text.slice(split?.span?.start, split?.span?.end)).toBe('link peer -- relay');
-});
-
-test('an overlay is no ledger that could fork', () => {
-  const text = `import PeerDiscovery from "dsys/dht/discovery"
-  system S { node peer[12]  timing partially_synchronous(delay: 200ms, gst: 1s)  run PeerDiscovery(target: 4) on peer }`;
-  expect(coalitionsOf(checkOne(text).system, 1)).toEqual([]);
-});
-
-test('new links say that they are parallel to existing ones', () => {
-  const text = `system S {
-    node relay (forwards: true)  node peer[3] (forwards: false)
-    link peer -- relay
-    faults Cable { cut 1 link }
-    requires stays_connected
-  }`;
-  const [finding] = checkOne(text, { fixes: true }).problems;
-  expect(finding?.fixes?.map(({ title }) => title).join()).toContain('3 links (all parallel');
-});
-
-test('a quorum without nodes names the setting that lists no member', () => {
-  const text = `import PeerDiscovery from "dsys/dht/discovery"
-  system S { node boot[2]  node peer[12]  run PeerDiscovery(boot: boot, target: 4) on peer }`;
-  expect(factsOf(find(text, 'DS3007'), 'not-running')).toMatchObject([{ names: ['boot[0]', 'boot[1]'], setting: 'boot' }]);
+test('the replay of a missed downtime goal allows for bad luck with a backlog', () => {
+  const { problems } = checkOne(`system S {
+    node db (capacity: 100/s, mtbf: 300d, mttr: 9s)
+    workload users { call Shop with (rate: 90/s) }
+    faults F { crash 1 of db }
+    service Shop { needs serving(db)  requires downtime <= 1s }
+  }`);
+  expect(problems.find(({ code }) => code === 'DS3904')?.replay?.measure).toMatchObject({
+    needsLoad: true,
+    range: { least: expect.any(Number) },
+  });
 });
