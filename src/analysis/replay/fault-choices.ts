@@ -65,22 +65,33 @@ export class FaultChoices {
     if (!('side' in budget)) return [];
     if (budget.externals) return ofExternals(budget, budget.externals);
     const drawn = budget.whole || budget.count === 0 ? undefined : this.aim?.draw?.(budget);
-    if (drawn) return listForms(budget).map((form) => () => [form([drawn])]);
+    const repaired = (fault: ReplayFault, nodes: readonly number[] = budget.nodes): ReplayFault[] => [
+      budget.kind === 'crash' ? endByRepair(fault, budget, this.findSlowestRepair(nodes)) : fault,
+    ];
+    if (drawn) return listForms(budget).map((form) => () => repaired(form([drawn])));
     const picks = budget.count > 0 ? this.listPicks(budget) : [];
     return listForms(budget).flatMap((form) => [
       ...this.listLeaders(budget).map(
         (nodes): Choice =>
-          () => [form(nodes)],
+          () =>
+            repaired(form(nodes)),
       ),
-      ...picks.map((pick) => this.hitting(pick, (nodes) => [form(nodes)])),
+      ...picks.map((pick) => this.hitting(pick, (nodes) => repaired(form(nodeNames(this.system, nodes)), nodes))),
     ]);
   }
 
-  private hitting(pick: Pick, write: (nodes: readonly string[]) => ReplayFault[]): Choice {
+  /** Null unless all of them have an `mttr`. */
+  private findSlowestRepair(nodes: readonly number[]): number | null {
+    const { groups, nodes: all } = this.system;
+    const longest = nodes.reduce((most, node) => Math.max(most, groups[all[node]!.group]!.attributes.mttr ?? Infinity), 0);
+    return longest < Infinity ? longest : null;
+  }
+
+  private hitting(pick: Pick, write: (nodes: readonly number[]) => ReplayFault[]): Choice {
     return (hit) => {
       const nodes = pick(hit);
       for (const node of nodes) hit.add(node);
-      return nodes.length === 0 ? [] : write(nodeNames(this.system, nodes));
+      return nodes.length === 0 ? [] : write(nodes);
     };
   }
 
@@ -140,21 +151,24 @@ export class FaultChoices {
         (chosen): Choice =>
           (hit) => {
             for (const node of chosen.flatMap((zone) => zones[zone]!.nodes)) hit.add(node);
-            return chosen.map((zone) => ({
-              ...zoneFault(zones[zone]!, loses),
-              at: 0,
-              lasts: zones[zone]!.fault?.kind === 'corruption' ? null : lasts,
-            }));
+            return chosen.map((index) => {
+              const zone = zones[index]!;
+              const fault = { ...zoneFault(zone, loses), at: 0, lasts: zone.fault?.kind === 'corruption' ? null : lasts };
+              return endByRepair(fault, budget, zone.mttr ?? null);
+            });
           },
       ),
     );
   }
 
-  /** It cuts off one node of each class, and up to half of each deployment. The callers stay with the rest. */
+  /** It cuts off one node of each class, and either half of each deployment. The callers stay with the rest. */
   private ofPartition({ for: lasts, delays }: Extract<Budget, { readonly kind: 'partition' }>): Choice[] {
     const { system } = this;
     const servers = [...system.nodes.keys()].filter((node) => !this.clients.has(node));
-    const halves = listRunning(system).map(({ members }) => members.slice(0, Math.floor(members.length / 2)));
+    const halves = listRunning(system).flatMap(({ members }) => {
+      const size = Math.floor(members.length / 2);
+      return size > 1 ? [members.slice(0, size), members.slice(-size)] : [members.slice(0, size)];
+    });
     const singles = listClasses(system, this.parts, servers).map((own) => own.slice(0, 1));
     const all = this.aim?.first.length ? [this.aim.first] : uniqueBy([...halves, ...singles], String);
     const sides = all.filter(({ length }) => length > 0 && length < system.nodes.length);
@@ -218,6 +232,12 @@ function listEndings({ recovers, lasts, loses }: NodeBudget | OutageBudget): End
   if (!recovers) return [{ loses: null, lasts: null }];
   const restart = { loses: loses ?? null, lasts: Math.min(briefFault, lasts ?? Infinity) };
   return restart.lasts === lasts ? [restart] : [{ loses: loses ?? null, lasts: lasts ?? 'unknown' }, restart];
+}
+
+/** Without a `for`, a stop that recovers ends after its `mttr`. */
+function endByRepair(fault: ReplayFault, budget: NodeBudget | OutageBudget, mttr: number | null): ReplayFault {
+  if (fault.lasts === null || mttr === null || (budget.lasts ?? null) !== null) return fault;
+  return { ...fault, lasts: fault.lasts === 'unknown' ? mttr : Math.min(fault.lasts, mttr) };
 }
 
 /** The different faults that a budget allows on the same nodes. */

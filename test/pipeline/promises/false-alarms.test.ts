@@ -9,6 +9,14 @@ async function listOpen(text: string): Promise<string[]> {
   return open.map(({ name }) => name);
 }
 
+test.each([
+  ['zone eu (mtbf: 300d, mttr: 1s)  node db in eu', 'outage 1 of [eu]'],
+  ['node db (mtbf: 300d, mttr: 1s)', 'crash 1 of db'],
+])('a generated fault that recovers ends after its `mttr`: %s', async (nodes, budget) => {
+  const text = `system S { ${nodes}  faults Bad { ${budget} with (recovers: true) }  service Ledger { needs db  survives Bad with (rto: 1s) } }`;
+  expect(await listOpen(text)).toEqual([]);
+});
+
 describe('the time of a switch', () => {
   const site = (faults: string, needs = 'atleast(1, web)') => `system S {
     node web[3] (cpu: 5ms)
