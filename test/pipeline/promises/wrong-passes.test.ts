@@ -103,7 +103,7 @@ const election = (goal: string): string => `import Raft from "dsys/consensus/raf
 
 const far = 'db -- db with (latency: 40ms)';
 
-const ledger = (patience: string): string => `import Pbft from "dsys/consensus/pbft"
+const splitLedger = (patience: string): string => `import Pbft from "dsys/consensus/pbft"
   system S {
     node db[4]  node app  ${timing}  faults F { partition with (for: 20s) }
     run Pbft(patience: ${patience}) on db
@@ -111,7 +111,7 @@ const ledger = (patience: string): string => `import Pbft from "dsys/consensus/p
   }`;
 
 describe.each([
-  ['a split that is shorter than the wait for a view change', ledger('50s'), ledger('1s'), 'breaks'],
+  ['a split that is shorter than the wait for a view change', splitLedger('50s'), splitLedger('1s'), 'breaks'],
   ['a part that needs an accepted one', sidecar('100ms'), sidecar('3s'), 'breaks'],
   ['a group that stays blocked', group('2'), group('1'), 'breaks'],
   ['a caller with one target', chain('crash 1 of validator', 'validator[0]'), chain('crash 1 of validator'), 'breaks'],
