@@ -27,6 +27,17 @@ test('every generated scenario is valid, and stays within its fault model', asyn
   expect(count).toBeGreaterThan(0);
 });
 
+test('a worst case spends each budget for timing on no more nodes than it allows', () => {
+  const text = `system S {
+    node db[2] (capacity: 100/s)
+    faults Bad { slow 2 of nodes  pause 1 of nodes with (for: 1s) }
+    service Ledger { needs serving(40/s, db) }
+  }`;
+  const { checked, system } = check(text);
+  const runs = planRuns(checked.code, system, system.faultModels[0]!);
+  expect(elaborateRuns({ text, code: checked.code, fileAs: fileWith }, system, runs).scenarios.size).toBe(runs.length);
+});
+
 test('no run of `test` contradicts a ✓ of `check`, and a ✗ of `check` stays', async () => {
   let agreed = 0;
   const law = fc.property(systems, async (design) => {

@@ -7,6 +7,7 @@ import { findCopy } from '../../language/model/network/link-ends.ts';
 import type { LinkId } from '../../language/model/network/link-id.ts';
 import { endsOf } from '../../language/model/network/link-id.ts';
 import { findOwnName } from '../../language/model/network/link-names.ts';
+import { takeFitting } from '../../language/model/stake.ts';
 import type { FaultModel, System, Zone } from '../../language/model/system.ts';
 import { nodeNames } from '../../language/model/text/node-names.ts';
 import type { Course, FaultWitness } from '../engine/index.ts';
@@ -70,7 +71,7 @@ export class WitnessFaults {
     const heals = (model && longestPartition({ model })) || null;
     return [
       ...zones,
-      ...joined([...crashes, ...attacks, ...omissions, ...untimed.flatMap((node) => this.timingFaults(node))]),
+      ...joined([...crashes, ...attacks, ...omissions, ...this.timingFaults(untimed)]),
       ...(faults.slowness ?? []).flatMap((each) => this.slowDown(each)),
       ...(parts.length > 0 ? [{ kind: 'partition', sides: parts, at: 0, lasts: lastsOf(heals ?? Infinity) } as const] : []),
       ...cut.map((link): ReplayFault => ({ ...buildCutFault(system, link), at: 0, lasts: null })),
@@ -150,14 +151,23 @@ export class WitnessFaults {
     return targets.map((names) => ({ kind: 'slow', nodes: names, amount: factor, at: 0, lasts: heals }));
   }
 
-  private timingFaults(node: number): ReplayFault[] {
-    return this.budgetsOn(node, 'timing').flatMap((budget) => {
-      if (budget.kind === 'outage') return [];
-      const { pause, skew, factor, for: length = null } = budget;
-      if (pause) return this.onNode(node, { kind: 'pause' }, pause);
-      if (skew) return this.onNode(node, { kind: 'skew', amount: skew }, null);
-      return factor > 1 ? this.onNode(node, { kind: 'slow', amount: factor }, length) : [];
+  /** Each budget takes as many of these nodes as it allows, and first those that earlier ones have left. */
+  private timingFaults(nodes: readonly number[]): ReplayFault[] {
+    const hit = new Set<number>();
+    return this.budgets.flatMap((budget) => {
+      if (budget.kind !== 'timing' || !('side' in budget)) return [];
+      const own = nodes.filter((node) => this.budgetsOn(node, 'timing').includes(budget));
+      const order = own.toSorted((a, b) => Number(hit.has(a)) - Number(hit.has(b)));
+      const taken = new Set(budget.whole ? own : takeFitting(budget, order));
+      for (const node of taken) hit.add(node);
+      return own.flatMap((node) => (taken.has(node) ? this.timingFault(node, budget) : []));
     });
+  }
+
+  private timingFault(node: number, { pause, skew, factor, for: length }: Extract<Budget, { side: unknown }>): ReplayFault | [] {
+    if (pause) return this.onNode(node, { kind: 'pause' }, pause);
+    if (skew) return this.onNode(node, { kind: 'skew', amount: skew }, null);
+    return factor > 1 ? this.onNode(node, { kind: 'slow', amount: factor }, length ?? null) : [];
   }
 
   private pauseOf(node: number): number {

@@ -6,7 +6,7 @@ import { type GapId, identifyGap, type RunObstacle } from '../../findings/gap-na
 import { externalRuns } from '../../language/model/external-runs.ts';
 import { hasLayers } from '../../language/model/layers.ts';
 import type { FaultModel, System } from '../../language/model/system.ts';
-import { type CheckedSystem, type CheckReport, defaultLimits, type RunJudgment } from '../api.ts';
+import type { CheckedSystem, CheckReport, RunJudgment } from '../api.ts';
 import { reportOf } from '../check.ts';
 import type { SystemSource } from '../replay/choose-scenario.ts';
 import type { Case } from '../scenario-goals.ts';
@@ -15,7 +15,7 @@ import { concernsModel } from './attribution.ts';
 import { elaborateRuns } from './elaborate.ts';
 import { Evidence } from './evidence.ts';
 import { planRuns } from './plan.ts';
-import { countSeeds, type Play, type Playable, type Played, type RunBudget, RunPlayer } from './play.ts';
+import { countSeeds, generatedLimits, type Play, type Playable, type Played, type RunBudget, RunPlayer } from './play.ts';
 import { findWitness, reportWitness } from './witnesses.ts';
 
 /** The events that the runs of one file may still take: for cells that are open, and for those that the calculation has decided. */
@@ -94,7 +94,12 @@ async function judgeSystem(source: SystemSource, checked: CheckedSystem, budgets
   for (const each of played.filter(isHarmful)) {
     const judged = caseOf(each.run.model);
     const witness = findWitness(judged, each)!;
-    const described = await player.playSeeds(each.run, { seed: witness.verdict.seed ?? 1, runs: 1, limits: defaultLimits, summary: true });
+    const described = await player.playSeeds(each.run, {
+      seed: witness.verdict.seed ?? 1,
+      runs: 1,
+      limits: generatedLimits,
+      summary: true,
+    });
     found.push(reportWitness(judged, witness, described, listOpenGaps(checked).length === 0));
   }
   const evidence = models.filter(isOpen).map((model) => {

@@ -36,9 +36,10 @@ const handlerStepsFactor = 10;
 /** Before this time (ns), the cost of a run is mostly that of its start. */
 const shortestSample = 5e9;
 
+export const generatedLimits: RunRequest['limits'] = { ...defaultLimits, handlerSteps: handlerStepsFactor * defaultLimits.handlerSteps };
+
 function limitTo(events: number): RunRequest['limits'] {
-  const handlerSteps = handlerStepsFactor * defaultLimits.handlerSteps;
-  return { ...defaultLimits, handlerSteps, events: Math.floor(events), runSteps: Math.floor(events * stepsPerEvent) };
+  return { ...generatedLimits, events: Math.floor(events), runSteps: Math.floor(events * stepsPerEvent) };
 }
 
 export function countSeeds({ results }: Played): number {

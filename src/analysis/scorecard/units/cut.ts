@@ -139,7 +139,8 @@ function cutBudget(budget: Budget, to: Numbering, kept: readonly number[], canFa
   }
   if (budget.kind === 'partition' || budget.nodes === null) return budget;
   const nodes = keepNodes(budget.nodes, kept, to);
-  if (nodes.length === 0) return [];
+  // A service promises right answers under each fault model that has Byzantine nodes, even far away.
+  if (nodes.length === 0 && budget.kind !== 'byzantine') return [];
   if (!('count' in budget)) return { ...budget, nodes };
   return { ...budget, nodes, count: Math.min(budget.count, nodes.length), ...renumberStake(budget, () => kept) };
 }
