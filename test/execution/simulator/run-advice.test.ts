@@ -69,7 +69,7 @@ describe('a deployment of the library that stops', () => {
       scenario R under Region (duration: 40s) { at 20s outage(east)  ${line} }
     }`;
 
-  test.each(['', 'survives Region with (rto: 10min)'])('is told by its own nodes, with a line that allows it: %s', (survives) => {
+  test.each(['', 'survives Region with (rto: 10min)'])('is explained by its own nodes, with a line that allows it: %s', (survives) => {
     const result = run(system(survives));
     const [finding] = briefRunFindings(result);
     expect(result.summary!.explanation).toMatchObject({ subject: { name: 'sessions' }, facts: [{ kind: 'too-few', left: 0 }] });
