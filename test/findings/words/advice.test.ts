@@ -118,7 +118,7 @@ test('a split names both sides, and marks the link to the lost relay', () => {
     service Shop { needs web, db }
   }`;
   const finding = find(text, 'DS3901');
-  const [{ from, to }] = factsOf(finding, 'no-path') as [{ from: string[]; to: string[] }];
+  const { from, to } = factsOf(finding, 'no-path')[0]!;
   const [lost] = factsOf(finding, 'lost-relay');
   expect([...from, ...to].sort()).toEqual(['db', 'web']);
   expect(lost?.relay).toBe('router');
