@@ -1,6 +1,9 @@
 /* A protocol can take longer to resume than to fail over, as when its timers back off. */
 import { expect, test } from 'vitest';
 import { uniqueBy } from '../../src/base/unique-by.ts';
+import { fateOf } from '../../src/findings/gap-fates.ts';
+import { notCheckedIn } from '../../src/pipeline/summary.ts';
+import { checkOne } from '../support/one-system.ts';
 import { judge } from '../support/promises.ts';
 import { isSample } from '../support/tries.ts';
 import { type PauseCase, pauseCases } from './pause-cases.ts';
@@ -8,7 +11,7 @@ import { productPauseCases } from './product-pause-cases.ts';
 
 const goals = [20, 25, 30, 40, 60, 90, 150];
 
-function write({ imports, system }: PauseCase, fault: string, goal: number): string {
+function write({ imports, system }: PauseCase, fault: string, goal: number | null): string {
   const [name] = Object.keys(imports);
   const lines = Object.entries(imports).map(([each, path]) => `import ${each} from "dsys/${path}"`);
   const accepted = ['lost_writes', 'split_brain', 'data_loss'].map((harm) => `accept ${harm} of ${name} because "Only stops count here."`);
@@ -17,7 +20,7 @@ function write({ imports, system }: PauseCase, fault: string, goal: number): str
       ${system}
       timing partially_synchronous(delay: 5ms, gst: 0s)
       faults Stall { ${fault} }
-      requires downtime(${name}) <= ${goal}s
+      ${goal === null ? '' : `requires downtime(${name}) <= ${goal}s`}
       ${accepted.join('\n')}
     }`;
 }
@@ -40,6 +43,46 @@ test.each(['partition with (for: 17s)', ...(isSample ? [] : ['pause 2 of nodes w
     for (const each of cases) {
       const text = await findStrictest(each, fault);
       if (text === null) continue;
+      confirmed.push(text);
+      refuted.push(...(await judge(text, 'test')).errors.map(({ why }) => `${why}\n${text}`));
+    }
+    expect(refuted).toEqual([]);
+    expect(confirmed.length).toBeGreaterThan(cases.length / 2);
+  },
+);
+
+/** In whole seconds, or 0 if the calculation alone confirms none. */
+function findLongestPartition(each: PauseCase): number {
+  let low = 0;
+  for (let high = 61; high - low > 1;) {
+    const seconds = (low + high) >> 1;
+    if (isCalculated(writeSplit(each, seconds))) low = seconds;
+    else high = seconds;
+  }
+  return low;
+}
+
+function writeSplit(each: PauseCase, seconds: number): string {
+  return write({ ...each, system: each.system.replace('r[3]', 'r[4]') }, `partition with (for: ${seconds}s)`, null);
+}
+
+function isCalculated(text: string): boolean {
+  const { checked, problems } = checkOne(text, { effort: 20 });
+  return (
+    problems.every(({ severity }) => severity !== 'error') && notCheckedIn(checked, 'skipped').every(({ gap }) => fateOf(gap) === 'hint')
+  );
+}
+
+test.skipIf(isSample)(
+  'after the longest partition that the calculation confirms without a goal, an even number of members resumes within the minute',
+  async () => {
+    const confirmed: string[] = [];
+    const refuted: string[] = [];
+    for (const each of cases) {
+      const seconds = findLongestPartition(each);
+      if (seconds === 0) continue;
+      // These runs probe once a second, so they round a partition of 59 s and a short failover up to over a minute.
+      const text = writeSplit(each, Math.min(seconds, 58));
       confirmed.push(text);
       refuted.push(...(await judge(text, 'test')).errors.map(({ why }) => `${why}\n${text}`));
     }

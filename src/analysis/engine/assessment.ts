@@ -267,6 +267,7 @@ export type Gap =
   | { readonly kind: 'failover-time' | 'loss-amount'; readonly origin: number }
   /** Nothing says how long a stop lasts that a deployment risks. */
   | { readonly kind: 'risked-stop'; readonly origin: number; readonly risk: Harm; readonly time: number }
+  | Aftermath
   /** A goal is met if this unknown figure is at most `limit` ns for each of these deployments. */
   | { readonly kind: 'condition'; readonly figure: 'failover' | 'lag'; readonly origins: readonly number[]; readonly limit: number }
   /** A goal is met unless a freeze or partition causes a failover that outlasts it. It is then down for `time` ns. */
@@ -298,6 +299,15 @@ export type Gap =
   /** An alternative stops, and the faults that stop it may take the others too. */
   | { readonly kind: 'stopped-alternative'; readonly origin: number; readonly isLeader?: boolean }
   | { readonly kind: 'requirement'; readonly origin: number; readonly requirement: Requirement };
+
+/** A deployment stops for `stop` ns, and may be down for `time` ns until it has repeated lost messages, or worked off its backlog. */
+export interface Aftermath {
+  readonly kind: 'aftermath';
+  readonly origin: number;
+  readonly cause: 'resend' | 'backlog';
+  readonly stop: number;
+  readonly time: number;
+}
 
 /** Times are in ns (99th percentile). */
 export interface Pause {

@@ -5,6 +5,8 @@ import { deploymentAt } from '../needs/service-graph.ts';
 import { outlasting } from '../rules/fault-lengths.ts';
 import { componentAt, hasGrace, neededBy, withLeaderNeeds } from '../services/graph.ts';
 import { openEnded } from '../services/timeline/incident.ts';
+import { doubtAftermath } from './aftermath.ts';
+import type { Aftermath } from './assessment.ts';
 import { type Assessment, type Cause, type Gap, isWorkLimit } from './assessment.ts';
 import type { Engine } from './engine.ts';
 import { hasOtherWaits, missed, OutageBounds, type OutageDoubt, type OutageVerdict, open } from './outage-bounds.ts';
@@ -86,7 +88,17 @@ export class OutageLengths {
     if (gaps[0] !== undefined) return open({ kind: 'may-stop', gap: gaps[0] });
     // An assessment names only one stop, so a short one can hide an overload that the longer faults cause.
     const hidden = stop && this.untimedStop(engine.assess(component, outlasting(engine.system, model, limit)));
-    return hidden === null ? holdsOn(model) : open(hidden);
+    if (hidden !== null) return open(hidden);
+    const [aftermath] = neededBy(engine.graph, component).flatMap((part) => this.findAftermath(part, model, limit) ?? []);
+    return aftermath ? open({ kind: 'timeline', gap: aftermath }) : holdsOn(model);
+  }
+
+  /** What may make a deployment miss the limit after a stop that doesn't. Null for other components. */
+  findAftermath(component: number, model: FaultModel, limit: number): Aftermath | null {
+    const { engine } = this;
+    const deployment = deploymentAt(engine.system, component);
+    const pause = (): number => engine.assess(component, model).pause.least;
+    return deployment ? doubtAftermath(engine, engine.rulesOf(deployment, model), pause, limit) : null;
   }
 
   /** A scenario doesn't close this gap, because its expectation can be looser than the goal. */

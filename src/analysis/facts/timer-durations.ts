@@ -8,6 +8,9 @@ import { walkExpression } from '../../language/model/walk.ts';
 import { ifEvaluable } from './expressions.ts';
 import { effectsOf } from './timer-code.ts';
 
+/** Timers above ten minutes are for housekeeping, and no run is expected to outlast them. In ns. */
+export const maxReaction: number = 600e9;
+
 /** The range of a timer's duration, in nanoseconds. */
 export interface DurationRange {
   readonly shortest: number;

@@ -14,6 +14,7 @@ const gapKinds: readonly Gap['kind'][] = [
   'surges',
   'estimate',
   'election',
+  'aftermath',
 ];
 
 const loadKinds: readonly LoadGap['kind'][] = ['close', 'arrivals', 'absent-calls', 'losses', 'full-link', 'distant-clients', 'failures'];

@@ -1,7 +1,7 @@
-import { formatDuration, formatSpacedTime, listed } from '../../base/units.ts';
+import { formatDuration, formatSpacedTime, listed, roundTo } from '../../base/units.ts';
 import type { Proviso } from '../../findings/recovery-row.ts';
 import type { FaultModel } from '../../language/model/system.ts';
-import type { Engine, Gap } from '../engine/index.ts';
+import type { Aftermath, Engine, Gap } from '../engine/index.ts';
 import type { Component, ServiceGraph } from '../services/graph.ts';
 import { componentAt } from '../services/graph.ts';
 import { primaryOf } from '../services/stores.ts';
@@ -34,6 +34,13 @@ const recoveryLimits = {
 
 export function conditionOf(graph: ServiceGraph, { origins, limit }: Extract<Gap, { kind: 'condition' }>): Proviso {
   return { names: origins.map((origin) => componentAt(graph, origin).name), limit };
+}
+
+function describeAftermath(name: string, { cause, stop, time }: Aftermath): string {
+  const lead = `${name} can stop for ${formatDuration(roundTo(stop, 3))}, and`;
+  if (time === Infinity) return `${lead} retries may then keep it overloaded`;
+  const reason = cause === 'resend' ? 'the wait for its timers' : 'the calls that pile up';
+  return `${lead} ${reason} may extend that to ${formatDuration(roundTo(time, 3))}`;
 }
 
 /** Why something is unknown, as a clause. */
@@ -98,6 +105,8 @@ export function gapReason(graph: ServiceGraph, gap: Gap): string {
       return recoveryLimits[gap.limit];
     case 'condition':
       return `it depends on whether ${provisoText(gap.figure, conditionOf(graph, gap))}`;
+    case 'aftermath':
+      return describeAftermath(name, gap);
     case 'election':
       return `members that don't answer for a while may cause a failover, and it is then down for up to ${formatSpacedTime(gap.time)}`;
     case 'stopped-alternative':

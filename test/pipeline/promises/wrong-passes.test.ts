@@ -110,7 +110,25 @@ const splitLedger = (patience: string): string => `import Pbft from "dsys/consen
     workload users on app { call Submit(command: unique) to any(db) with (rate: 1/s, timeout: 3s, retries: 4) }
   }`;
 
+const retryingLedger = (retries: number, goal = ''): string => `import Pbft from "dsys/consensus/pbft"
+  system S {
+    node db[4] (cpu: 10ms)  node app  ${timing}  faults F { partition with (for: 20s) }
+    run Pbft(patience: 30s) on db
+    workload users on app { call Submit(command: unique) to any(db) with (rate: 2/s, timeout: 3s, retries: ${retries}) }
+    ${goal}
+  }`;
+
+const slowGossip = (step: string): string => `import Tendermint from "dsys/consensus/tendermint"
+  system S {
+    node db[4]  node app  ${timing}  faults F { partition with (for: 30s) }
+    run Tendermint(step: ${step}) on db
+    workload users on app { call Submit(command: unique) to any(db) with (rate: 1/s, timeout: 3s, retries: 4) }
+  }`;
+
 describe.each([
+  ['retries that pile up in a stop', retryingLedger(4), retryingLedger(0), 'breaks'],
+  ['retries that pile up beyond a goal', ...[4, 0].map((retries) => retryingLedger(retries, 'requires downtime(Pbft) <= 65s')), 'breaks'],
+  ['votes that are repeated long after a split', slowGossip('12s'), slowGossip('1s'), 'breaks'],
   ['a split that is shorter than the wait for a view change', splitLedger('50s'), splitLedger('1s'), 'breaks'],
   ['a part that needs an accepted one', sidecar('100ms'), sidecar('3s'), 'breaks'],
   ['a group that stays blocked', group('2'), group('1'), 'breaks'],
@@ -130,6 +148,7 @@ describe.each([
   ['more calls than the stated rate', shop('300/s'), shop('30/s'), 'breaks'],
   ['a slow leader', slowLeader('200'), slowLeader('3'), 'breaks'],
   ['timeouts that double in a partition', backoff('40s'), backoff('20s'), 'breaks'],
+  ['a timeout just before a partition ends', backoff('31s'), backoff('29s'), 'breaks'],
   ['a long election after a pause', election('2min'), election('3min'), 'open'],
 ])('%s', (_, text, twin, expected) => {
   test.each(['check', 'test'] as const)(`is ${expected === 'open' ? 'open' : 'broken'} in %s`, async (command) => {

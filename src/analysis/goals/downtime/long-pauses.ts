@@ -4,12 +4,15 @@ import { breaksWith, gapsOf, harmsOf, holdsOn, leaveOpen, type Verdict } from '.
 import { tell } from '../../../findings/words/findings.ts';
 import type { GoalOwner } from '../../../language/model/service.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
-import { type Assessment, type Engine, OutageLengths, type Overrun, witnessOf } from '../../engine/index.ts';
+import { type Aftermath, type Assessment, type Engine, OutageLengths, type Overrun, witnessOf } from '../../engine/index.ts';
+import { listImpatientCalls } from '../../facts/backlog.ts';
 import { boundReroute } from '../../facts/links.ts';
 import { boundRetries } from '../../facts/pauses.ts';
+import { boundResend } from '../../facts/resends.ts';
 import { boundSingleFailover, pauseBound } from '../../facts/worst-pause.ts';
 import { acceptHead, narrowest, orAccept } from '../../harms/accept-lines.ts';
 import { nameComponent } from '../../harms/breach.ts';
+import { gapReason } from '../../harms/gap-words.ts';
 import { impliedCompanions } from '../../needs/companions.ts';
 import { findUse, isCalled } from '../../needs/deployment-use.ts';
 import { identifyOwner } from '../../needs/goal-owners.ts';
@@ -29,8 +32,8 @@ import { outageReplay } from './replay.ts';
 
 interface PauseScore extends Score {
   readonly faults: FaultModel;
-  /** The gap is an upper bound on the pause, in ns. */
-  readonly verdict: Verdict<Overrun, number>;
+  /** A number is an upper bound on the pause, in ns. */
+  readonly verdict: Verdict<Overrun, number | Aftermath>;
 }
 
 /** Without a goal, no failover or switch takes over a minute. */
@@ -54,7 +57,7 @@ export const briefPauseGoal: GoalKind<GoalOwner, PauseScore> = {
     for (const { faults, verdict } of scores) {
       remarks.findings.push(...harmsOf(verdict).map((outage) => describePause(card.engine, owner, faults, outage)));
       if (acceptanceOf(card.acceptances, owner.name, ['stops'], [faults.name]).isAccepted) continue;
-      remarks.gaps.push(...gapsOf(verdict).map((bound) => describeBound(faults, bound)));
+      remarks.gaps.push(...gapsOf(verdict).map((doubt) => describeDoubt(card.engine, faults, doubt)));
     }
   },
 
@@ -85,9 +88,10 @@ export const briefPauseGoal: GoalKind<GoalOwner, PauseScore> = {
 function mayPauseLong(system: System, deployment: Deployment): boolean {
   if (deployment.goal) return false;
   if (system.dependencies.length + impliedCompanions(system, deployment).length > 0) return true;
+  if (listImpatientCalls(system, deployment).length > 0) return true;
   const canSplit = system.faultModels.some(({ budgets }) => budgets.some(({ kind }) => kind === 'partition'));
   const stops = system.faultModels.flatMap(disruptionsOf).map(({ length }) => (length !== null && length <= maxBriefStop ? length : 0));
-  const afterStop = Math.max(0, ...stops) + boundSingleFailover(system, deployment);
+  const afterStop = Math.max(0, ...stops) + (canSplit ? boundResend(system, deployment) : 0) + boundSingleFailover(system, deployment);
   const bound = Math.max(afterStop, pauseBound(system, deployment) + boundReroute(system));
   return boundRetries(system, deployment, () => canSplit) > 0 || bound > maxBriefStop;
 }
@@ -98,8 +102,9 @@ function judge(card: Scorecard, component: number, faults: FaultModel): PauseSco
   if (assessment.stop !== null) return holdsOn(faults);
   const { least } = assessment.pause;
   const bound = Math.max(least, boundBriefStop(card.system, assessment));
-  if (bound <= maxBriefStop || isJudgedElsewhere(card.engine, component, faults)) return holdsOn(faults);
-  if (least <= maxBriefStop) return leaveOpen(bound);
+  const doubt = bound > maxBriefStop ? bound : card.use(OutageLengths).findAftermath(component, faults, maxBriefStop);
+  if (doubt === null || isJudgedElsewhere(card.engine, component, faults)) return holdsOn(faults);
+  if (least <= maxBriefStop) return leaveOpen(doubt);
   const verdict = card.use(OutageLengths).judge(assessment, maxBriefStop);
   if (verdict.kind === 'holds') return verdict;
   const [outage] = harmsOf(verdict);
@@ -129,8 +134,10 @@ function isJudgedElsewhere(engine: Engine, component: number, faults: FaultModel
   return (isService || isCalled(system, component)) && engine.rerouteOf(component, faults) > maxBriefStop;
 }
 
-function describeBound(faults: FaultModel, bound: number): GapItem {
-  const rest = ` pauses for over a minute under \`${faults.name}\`: the calculation gives only an upper bound of ${formatDuration(bound)}`;
+function describeDoubt({ graph }: Engine, faults: FaultModel, doubt: number | Aftermath): GapItem {
+  const reason =
+    typeof doubt === 'number' ? `the calculation gives only an upper bound of ${formatDuration(doubt)}` : gapReason(graph, doubt);
+  const rest = ` pauses for over a minute under \`${faults.name}\`: ${reason}`;
   return { id: leftToRuns(gapUnder('downtime-goal', faults)), lead: 'whether', rest };
 }
 

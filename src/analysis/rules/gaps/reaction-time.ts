@@ -1,11 +1,8 @@
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { pauseLength, pausesOf } from '../../facts/pauses.ts';
 import { effectsOf } from '../../facts/timer-code.ts';
-import { durationRange } from '../../facts/timer-durations.ts';
+import { durationRange, maxReaction } from '../../facts/timer-durations.ts';
 import { deploymentsBehind } from './fault-coverage.ts';
-
-/** Timers above ten minutes are for housekeeping, and no run is expected to outlast them. In ns. */
-const maxTimer = 600e9;
 
 /** The longest timer or stated pause of a deployment and of those that it uses, and at least a few round trips. */
 export function reactionTime(system: System, deployment: Deployment): number {
@@ -17,5 +14,5 @@ export function reactionTime(system: System, deployment: Deployment): number {
       ...pausesOf(system, each).pauses.map((pause) => pauseLength(pause, 'silent').p99),
     ];
   });
-  return Math.max(10 * (system.timing.delay ?? 1e6), ...times.filter((time) => time <= maxTimer));
+  return Math.max(10 * (system.timing.delay ?? 1e6), ...times.filter((time) => time <= maxReaction));
 }
