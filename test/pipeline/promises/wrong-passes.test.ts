@@ -125,7 +125,15 @@ const slowGossip = (step: string): string => `import Tendermint from "dsys/conse
     workload users on app { call Submit(command: unique) to any(db) with (rate: 1/s, timeout: 3s, retries: 4) }
   }`;
 
+const sharedStore = (store: string): string => `system S {
+    node web (capacity: 100/s)  node db[2] (capacity: 100/s)  node index (capacity: 100/s)  faults F { slow 1 of db }
+    workload users { call Ledger with (rate: 60/s) }
+    service Ledger { needs failover(serving(db), serving(web, calls: 0.1), after: 1s) }
+    service Search { needs serving(40/s, ${store})  survives F with (rto: 20s) }
+  }`;
+
 describe.each([
+  ['a stated rate that stays on a slow node', sharedStore('db'), sharedStore('index'), 'breaks'],
   ['retries that pile up in a stop', retryingLedger(4), retryingLedger(0), 'breaks'],
   ['retries that pile up beyond a goal', ...[4, 0].map((retries) => retryingLedger(retries, 'requires downtime(Pbft) <= 65s')), 'breaks'],
   ['votes that are repeated long after a split', slowGossip('12s'), slowGossip('1s'), 'breaks'],

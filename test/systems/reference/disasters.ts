@@ -88,7 +88,8 @@ function faultOf(design: Design, { kind, recovers, loses, length }: Budget, targ
 
 function candidatesOf(design: Design, { kind, isOfPlaces, targets }: Budget): readonly string[] {
   if (targets.length === 0) return isOfPlaces ? innermostZones(design) : allMachines(design);
-  return isOfPlaces || kind === 'corrupt' ? targets : targets.flatMap((target) => nodesIn(design, target));
+  if (isOfPlaces || kind === 'corrupt') return targets;
+  return targets.flatMap((target) => nodesIn(design, target)).filter((node) => allMachines(design).includes(node));
 }
 
 export function subsets<Item>(items: readonly Item[], most: number): Item[][] {

@@ -13,6 +13,7 @@ import { findQueueLimit } from './node-waits.ts';
 import { isOverloaded, reachesPool } from './pools.ts';
 import { isCloseStorm, type Jam, type Moment, Queues, type Skipped } from './queues.ts';
 import { Retries } from './retries.ts';
+import { sumStatedRates } from './senders.ts';
 import { isTimingOut } from './timeouts.ts';
 import { bottleneckOf } from './visits.ts';
 
@@ -84,9 +85,11 @@ export class Congestion {
     const left = before.jams.flatMap(({ station }) => station.nodes);
     const visitsLeft = createJamTest(this.graph, left);
     // Requests that stay would meet the jam again whenever a switch tries to return.
-    const isStaying = ({ component }: Source): boolean => visitsLeft(after.moment.hops.get(component) ?? []);
+    const isStaying = (component: number): boolean => visitsLeft(after.moment.hops.get(component) ?? []);
+    const hasStatedRate = before.jams.some(({ station }) => sumStatedRates(this.graph, station) > 0);
+    const callees = hasStatedRate ? this.watched : this.sources.map(({ component }) => component);
     const fits = after.jams.length + after.moment.late.length === 0;
-    const isRelieved = fits && (this.skipped.skipsAbsentCalls || !this.sources.some(isStaying));
+    const isRelieved = fits && (this.skipped.skipsAbsentCalls || !callees.some(isStaying));
     this.hasDoubt ||= fits && !isRelieved;
     this.forecasts = [isRelieved ? { ...before, jams: before.jams.flatMap((jam) => this.drain(jam)), isLeft: true } : before, after];
     return this.findCongested();

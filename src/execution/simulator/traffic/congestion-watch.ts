@@ -49,6 +49,9 @@ export class CongestionWatch {
   /** When the latest late attempt to each component was sent. A verdict comes up to two batches after that. */
   private readonly lastLate = new Map<number, number>();
 
+  /** For each jammed node, the nodes with which it shares the calls of a need. */
+  private readonly pools = new Map<number, readonly number[]>();
+
   constructor(
     private readonly graph: ServiceGraph,
     private readonly queues: ReadonlyMap<number, NodeQueue>,
@@ -74,15 +77,11 @@ export class CongestionWatch {
 
   /** Returns whether anything has changed. */
   look(now: number, hopsOf: (source: Source) => readonly Hop[]): boolean {
-    const { graph, current } = this;
+    const { current } = this;
     const jammed = new Set<number>();
     for (const [node, queue] of this.queues) if (queue.isJammedAt(now)) jammed.add(node);
     if (jammed.size + this.late.size + current.jammed.size + current.timingOut.size === 0) return false;
-    const visits =
-      jammed.size === 0 ? [] : (graph.traffic?.sources ?? []).flatMap((source) => [...visitsOf(graph, hopsOf(source)).values()]);
-    // Nobody answers in place of a leader that is only slow.
-    const led = visits.filter(({ station: { pool, nodes } }) => (pool.routing === 'one' || pool.parts) && jammed.has(nodes[0] ?? -1));
-    for (const node of led.flatMap(({ station }) => station.nodes)) jammed.add(node);
+    this.spreadJams(jammed, hopsOf);
     const timingOut = new Set([...this.late.keys()].map(({ component }) => component));
     if (`${[...jammed]} ${[...timingOut]}` === `${[...current.jammed]} ${[...current.timingOut]}`) return false;
     const onsets = [...this.late].flatMap(([{ component }, since]) => (current.timingOut.has(component) ? [] : since));
@@ -91,5 +90,18 @@ export class CongestionWatch {
     const from = hasOnlyEnded ? Math.max(...ends) : Math.min(now, ...onsets);
     this.phases.push({ from: Math.max(this.phases.at(-1)?.from ?? 0, from), jammed, timingOut });
     return true;
+  }
+
+  /** Nobody answers in place of a node that is only slow, so its pool is jammed as a whole, even after a switch has left it. */
+  private spreadJams(jammed: Set<number>, hopsOf: (source: Source) => readonly Hop[]): void {
+    const { graph, pools } = this;
+    for (const node of pools.keys()) if (!jammed.has(node)) pools.delete(node);
+    if (jammed.size === 0) return;
+    const visits = (graph.traffic?.sources ?? []).flatMap((source) => [...visitsOf(graph, hopsOf(source)).values()]);
+    for (const { pool, nodes } of visits.map(({ station }) => station)) {
+      const awaited = pool.routing === 'one' ? nodes.slice(0, 1) : nodes;
+      if (pool.choices === undefined) for (const node of awaited) if (jammed.has(node)) pools.set(node, nodes);
+    }
+    for (const node of [...pools.values()].flat()) jammed.add(node);
   }
 }
