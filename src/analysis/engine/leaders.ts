@@ -1,5 +1,5 @@
 import { OutOfWork, orOutOfWork } from '../../base/work.ts';
-import type { Budget } from '../../language/model/budget.ts';
+import { type Budget, isOnlySkew } from '../../language/model/budget.ts';
 import { listDuctedLinks } from '../../language/model/cut-links.ts';
 import type { System } from '../../language/model/system.ts';
 import { mayLoseRelays, needsRelays, nodesBehind } from '../needs/needed-nodes.ts';
@@ -32,7 +32,7 @@ export function unreadyLeaders(survivals: Survivals, origin: number, model: CutO
     }
     const involved = new Set([...candidates, ...nodes, ...componentsIn(graph, needs).flatMap((need) => [...nodesBehind(graph, need)])]);
     const canCutOff = (budget: Budget): boolean =>
-      budget.kind === 'partition' || (budget.kind === 'timing' && budget.nodes.some((node) => involved.has(node)));
+      budget.kind === 'partition' || (budget.kind === 'timing' && !isOnlySkew(budget) && budget.nodes.some((node) => involved.has(node)));
     const hasOtherFaults = model?.cuts !== undefined || model?.budgets.some(canCutOff);
     const isUnplaced = model !== null && nodes.some((node) => unplacedNodes(system, model).has(node));
     const hasOtherLeaders = componentsIn(graph, needs).some((need) => withLeaderNeeds(graph, need).length > 0);
