@@ -51,6 +51,8 @@ function disagreementOf(design: Design, replay: Replay, { outcome, measured, det
   if (outcome === 'no-harm') return needsBadLuck(design, replay) ? null : 'it shows no harm';
   // A missed goal is reported without the elections that a freeze or partition only may cause.
   if (design.deployments.length > 0) return null;
+  // The figure is that of the callers who still have a route. The calls of the others never end.
+  if (measure.kind === 'load' && design.cables && !Number.isFinite(measured)) return null;
   const most = 'range' in measure ? measure.range?.most : 'predicted' in measure && measure.predicted;
   const isOff = typeof most === 'number' && (measured ?? Infinity) > most + precision;
   return isOff && 'goal' in measure && measure.goal !== null ? 'it measures more than predicted' : null;

@@ -135,6 +135,12 @@ function findExplained(described: ScenarioResult | null, { span }: Verdict): Fin
   return described?.findings.find((each) => sameStart(each.span, span) && each.explanation?.facts.some(isCause));
 }
 
+/** The summary of a run tells of a broken property first, even if the file has withdrawn that promise. */
+function findSummary(judged: Case, { run }: Witness, described: ScenarioResult | null): ScenarioResult['summary'] {
+  const isWithdrawnFailure = (each: Verdict): boolean => !each.passed && each.kind !== 'expectation' && !isPromised(judged, run, each);
+  return described?.verdicts.some(isWithdrawnFailure) ? undefined : described?.summary;
+}
+
 /**
  * @param described the run of the witness, with its summary.
  * @param contradicts whether the calculation had found that all promises hold under these faults.
@@ -145,7 +151,8 @@ export function reportWitness(judged: Case, witness: Witness, described: Scenari
   const model = run.model?.name;
   const seed = verdict.seed ?? 1;
   const subject = about.deployment ?? about.service ?? about.caller;
-  const explanation = described?.summary?.explanation;
+  const summary = findSummary(judged, witness, described);
+  const explanation = summary?.explanation;
   const split = findFact(explanation?.facts ?? [], 'split-layer');
   const lacksRetries = failsWithoutRetries(judged, witness);
   const ofRun = lacksRetries ? 'Give the calls `retries`' : 'Find the cause in that run';
@@ -154,7 +161,7 @@ export function reportWitness(judged: Case, witness: Witness, described: Scenari
   const faults = run.faults.map((fault) => `\`${faultText(fault)}\``);
   const firstFault = run.start + Math.min(0, ...run.faults.map(({ at }) => at));
   const notes = [
-    ...(described?.summary && verdict.kind === 'expectation' ? [`${verdict.detail}.`] : []),
+    ...(summary && verdict.kind === 'expectation' ? [`${verdict.detail}.`] : []),
     ...(explained?.explanation?.facts ?? []).map(describeFact),
     ...listSplitFacts(explanation).map(describeFact),
     ...listTurnFacts(explanation).map(describeFact),
@@ -167,7 +174,7 @@ export function reportWitness(judged: Case, witness: Witness, described: Scenari
     severity: 'error',
     ...about,
     message: `${what} ${model ? `under \`${model}\`` : 'without any fault'}.`,
-    why: described?.summary ? writeGist(described.summary) : `${verdict.detail}.`,
+    why: summary ? writeGist(summary) : `${verdict.detail}.`,
     notes: [...new Set(notes)],
     ...(outcome && subject
       ? { ...orAccept(remedy, acceptHead(outcome, subject, model)), outcome, outcomes: [outcome] }

@@ -170,3 +170,19 @@ describe.each([
     expect([...errors.map(({ message, why }) => `${message} ${why}`), ...open]).toEqual([]);
   });
 });
+
+test('a run that also stops an accepted deployment explains the broken promise', async () => {
+  const { errors } = await judge(
+    `import Raft from "dsys/consensus/raft"
+    system S {
+      zone a, b, c  node local[3] in a  node db[3] in [a, b, c]  node app in b  ${timing}  faults F { outage 1 of [a] }
+      run Raft as sidecar on local  run Raft as store on db  accept stops of sidecar because "It serves one zone."
+      accept lost_writes of sidecar because "It is a cache."
+      workload users on app { call store.Submit(command: unique) to any(db) with (rate: 5/s, timeout: 1s) }
+      requires success(users) >= 99%
+    }`,
+    'test',
+  );
+  expect(errors.map(({ code }) => code)).toEqual(['DS5040']);
+  expect(errors[0]!.run!.explanation?.subject).not.toMatchObject({ name: 'sidecar' });
+});
