@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { uniqueBy } from '../../src/base/unique-by.ts';
 import { fateOf } from '../../src/findings/gap-fates.ts';
 import { notCheckedIn } from '../../src/pipeline/summary.ts';
-import { checkOne } from '../support/one-system.ts';
+import { checkOne, runScenarioOf } from '../support/one-system.ts';
 import { judge } from '../support/promises.ts';
 import { isSample } from '../support/tries.ts';
 import { type PauseCase, pauseCases } from './pause-cases.ts';
@@ -90,3 +90,17 @@ test.skipIf(isSample)(
     expect(confirmed.length).toBeGreaterThan(cases.length / 2);
   },
 );
+
+test('a follower of Zab whose acknowledgment of the leader is lost still counts for commits', () => {
+  const { system } = checkOne(`import Zab from "dsys/consensus/zab"
+    system S {
+      node db[3]  run Zab on db  channel db -- db with (latency: 10ms)
+      scenario Lost (duration: 5s) {
+        at 45ms loss(db[2], db[0], for: 10ms)
+        at 2s crash(db[1])
+        at 3s call Submit(command: "a") from db[0] to db[0]
+        expect success(Submit) == 100%
+      }
+    }`);
+  expect(runScenarioOf(system).expectations.map(({ held }) => held)).toEqual([true]);
+});

@@ -161,7 +161,7 @@ export class FaultChoices {
     );
   }
 
-  /** It cuts off one node of each class, and either half of each deployment. The callers stay with the rest. */
+  /** It cuts off one node of each class, either half of each deployment, and all members that only relays join. The callers stay behind. */
   private ofPartition({ for: lasts, delays }: Extract<Budget, { readonly kind: 'partition' }>): Choice[] {
     const { system } = this;
     const servers = [...system.nodes.keys()].filter((node) => !this.clients.has(node));
@@ -169,8 +169,11 @@ export class FaultChoices {
       const size = Math.floor(members.length / 2);
       return size > 1 ? [members.slice(0, size), members.slice(-size)] : [members.slice(0, size)];
     });
+    const isRelayed = (members: readonly number[]): boolean =>
+      !system.network.complete && members.length > 2 && linksAmong(system, members).length === 0;
+    const wholes = listRunning(system).flatMap(({ members }) => (isRelayed(members) ? [members] : []));
     const singles = listClasses(system, this.parts, servers).map((own) => own.slice(0, 1));
-    const all = this.aim?.first.length ? [this.aim.first] : uniqueBy([...halves, ...singles], String);
+    const all = this.aim?.first.length ? [this.aim.first] : uniqueBy([...halves, ...wholes, ...singles], String);
     const sides = all.filter(({ length }) => length > 0 && length < system.nodes.length);
     return sides.map((side) => () => {
       const own = nodeNames(system, side);

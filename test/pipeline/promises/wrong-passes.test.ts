@@ -132,7 +132,15 @@ const sharedStore = (store: string): string => `system S {
     service Search { needs serving(40/s, ${store})  survives F with (rto: 20s) }
   }`;
 
+const behindRelays = (length: string): string => `import Etcd from "dsys/products"
+  system S {
+    node app (forwards: false)  node db[3] (forwards: false)  node relay[2]  link app + db -- relay
+    run Etcd(heartbeat_interval: 400ms, election_timeout: 8s) on db  faults F { partition with (for: ${length}) }
+    workload users on app { call Put(key: "a", value: unique) to any(db) with (rate: 1/s, timeout: 2s, retries: 4) }
+  }`;
+
 describe.each([
+  ['an election after a split between members and their relays', behindRelays('58s'), behindRelays('20s'), 'breaks'],
   ['a stated rate that stays on a slow node', sharedStore('db'), sharedStore('index'), 'breaks'],
   ['retries that pile up in a stop', retryingLedger(4), retryingLedger(0), 'breaks'],
   ['retries that pile up beyond a goal', ...[4, 0].map((retries) => retryingLedger(retries, 'requires downtime(Pbft) <= 65s')), 'breaks'],
