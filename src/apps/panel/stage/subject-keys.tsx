@@ -1,13 +1,16 @@
 // The keys that tie a picture to its words: whose nodes it shows, and what has failed if no timeline says so.
 
 import type { VNode } from 'preact';
+import { nodeLabel } from '../../../base/node-label.ts';
 import { counted, enumerated } from '../../../base/units.ts';
 import { describeBands, groupBands } from '../../../output/editor-api/band-words.ts';
 import type { BandView } from '../../../output/editor-api/view-model.ts';
+import { bandWords } from '../shared/fault-words.ts';
 import { FactMarks, markSize, ofFacts } from './fact-mark.tsx';
 import { type Footage, findSubjectBox } from './figure/footage.ts';
 import type { Film } from './film.ts';
 import { icons, Key } from './icons.tsx';
+import type { PictureProps } from './picture.ts';
 
 const maxGroups = 3;
 const maxFaults = 2;
@@ -26,6 +29,15 @@ export function drawSubjectKey(film: Footage, numbers: readonly number[] = []): 
       {text}
     </span>
   );
+}
+
+/** Names a few failed nodes, for pictures that have no room for their whole names. */
+export function drawFailedKey({ film: { topology }, moment: { faults } }: Pick<PictureProps, 'film' | 'moment'>): VNode | false {
+  const failed = topology.nodes.flatMap(({ name }, node) => {
+    const condition = faults.conditionOf(node);
+    return condition ? `${nodeLabel(name)}: ${bandWords[condition]}` : [];
+  });
+  return failed.length > 0 && failed.length <= maxFaults && <span class="key">{failed.join(', ')}</span>;
 }
 
 /** The sides of a prediction are the choice of a check, and not those of any scenario. */

@@ -11,6 +11,7 @@ import { drawMember } from '../figure/members.tsx';
 import { translate } from '../geometry.ts';
 import { classes, measure } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
+import { drawFailedKey, drawSubjectKey } from '../subject-keys.tsx';
 import { type Holder, listContents, nameWithin } from './contents.ts';
 import { type Block, type Shelves, shelve } from './layout.ts';
 
@@ -48,7 +49,15 @@ export function Copies(props: PictureProps): VNode {
       {drawShelves(all)}
     </g>
   );
-  return <Figure {...{ size: { ...size, width: size.width - 18 }, view, least, draw }} label={`The parts of ${film.topology.system}`} />;
+  return (
+    <>
+      <Figure {...{ size: { ...size, width: size.width - 18 }, view, least, draw }} label={`The parts of ${film.topology.system}`} />
+      <div class="stage-legend">
+        {drawSubjectKey(film)}
+        {drawFailedKey(props)}
+      </div>
+    </>
+  );
 }
 
 /** Whether a fault hits one of its nodes, or the words name it or something in it. */

@@ -13,7 +13,7 @@ import type { Film } from '../film.ts';
 import type { Size } from '../geometry.ts';
 import { measure } from '../page.ts';
 import { asButton, type PictureProps } from '../picture.ts';
-import { drawSplitKey, drawSubjectKey } from '../subject-keys.tsx';
+import { drawFailedKey, drawSplitKey, drawSubjectKey } from '../subject-keys.tsx';
 import { drawBars, drawQuorums } from './bars.tsx';
 import { countElapsedSteps, listCallers } from './callers.ts';
 import { callerHeight, chainHeight, drawCallers, drawChains, drawCut } from './footer.tsx';
@@ -28,6 +28,8 @@ const headHeight = 88;
 const minTileHeight = 60;
 /** More groups that the bar doesn't count would take the room of those that it does. */
 const maxUncounted = 3;
+/** More tiles may have room only for their indices. */
+const maxNamedTiles = 6;
 
 export function Members(props: PictureProps): VNode {
   const { film, moment, timeMs, size, view, selected, choose } = props;
@@ -60,6 +62,7 @@ export function Members(props: PictureProps): VNode {
         <div class="stage-legend">
           {drawSubjectKey(film, scene.marks.get('key'))}
           {drawSplitKey(film)}
+          {roster.nodes.length > maxNamedTiles && drawFailedKey(props)}
         </div>
       </>
     );
