@@ -122,10 +122,10 @@ export class ServiceTrials {
   samples(): LoadSample[] {
     const { planner, service } = this;
     const possible = this.most.filter(({ disaster }) => !disaster.ignoresRelays);
-    return possible.flatMap((share) => {
-      const { disaster, choice, stops } = share;
+    const sides = possible.flatMap((share) => share.choice.outcome.listLoadedSides(service).map((timeline) => ({ share, timeline })));
+    return sides.flatMap(({ share, timeline: { moments, intervals, incident } }) => {
+      const { disaster, stops } = share;
       const isFleeting = disaster.slowness !== undefined && stops && mayGoUnnoticed(this.courseOf(share));
-      const { moments, intervals, incident } = choice.outcome.timelineFor(service);
       const ends = listFaultEnds(incident);
       const witness = this.witnessOf(disaster);
       const losesNodes = goneNodes(planner.system, witness.faults).some((node) => share.cluster.scope.nodes.has(node));

@@ -280,3 +280,11 @@ test('a goal that is missed without the load of a cycle may be missed by more', 
   );
   expect(messages.join()).toContain('mean latency is at least');
 });
+
+test('a side of a partition that is overloaded misses a goal for load, although the other side gets no requests', () => {
+  const text = systemOf(`node cache  node db (capacity: 100/s)  faults F { partition with (for: 5s) }
+    service Store { needs serving(db)  survives F with (rto: 1min)  requires utilization <= 80% }
+    service Shop { needs serving(Store, behind: cache, hits: 50%)  survives F with (rto: 1min) }
+    workload w { call Shop with (rate: 150/s, timeout: 1s) }`);
+  expect(loadOf(text).checked.services[0]).toMatchObject({ name: 'Store', meetsLoadGoals: false });
+});
