@@ -152,8 +152,9 @@ export class LoadQueries implements ServiceLoad {
       return doubt ? { doubt, nodes: pool.nodes } : [];
     });
     const limited = this.recovery()?.limit;
+    const isUnmeasured = measure === 'utilization' || (isLatency(measure) && pools.length + worst.untimed.length === 0);
     return [
-      ...(measure === 'utilization' && worst.value === 0 ? [{ kind: 'no-capacity' } as const] : []),
+      ...(isUnmeasured && worst.value === 0 ? [{ kind: 'no-capacity' } as const] : []),
       ...(this.isDegraded() ? [{ kind: 'degraded' } as const] : []),
       ...(this.losses?.mayMiss(goal, this.isPaid(goal)) ? [{ kind: 'losses' } as const] : []),
       ...(measure !== 'utilization' && this.fullLinks().mayCross ? [{ kind: 'full-link' } as const] : []),

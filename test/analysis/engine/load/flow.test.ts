@@ -288,3 +288,11 @@ test('a side of a partition that is overloaded misses a goal for load, although 
     workload w { call Shop with (rate: 150/s, timeout: 1s) }`);
   expect(loadOf(text).checked.services[0]).toMatchObject({ name: 'Store', meetsLoadGoals: false });
 });
+
+test('a goal for latency is not checked if no request takes any time, because nothing calls the service', () => {
+  const text = `protocol Steady { quorum Enough = atleast(1, members)  requires liveness available(Enough)  pauses never }
+    ${systemOf(`node web (capacity: 100/s)  node db (capacity: 100/s, cpu: 1s)  run Steady as front on web  run Steady as back on db
+      dependencies of front { needs back }  workload w { call Shop with (rate: 0.1/s) }
+      service Shop { needs front }  service Idle { needs front  requires mean(latency) <= 40ms }`)}`;
+  expect(loadOf(text).checked.services[1]).toMatchObject({ name: 'Idle', meetsLoadGoals: 'undecided' });
+});
