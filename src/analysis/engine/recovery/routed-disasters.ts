@@ -134,10 +134,10 @@ export class RoutedDisasters {
     };
   }
 
-  /** The largest side, and the others that may serve before they are back with it. */
+  /** The largest side, and the others that may serve before they are back with it. A side can also appear with a repair. */
   private listHomes(phases: readonly Phase[]): (readonly number[])[] {
     const { scope } = this.cluster;
-    const [largest = [], ...others] = phases[0]!.effect.sides ?? [];
+    const [largest = [], ...others] = phases.flatMap(({ effect }) => effect.sides ?? []);
     const homes = [largest];
     for (const home of others) {
       const mayServeAlone = ({ effect }: Phase): boolean => {
