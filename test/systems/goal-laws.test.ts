@@ -2,6 +2,7 @@
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { Finding } from '../../src/findings/finding.ts';
 import { fingerprintOf } from '../../src/language/model/fingerprint.ts';
 import { systemSummary } from '../../src/pipeline/summary.ts';
 import { check } from '../analysis/engine/commands.ts';
@@ -73,12 +74,13 @@ test('a goal under one fault model is judged as if there were no other', async (
       const design = { ...drawn, accepts: [], services: drawn.services.map((service) => ({ ...service, survives: [] })) };
       const model = pick(design.models, at);
       const line = about(goal, pick(design.services, at).name);
-      const missesIn = (text: string) =>
-        check(text).errors.flatMap(({ code, faultModel, numbers }) =>
-          code === 'DS3904' || code === 'DS3907' ? { faultModel, numbers } : [],
-        );
-      const alone = missesIn(inSystem(textOf({ ...design, models: [model] }), line));
-      expect(missesIn(inSystem(textOf(design), `${line} under ${model.name}`))).toEqual(alone);
+      const missesIn = (text: string) => check(text).errors.filter(({ code }) => code === 'DS3904' || code === 'DS3907');
+      const read = ({ faultModel, numbers }: Finding) => ({ faultModel, numbers });
+      // After `under`, the outages of external services don't count.
+      const isExternal = ({ code, faultModel, explanation }: Finding) =>
+        code === 'DS3904' && !faultModel && explanation?.trigger.faults.some(({ kind }) => kind === 'outage');
+      const alone = missesIn(inSystem(textOf({ ...design, models: [model] }), line)).filter((miss) => !isExternal(miss));
+      expect(missesIn(inSystem(textOf(design), `${line} under ${model.name}`)).map(read)).toEqual(alone.map(read));
       misses += alone.length;
     }),
     casesOf(400),
