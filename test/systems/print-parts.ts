@@ -94,7 +94,7 @@ class Packer {
     const originals = [...standbys, ...backups, ...rebuilds].map(({ original }) => original);
     const dealt = allLines(this.design).flatMap(({ need }) => leavesOf(need).flatMap((leaf) => (leaf.owner ? leaf.name : [])));
     const isWhole = [...originals, ...namesOf(standbys), ...namesOf(dependencies), ...dealt].includes(name);
-    if (this.comparesAllAnswers(name, size)) return false;
+    if (this.comparesAllAnswers(name, size) || this.mayNeedBridge(name)) return false;
     return size > 1 && !isWhole && !this.holders.has(this.findLine(name)) && !this.lines.some((line) => line.includes(`corrupt ${name} `));
   }
 
@@ -103,6 +103,13 @@ class Packer {
     if (!this.design.models.some(({ budgets }) => budgets.some(({ kind }) => kind === 'byzantine'))) return false;
     const leaves = allLines(this.design).flatMap(({ need }) => leavesOf(need));
     return leaves.some((leaf) => leaf.name === group && countAgreeing(leaf, size) >= size);
+  }
+
+  /** In a full mesh, a third node may bridge a cut within a group. Copies are groups of their own, whose connections must be direct. */
+  private mayNeedBridge(group: string): boolean {
+    const hasCuts = this.design.models.some(({ budgets }) => budgets.some(({ kind }) => kind === 'cut'));
+    if (!hasCuts || this.lines.some((line) => line.startsWith('link '))) return false;
+    return allLines(this.design).some(({ need }) => leavesOf(need).some(({ name }) => name === group));
   }
 
   /** No parameter takes a domain, a backup or a link. */
