@@ -120,9 +120,11 @@ test('a check with its summary has one engine for the system, and plans for no d
     const keys = search.mock.calls.flatMap((question, at) => {
       const planner = search.mock.contexts[at] as Planner;
       if (planner.system !== system || !system.faultModels.includes(planner.model)) return [];
-      const [{ scope }, disaster, figures] = question as Parameters<Planner['choose']>;
+      const [{ scope, users }, disaster, figures] = question as Parameters<Planner['choose']>;
       const faults = (planner as unknown as Searching).keyOf(disaster);
-      return JSON.stringify([planner.model.name, planner.waitsForRepairs, scope.components, scope.watched, faults, figures]);
+      // A deployment has clusters of its own, even if a service needs nothing else.
+      const deployments = [...users.keys()].filter((user) => user >= system.services.length);
+      return JSON.stringify([planner.model.name, planner.waitsForRepairs, deployments, scope.components, scope.watched, faults, figures]);
     });
     expect(keys.filter((key, at) => keys.indexOf(key) < at)).toEqual([]);
     played += keys.length;
