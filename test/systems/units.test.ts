@@ -27,13 +27,20 @@ function answersIn({ summary: { headline, service, unmetGoals, claim, availabili
   });
 }
 
+/** In a large system, the search stops once the upper bound on a year meets the goal, so the lower one may still be rough. */
+function withoutLowerBound(explained: ExplainedService) {
+  const answers = rounded(explained);
+  delete answers.summary.availability?.down.low;
+  return answers;
+}
+
 /** Returns the number of services that have a unit. */
 function expectSameAsWhole(text: string): number {
   const { system, checked } = check(text);
   const start = (of: System) => new CheckFindings(new Scorecard(new Engine(of, { effort: 5 }), checked.code.acceptances));
   const report = start(system);
   const whole = listOwnServices(system).map((service) => explainService(report, service));
-  const read = (each: ExplainedService) => (each.remarks.findings.length > 0 ? answersIn(each) : rounded(each));
+  const read = (each: ExplainedService) => (each.remarks.findings.length > 0 ? answersIn(each) : withoutLowerBound(each));
   expect(
     listOwnServices(system)
       .map(createServiceExplainer(start(system)))
