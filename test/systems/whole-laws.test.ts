@@ -97,7 +97,8 @@ test('telling twins apart changes no cell, and no worst latency', async () => {
       for (const { name: model } of design.models) {
         if ((distinct![`${service}: goals for load mean under ${model}`] ?? 'open') === 'open') continue;
         const [few, all] = cards.map((card) => findWorstLatency(card, service, model)!.value);
-        expect(few! / all!, `${service} under ${model}`).toBeCloseTo(1, 4);
+        // Both are infinite in an overload.
+        expect(few === all ? 1 : few! / all!, `${service} under ${model}`).toBeCloseTo(1, 4);
       }
     }
   });
