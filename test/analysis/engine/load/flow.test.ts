@@ -280,3 +280,19 @@ test('a goal that is missed without the load of a cycle may be missed by more', 
   );
   expect(messages.join()).toContain('mean latency is at least');
 });
+
+test('a side of a partition that is overloaded misses a goal for load, although the other side gets no requests', () => {
+  const text = systemOf(`node cache  node db (capacity: 100/s)  faults F { partition with (for: 5s) }
+    service Store { needs serving(db)  survives F with (rto: 1min)  requires utilization <= 80% }
+    service Shop { needs serving(Store, behind: cache, hits: 50%)  survives F with (rto: 1min) }
+    workload w { call Shop with (rate: 150/s, timeout: 1s) }`);
+  expect(loadOf(text).checked.services[0]).toMatchObject({ name: 'Store', meetsLoadGoals: false });
+});
+
+test('a goal for latency is not checked if no request takes any time, because nothing calls the service', () => {
+  const text = `protocol Steady { quorum Enough = atleast(1, members)  requires liveness available(Enough)  pauses never }
+    ${systemOf(`node web (capacity: 100/s)  node db (capacity: 100/s, cpu: 1s)  run Steady as front on web  run Steady as back on db
+      dependencies of front { needs back }  workload w { call Shop with (rate: 0.1/s) }
+      service Shop { needs front }  service Idle { needs front  requires mean(latency) <= 40ms }`)}`;
+  expect(loadOf(text).checked.services[1]).toMatchObject({ name: 'Idle', meetsLoadGoals: 'undecided' });
+});
