@@ -118,6 +118,8 @@ const retryingLedger = (retries: number, goal = ''): string => `import Pbft from
     ${goal}
   }`;
 
+const tightGoal = 'requires downtime(Pbft) <= 65s';
+
 const slowGossip = (step: string): string => `import Tendermint from "dsys/consensus/tendermint"
   system S {
     node db[4]  node app  ${timing}  faults F { partition with (for: 30s) }
@@ -143,7 +145,7 @@ describe.each([
   ['an election after a split between members and their relays', behindRelays('58s'), behindRelays('20s'), 'breaks'],
   ['a stated rate that stays on a slow node', sharedStore('db'), sharedStore('index'), 'breaks'],
   ['retries that pile up in a stop', retryingLedger(4), retryingLedger(0), 'breaks'],
-  ['retries that pile up beyond a goal', ...[4, 0].map((retries) => retryingLedger(retries, 'requires downtime(Pbft) <= 65s')), 'breaks'],
+  ['retries that pile up beyond a goal', retryingLedger(4, tightGoal), retryingLedger(0, tightGoal), 'breaks'],
   ['votes that are repeated long after a split', slowGossip('12s'), slowGossip('1s'), 'breaks'],
   ['a split that is shorter than the wait for a view change', splitLedger('50s'), splitLedger('1s'), 'breaks'],
   ['a part that needs an accepted one', sidecar('100ms'), sidecar('3s'), 'breaks'],
