@@ -26,7 +26,7 @@ export const productPauseCases: readonly PauseCase[] = [
     [
       {},
       { silent: true },
-      { with: 'semi_sync: true', victims: ['{r[0], r[1]}'], pauses: [['failover', 2]] },
+      { with: 'semi_sync: true', call: 'Write(1) to r[2]', victims: ['{r[0], r[1]}'], pauses: [['failover', 2]] },
       { size: 2, with: 'semi_sync: true, net_timeout: 4s', latency: wan, silent: true },
       { size: 2, with: 'semi_sync: true', call: 'Write(1) to r[0]', victims: ['r[1]'], pauses: ['fallback to asynchronous replication'] },
     ],
