@@ -161,6 +161,10 @@ export class References {
       return notes.error('DS1296', spanOf(step.index), `this line takes a whole node group, not a part of \`${name}\``, { help });
     }
     const span = 'index' in step ? spanOf(step.index) : step.span;
+    if (meaning === null) {
+      const help = 'Correct the name, or remove what follows it.';
+      return notes.error('DS1296', spanOfProperty(node, property), `no copy of a part is called \`${name}\` here`, { help });
+    }
     const message = `\`${name}\` isn't ${'index' in step ? 'an array of copies' : 'a copy of a part'}, so nothing can follow its name here`;
     return notes.error('DS1296', span, message, { help: `Write \`${name}\`.` });
   }
