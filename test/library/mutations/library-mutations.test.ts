@@ -35,6 +35,8 @@ const unnoticed: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'requires safety fanout >= 1 and fanout < n → fanout > 1 and fanout < n': implied,
     'requires safety fanout >= 1 and fanout < n → fanout >= 2 and fanout < n': implied,
     'requires safety fanout >= 1 and fanout < n → fanout >= 1 and fanout <= n': whole,
+    'requires liveness faulty < n and stays_connected → faulty < n':
+      'a protocol with messages and liveness requirements requires `stays_connected` anyway (DS3005, "Implied routes")',
     'requires liveness gossip_reach(fanout, rounds) >= 99.9% → gossip_reach(fanout, rounds) > 99.9%':
       'equal for no whole fanout: a probability that is a quotient of binomials is hardly ever 99.9 %',
   },
