@@ -173,7 +173,7 @@ test.each([
 describe('replays', () => {
   function replayed(text: string) {
     const { findings, run } = replaysOf(text);
-    const { replay } = findings.at(-1)!;
+    const { replay } = findings.findLast(({ replay }) => attackOf(replay.measure)) ?? findings.at(-1)!;
     return { ...run(replay), chance: attackOf(replay.measure)?.chance?.value ?? 1 };
   }
 
