@@ -142,7 +142,8 @@ test('a layer in a part gives the same verdict as one in the system', async () =
     const text = runnableTextOf(design);
     const [plain, inPart] = [await judge(addLayers(text, 'over')), await judge(addLayerParts(text))];
     fc.pre(plain.errors.every(({ code }) => code >= 'DS2100'));
-    expect(inPart.errors.map(({ code }) => code)).toEqual(plain.errors.map(({ code }) => code));
+    // Findings are in the order of the text, and the part comes after the system.
+    expect(inPart.errors.map(({ code }) => code).sort()).toEqual(plain.errors.map(({ code }) => code).sort());
     expect(inPart.mark).toBe(plain.mark);
   });
   await fc.assert(law, casesOf(scaleToSample(100), 6));

@@ -12,7 +12,7 @@ import { systemSummary } from '../../src/pipeline/summary.ts';
 import { check } from '../analysis/engine/commands.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
 import type { Design } from './design.ts';
-import { packedTextOf } from './print-parts.ts';
+import { packedTextOf, unpackNames } from './print-parts.ts';
 import { systems, wholeDesigns } from './systems.ts';
 import { wiredSystems } from './wired-callers.ts';
 
@@ -115,7 +115,7 @@ test('an `accept` changes only the cells that it names, and those that rest on t
     const chosen = harmed[choice % harmed.length];
     if (!chosen) return;
     const line = { outcome: 'stops', name: chosen.subject, under: isForAll ? null : chosen.model! } as const;
-    const after = tabulate({ ...design, accepts: [...design.accepts, line] });
+    const after = tabulate({ ...design, accepts: [...design.accepts, unpackNames(design, line)] });
 
     const owners = listOwners(before.system);
     const graph = serviceGraphOf(before.system);
