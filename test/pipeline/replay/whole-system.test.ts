@@ -260,3 +260,17 @@ test('a stall reaches the side that gets the requests', () => {
     service Ledger { needs serving(db, calls: 2) } }`);
   expect(run(findings.find(({ code }) => code === 'DS3908')!.replay).outcome).toBe('harm');
 });
+
+test.each([
+  ['', 5],
+  [', for: 3s', 0],
+])('a store that is being replaced serves on no side of partition(db%s)', (length, downtime) => {
+  const [result] = resultsIn(`system S { node db  node web  node replica
+    standby replica of db (lag: 0s, failover: 5s)
+    faults Bad { partition }
+    service Shop { needs db, web  survives Bad with (rto: 10s, rpo: 10s) }
+    service Ledger { needs db }
+    scenario Split under Bad (duration: 60s, seeds: 1) { at 5s partition(db${length})  expect downtime(Ledger) <= 6s } }`);
+  expect(valuesOf(result!)[0]).toBe(downtime);
+  expect(JSON.stringify(result)).not.toContain('awaits-start');
+});

@@ -43,6 +43,12 @@ export class LiveStepper extends Stepper {
     this.timers.cancel(component);
   }
 
+  /** The stores whose replacement has begun, and ends before this time. */
+  listLeaving(before: number): number[] {
+    const endsInTime = (route: Route): boolean => (this.timers.startOf(route) ?? Infinity) + route.time < before;
+    return [...this.plan].flatMap(([store, routes]) => (routes.some(endsInTime) ? store : []));
+  }
+
   /** A copy, for a side of a partition on which no operator acts. */
   fork(): LiveStepper {
     const { state } = this;

@@ -81,10 +81,10 @@ export class OutageCauses {
     const { situation, from } = phase;
     const down = phase.sides.filter(({ state }) => !new View(state, 'serving').isUp(service));
     const sides = down.toSorted((a, b) => b.side.length - a.side.length);
-    const chosen = sides.find((each) => this.byNodes(each, situation).isUp(service)) ?? (sides[0] as Side);
+    const chosen = sides.find((each) => this.byNodes(each, situation, listFenced(each, situation)).isUp(service)) ?? (sides[0] as Side);
     const { side, state } = chosen;
     const graph = this.inUse(state, false);
-    const unhindered = new Outage(graph, { nodes: this.outside(side), domains: situation.domains, components: [...situation.destroyed] });
+    const unhindered = this.byNodes(chosen, situation, [...situation.destroyed, ...listFenced(chosen, situation)]);
     const waiting = [...state.stopped].filter(unhindered.isUp);
     const nameOf = (component: number): string => componentAt(graph, component).name;
     const alone = (fact: Fact): Cause => ({ facts: [fact], chain: [service], isUp: () => true });
@@ -164,8 +164,8 @@ export class OutageCauses {
     return isStarting ? 'starting' : null;
   }
 
-  private byNodes({ side, state }: Side, { domains }: Situation): Outage {
-    return new Outage(this.inUse(state, false), { nodes: this.outside(side), domains });
+  private byNodes({ side, state }: Side, { domains }: Situation, components: readonly number[] = []): Outage {
+    return new Outage(this.inUse(state, false), { nodes: this.outside(side), domains, components });
   }
 
   private servesLater(deployment: number, situation: Situation): boolean {
@@ -199,6 +199,11 @@ export class OutageCauses {
     });
     return { ...graph, components };
   }
+}
+
+/** The stores that a side has lost because operators replace them on another. */
+function listFenced({ state }: Side, { stops }: Situation): number[] {
+  return [...state.incident.components.keys()].filter((component) => state.scope.stores.has(component) && !stops.has(component));
 }
 
 function explainCongested(graph: ServiceGraph, { jammed, timingOut }: Congested): Fact {

@@ -98,7 +98,9 @@ export class Playback {
     for (const { side, stepper } of this.tracks) {
       const observed = this.evidence.observe(side, time, situation);
       const gone = [...home.state.moved].flatMap(([store, route]) => (stepper.state.moved.get(store) === route ? [] : store));
-      const stopped = [...gone, ...[...situation.stops.keys()].filter((deployment) => observed.silent.has(deployment))];
+      // Operators fence a store before they replace it, so it can't serve on another side meanwhile.
+      const fenced = stepper === home ? [] : home.listLeaving(situation.time + situation.heals);
+      const stopped = [...gone, ...fenced, ...[...situation.stops.keys()].filter((deployment) => observed.silent.has(deployment))];
       stepper.state.now = time;
       // The next situation says when a fault has really ended.
       const incident = incidentOn(this.scope, situation, side, stopped, () => Infinity);
