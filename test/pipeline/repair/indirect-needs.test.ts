@@ -39,3 +39,10 @@ test.each([
   const { proposals } = repaired(textWith('zone eu { zone a, b }  zone us { zone c }', lines));
   expect(proposals).toMatchObject([{ kind: isProposed ? 'disposable' : 'standby', store: 'store' }]);
 });
+
+test('a group grows until a service can start again', () => {
+  const repair = repaired(`system S { zone eu, us  node web[1] in us  node db in eu
+    faults Bad { outage 1 of [eu] with (for: 9s) }
+    service Shop { starts_after atleast(2, web)  needs db  survives Bad with (rto: 1min) } }`);
+  expect(repair).toMatchObject({ outcome: 'repaired', addedNodes: 1 });
+});

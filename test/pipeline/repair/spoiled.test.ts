@@ -45,7 +45,10 @@ function countRegions(text: string): number[] {
   const hasRegions = zones.some(({ parent }) => parent >= 0) || code.zoneLatencies.length + code.channels.length > 0;
   // The zones of a group with a standby are sites.
   const hasStandby = (name: string) => new RegExp(`standby \\w+ of ${name}(_run)?\\b`).test(text);
-  return groups.map(({ name, placement }) => (hasRegions || hasStandby(name) ? new Set(placement.map(findRoot)).size : 0));
+  // A smaller group may no longer reach the last zones of its list.
+  return groups.map(({ name, placement, size }) =>
+    hasRegions || hasStandby(name) ? new Set(placement.slice(0, size).map(findRoot)).size : 0,
+  );
 }
 
 /** A single node has no failovers of unknown length, so it can meet a goal that is open with two. No repair gives up a goal that is met. */
