@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withEdits } from '../../src/findings/edits.ts';
 import { errorsOf, repairFile, reportOn } from '../pipeline/repair/support.ts';
-import { casesOf, scaleToSample } from '../support/tries.ts';
+import { casesOf, moreCasesThan, scaleToSample } from '../support/tries.ts';
 import { packedTextOf } from './print-parts.ts';
 import { systems } from './systems.ts';
 
@@ -30,14 +30,17 @@ function expectRepair(text: string) {
 
 test('in generated systems', async () => {
   let tried = 0;
-  await fc.assert(
+  const least = scaleToSample(10);
+  const lawUpTo = (enough: number) =>
     fc.property(systems, fc.boolean(), (design, hasConstants) => {
+      if (tried > enough) return;
       const text = packedTextOf(design);
       if (expectRepair(hasConstants ? withPlacementConstants(text) : text)) tried++;
-    }),
-    casesOf(scaleToSample(3000), scaleToSample(300)),
-  );
-  expect(tried).toBeGreaterThan(scaleToSample(10));
+    });
+  const cases = casesOf(scaleToSample(3000), scaleToSample(300));
+  await fc.assert(lawUpTo(Infinity), cases);
+  if (tried <= least) await fc.assert(lawUpTo(least), moreCasesThan(cases));
+  expect(tried).toBeGreaterThan(least);
 }, 600_000);
 
 test('in a ring whose fix takes more work than a keystroke allows', () => {
@@ -50,3 +53,14 @@ system Chain {
 }`;
   expect(expectRepair(text)).toBe(true);
 }, 600_000);
+
+test('in a service whose deployment needs a smaller stake', () => {
+  const text = `protocol Vote { quorum Enough = majority(members)  requires liveness available(Enough)  pauses never }
+system S {
+  node db[3] (stake: [2, 1, 1])
+  run Vote on db
+  faults Bad { byzantine 50% of stake }
+  service Ledger { needs Vote  survives Bad }
+}`;
+  expect(expectRepair(text)).toBe(true);
+});

@@ -13,7 +13,8 @@ import { fitIntoFile } from './write-edits.ts';
 export function* addLinks(subject: Subject, start: Version): RepairSteps<Repaired | null> {
   if (start.system.network.complete) return null;
   yield;
-  for (const { error, fix } of [...listRevivals(start), ...listQuickFixes(start, subject.stopper)]) {
+  const fixes = listQuickFixes(start, subject.stopper).filter(({ error }) => error.service === undefined);
+  for (const { error, fix } of [...listRevivals(start), ...fixes]) {
     const text = withEdits(
       subject.text,
       fix.edits.map((edit) => fitIntoFile(subject.text, edit)),

@@ -27,13 +27,16 @@ const mostNewZones = 3;
 export function listQuickFixes({ checked: { code } }: Version, stopper?: Stopper): { readonly error: Finding; readonly fix: Fix }[] {
   const options = { shouldStop: () => stopper?.isStopped() ?? false, effort: thorough, isFixRequested: true };
   const { findings } = stopper ? stopper.interruptibly(() => checkSystem(code, options)) : checkSystem(code, options);
-  const errors = findings.filter(({ severity, expected, service }) => severity === 'error' && !expected && service === undefined);
+  const errors = findings.filter(({ severity, expected }) => severity === 'error' && !expected);
   const all = errors.flatMap((error) => (error.fixes ?? []).map((fix) => ({ error, fix })));
   return all.filter(({ fix }) => fix.preferred && fix.edits.every(({ span }) => span.uri === code.uri));
 }
 
 export function fixAdditions({ text, stopper }: Subject, version: Version): Addition[] {
-  const fixes = listQuickFixes(version, stopper).flatMap(({ error, fix }) => (error.requirementIndex === undefined ? [] : fix));
+  // The error about a service that stops stands for those of its deployments, and has their fixes.
+  const isOfRequirement = ({ code, service, requirementIndex }: Finding): boolean =>
+    service === undefined ? requirementIndex !== undefined : code === 'DS3901';
+  const fixes = listQuickFixes(version, stopper).flatMap(({ error, fix }) => (isOfRequirement(error) ? fix : []));
   return fixes.map(({ title, edits }) => ({ proposals: [{ kind: 'fix', title, lines: [] }], text: withEdits(text, edits) }));
 }
 
