@@ -26,6 +26,12 @@ export type LoadFact =
   | { readonly kind: 'bursts'; readonly timeout: number }
   /** A `share` of null stands for most. Without a `timeout`, limits reject calls too. */
   | { readonly kind: 'timeouts'; readonly name: string; readonly share: number | null; readonly timeout: number | null }
+  /** The median, and the least time that the servers need between them, in ns. */
+  | { readonly kind: 'round-trip'; readonly from: string; readonly to: string; readonly time: number; readonly inside: number }
+  /** In ns. `queueing` is 0 if it hardly matters. */
+  | { readonly kind: 'answer-time'; readonly time: number; readonly queueing: number }
+  /** A parameter or timer that the calls wait for. */
+  | { readonly kind: 'long-timer'; readonly name: string; readonly time: number }
   | { readonly kind: 'slow-needs' }
   /** The mean time of a request, in ns. */
   | { readonly kind: 'slow-detour'; readonly time: number }

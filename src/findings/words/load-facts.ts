@@ -61,6 +61,19 @@ export const loadFacts: FactTable<LoadFact> = {
       return timeout === null ? `${calls} time out or are rejected` : `${calls} take longer than their timeout of ${formatTime(timeout)}`;
     },
   },
+  'round-trip': {
+    sentence({ from, to, time, inside }) {
+      const between = inside > 0 ? `, and the servers need ${formatTime(inside)} more` : '';
+      return `the median round trip from ${quote(from)} to ${quote(to)} is ${formatTime(time)}${between}`;
+    },
+  },
+  'answer-time': {
+    sentence({ time, queueing }) {
+      const cause = queueing > 0 ? `of which it spends ${formatTime(queueing)} in queues` : 'even if nobody else calls';
+      return `a call takes about ${formatTime(time)}, ${cause}`;
+    },
+  },
+  'long-timer': { sentence: ({ name, time }) => `its ${quote(name)} is ${formatTime(time)}` },
   'slow-detour': { sentence: ({ time }) => `its calls take a detour, so a request needs ${formatTime(time)} on average` },
   'slow-needs': { sentence: () => 'its needs take too long although no node is busy' },
   'load-goal': { sentence: describeLoadGoal },

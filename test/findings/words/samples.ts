@@ -175,6 +175,9 @@ export function factSamples(count: number): Fact[] {
     'cold-cache': [{ names, utilization: 1.5 }],
     'cache-misses': [{}],
     bursts: [{ timeout: 1e8 }],
+    'round-trip': [0, 6e7].map((inside) => ({ from: 'app', to: 'db[0]', time: 8e7, inside })),
+    'answer-time': [0, 19e7].map((queueing) => ({ time: 2e8, queueing })),
+    'long-timer': [{ name: 'patience', time: 5e9 }],
     timeouts: [
       { name: 'Shop', share: null, timeout: 1e9 },
       { name: 'Shop', share: 0.4, timeout: null },

@@ -39,6 +39,8 @@ function listPublicNames({ protocols, deployments, nodes }: System): string[] {
   return [
     ...ofProtocols.flatMap(listWords),
     ...nodes.flatMap(({ name }) => listWords(name)),
+    // So does a part of the library with its deployments.
+    ...deployments.flatMap(({ called }) => (called.includes('.') ? listWords(called) : [])),
     ...deployments.flatMap(({ roles }) => roles.map(({ implied = '' }) => implied)),
   ];
 }
@@ -66,7 +68,7 @@ const listHarms = ({ findings }: CheckReport) => findings.filter(({ explanation 
 function judgeRenamed(path: string, report: CheckReport): string[] {
   const { text } = report;
   const models = report.systems.flatMap(({ system }) => system ?? []);
-  const kept = new Set([...language, ...listWords(text.match(/^import .*|"[^"\n]*"|\w+:|\w*\.\w+/gm)?.join() ?? '')]);
+  const kept = new Set([...language, ...listWords(text.match(/^import .*|"[^"\n]*"|\w+:|\w*\.\w+|<\w+>/gm)?.join() ?? '')]);
   const declared = models.flatMap((system) => [system, ...system.groups, ...system.zones, ...system.services, ...system.faultModels]);
   const names = [...new Set(declared.map(({ name }) => name))].filter((name) => !kept.has(name)).sort();
   const renamed = text.replace(/(?<![\w/.])[A-Za-z]\w*/g, (word) =>

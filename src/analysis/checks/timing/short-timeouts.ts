@@ -1,6 +1,9 @@
-import { counted, formatDuration, formatRatio, roundTo } from '../../../base/units.ts';
+import { counted, formatDuration, roundTo } from '../../../base/units.ts';
 import { orOutOfWork, Work } from '../../../base/work.ts';
-import type { Finding } from '../../../findings/finding.ts';
+import type { Explanation, Fact } from '../../../findings/explanation/explanation.ts';
+import { noTrigger } from '../../../findings/explanation/trigger.ts';
+import type { Finding, Label } from '../../../findings/finding.ts';
+import { tell } from '../../../findings/words/findings.ts';
 import type { System } from '../../../language/model/system.ts';
 import { nodeNames } from '../../../language/model/text/node-names.ts';
 import type { Workload, WorkloadCall } from '../../../language/model/workload.ts';
@@ -11,6 +14,7 @@ import { legParts, type PairGroup, pairGroups } from '../../facts/pairs.ts';
 import { callAt, longerTimeouts } from '../../fixes/call-fixes.ts';
 import { maxTimerWork } from '../../fixes/timer-fixes.ts';
 import { acceptHead, orAccept } from '../../harms/accept-lines.ts';
+import { nameDeployment } from '../../harms/violation.ts';
 import { acceptanceOf } from '../../rules/accept.ts';
 import type { FixSearch } from '../../scorecard/check-findings.ts';
 import { deploymentName } from '../../wording/words.ts';
@@ -54,11 +58,11 @@ interface Diagnosis {
 
 function judgeCall(checked: SystemUnderCheck, system: System, workload: Workload, call: WorkloadCall): Diagnosis | null {
   const late = lateBy(checked, system, workload, call);
-  if (late) return describe(system, workload, call, late);
+  if (late) return describe(system, call, late);
   const expected = mostlyLate(system, workload, call, checked.shouldStop);
-  if (expected) return describeExpected(system, workload, call, expected);
+  if (expected) return describeExpected(system, call, expected);
   const stall = findStall(checked, system, call);
-  return stall && describeStall(system, workload, call, stall);
+  return stall && describeStall(system, call, stall);
 }
 
 /** For a call of which most attempts time out. A late answer still counts while the client retries. */
@@ -158,18 +162,14 @@ function roundTrip(system: System, there: NonNullable<PairGroup['there']>, back:
   return new DelaySum([...legParts(system, there, most), ...legParts(system, back, most)]);
 }
 
-function describe(system: System, workload: Workload, call: WorkloadCall, late: Late): Diagnosis {
+function describe(system: System, call: WorkloadCall, late: Late): Diagnosis {
   const timeout = call.timeout ?? 0;
   const [from, to] = nodeNames(system, [late.from, late.to]);
   const deployment = system.deployments[call.deployment];
-  const shared = describeAttempts(call);
+  const cause = { kind: 'round-trip', from: from!, to: to!, time: late.median, inside: late.inside } as const;
+  const shared = describeAttempts(system, call, cause);
   const finding: Finding = {
     ...shared,
-    message:
-      `Most attempts of \`${call.operation}\` (\`${workload.name}\`) time out after ${formatDuration(timeout)}: ` +
-      `the median round trip from \`${from}\` to \`${to}\` is ${formatDuration(late.median)}` +
-      `${late.inside > 0 ? `, and the servers need at least ${formatDuration(late.inside)} between them` : ''}. ` +
-      `At most ${formatRatio(Math.max(late.answered, 0.0001))} can be answered in time.`,
     notes: [
       ...(late.delays > 0 && deployment !== undefined
         ? [
@@ -185,38 +185,24 @@ function describe(system: System, workload: Workload, call: WorkloadCall, late: 
   return { finding, remedy };
 }
 
-function describeExpected(system: System, workload: Workload, call: WorkloadCall, { answered, latency, queueing }: InTime): Diagnosis {
+function describeExpected(system: System, call: WorkloadCall, { answered, latency, queueing }: InTime): Diagnosis {
   const timeout = call.timeout ?? 0;
-  const deployment = system.deployments[call.deployment];
   const time = formatDuration(roundTo(latency, 3));
   const isQueued = queueing > latency / 100;
-  const cause = isQueued
-    ? `of which it spends ${formatDuration(roundTo(queueing, 3))} in queues`
-    : 'even if nothing fails and nobody else calls';
+  const cause = { kind: 'answer-time', time: roundTo(latency, 3), queueing: isQueued ? roundTo(queueing, 3) : 0 } as const;
   const finding: Finding = {
-    ...describeAttempts(call, isQueued),
-    message:
-      `Most attempts of \`${call.operation}\` (\`${workload.name}\`) time out after ${formatDuration(timeout)}: ` +
-      `${deployment ? deploymentName(system, deployment) : 'the protocol'} takes about ${time} to answer, ${cause}. ` +
-      `${answered < 0.005 ? 'Hardly any are' : `About ${formatRatio(roundTo(answered, 2))} are`} answered in time.`,
+    ...describeAttempts(system, call, cause),
     numbers: { timeout, latency, answered, attempts: call.retries + 1 },
   };
   const remedy = `Set the timeout to several times ${time}, or ${isQueued ? 'add capacity' : 'place members and clients closer together'}`;
   return { finding, remedy };
 }
 
-function describeStall(system: System, workload: Workload, call: WorkloadCall, { name, time, span, getsErrors }: Stall): Diagnosis {
+function describeStall(system: System, call: WorkloadCall, { name, time, span, getsErrors }: Stall): Diagnosis {
   const timeout = call.timeout ?? 0;
-  const [outcome, cause] = getsErrors
-    ? ['fail', 'answers with an error']
-    : [`time out after ${formatDuration(timeout)}`, "doesn't answer that soon"];
+  const labels = span ? [{ span, message: 'longer than the clients wait' }] : [];
   const finding: Finding = {
-    ...describeAttempts(call),
-    message:
-      `Most attempts of \`${call.operation}\` (\`${workload.name}\`) ${outcome}: ` +
-      `${deploymentName(system, system.deployments[call.deployment]!)} ${cause}, even without faults. ` +
-      `Its \`${name}\` is ${formatDuration(time)}.`,
-    labels: span ? [{ span, message: 'longer than the clients wait' }] : [],
+    ...describeAttempts(system, getsErrors ? { ...call, timeout: null } : call, { kind: 'long-timer', name, time }, labels),
     numbers: { timeout, duration: time, attempts: call.retries + 1 },
   };
   const remedy = `If the calls wait for \`${name}\`, shorten it${getsErrors ? '' : `, or set the timeout to several times ${formatDuration(time)}`}`;
@@ -224,24 +210,27 @@ function describeStall(system: System, workload: Workload, call: WorkloadCall, {
 }
 
 /** The parts of the finding that don't depend on why the attempts time out. */
-function describeAttempts(call: WorkloadCall, isQueued = false): Omit<Finding, 'message'> & { readonly notes: readonly string[] } {
+function describeAttempts(
+  system: System,
+  call: WorkloadCall,
+  cause: Fact,
+  labels: readonly Label[] = [],
+): Finding & { readonly notes: readonly string[] } {
+  const { operation, timeout, span } = call;
   const attempts = call.retries + 1;
+  const explanation: Explanation = {
+    subject: nameDeployment(system, system.deployments[call.deployment]!),
+    outcome: { kind: 'timeouts' },
+    trigger: noTrigger,
+    facts: [{ kind: 'timeouts', name: operation, share: null, timeout }, cause],
+  };
+  const patience = attempts > 1 && timeout !== null ? `${counted(attempts, 'attempt')} take ${formatDuration(attempts * timeout)}` : null;
   return {
     code: 'DS3403',
     severity: 'warning',
-    span: call.span,
-    why:
-      attempts === 1
-        ? 'The client counts the call as failed, but the servers still do the work.'
-        : `Each attempt that times out is sent again. The servers get up to ${attempts} times the load, for calls whose answers are on their way. Retries at several layers multiply.`,
+    span,
+    ...tell(explanation, labels),
     source: attempts === 1 ? 'Dean & Barroso 2013' : 'Beyer et al., Site Reliability Engineering, 2016, ch. 22',
-    notes: [
-      ...(attempts > 1
-        ? [
-            `${counted(attempts, 'attempt')} of ${formatDuration(call.timeout ?? 0)} take ${formatDuration(attempts * (call.timeout ?? 0))}. Until then, an answer to any of them counts.`,
-          ]
-        : []),
-      isQueued ? "Loss isn't counted. It would only add delay." : "Queueing and loss aren't counted. They would only add delay.",
-    ],
+    notes: patience ? [`${patience}. Until then, an answer to any of them counts, and each adds to the load.`] : [],
   };
 }
