@@ -74,7 +74,7 @@ export const recoveryFacts: FactTable<RecoveryFact> = {
   'stuck-leader': {
     sentence({ name, leader, awaited }) {
       if (leader === null) return `the leader of ${quote(name)} can't work without ${listNames(awaited)}`;
-      return `${quote(leader)} can go on leading ${quote(name)}, but can't work without ${listNames(awaited)}`;
+      return `${quote(leader)} keeps leading ${quote(name)}, but can't work without ${listNames(awaited)}`;
     },
   },
   'late-restart': { sentence: () => 'the restart has to wait until a `starts_after` item is back' },

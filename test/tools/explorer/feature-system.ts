@@ -125,7 +125,7 @@ system S {
     add('function choose', any, 'note(choose([7, 8]) + random(0..0) * shuffle([1, 1]).size)');
     add('random real', any, 'if random(0.0..1.0) < 0.5 { note(7) }');
     add('name now', any, `if (has_clock and now ${this.one(['>', '>=', '<'])} 2ms) or monotonic > 3ms { note(8) }`);
-    add('name refusing', any, 'if not refusing.is_empty { note(9) }');
+    add('name refusing', any, 'if refusing.size > cores { note(9) }');
     add('name neighbors', rare, 'send Ack(n > 2) to neighbors & members');
     add('roles', rare, 'send Tip to back');
     add('statement call-used', rare, 'call inner.Work()');

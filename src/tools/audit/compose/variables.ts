@@ -9,7 +9,7 @@ const maxDepth = 20;
 export class Variables {
   /** The variables that were used without a value or a default, each with the words by which a report may name it. */
   readonly unset = new Map<string, string>();
-  /** Those of them that may decide availability. */
+  /** Those of them that may decide availability. One without braces goes by the key of its setting. */
   readonly decisive = new Set<string>();
 
   constructor(readonly values: Map<string, string> = new Map()) {}
@@ -42,8 +42,9 @@ export class Variables {
       const value = name ? this.substitute(name, operator, () => this.interpolated(argument, path, depth + 1)) : '$';
       if (name && value === undefined) {
         // Without braces, the name may be the rest of a password that has a `$` in it.
-        this.unset.set(name, braced ? `\`${name}\`` : `a variable in \`${path.at(-1) ?? ''}\``);
-        if (!this.decisive.has(name) && isDecisive(name, text, path)) this.decisive.add(name);
+        const shown = braced ?? path.at(-1) ?? '';
+        this.unset.set(name, braced ? `\`${shown}\`` : `a variable in \`${shown}\``);
+        if (!this.decisive.has(shown) && isDecisive(name, text, path)) this.decisive.add(shown);
       }
       result += value ?? '';
       reference.lastIndex = end;

@@ -104,7 +104,7 @@ export class LogHost extends HonestHost implements Host {
     return this.missedSyncs === 0;
   }
   get hasClock(): boolean {
-    return (this.line?.now ?? null) !== null;
+    return (this.line?.now ?? this.line?.monotonic ?? null) !== null;
   }
   now(_node: number, monotonic = false): number {
     const time = (monotonic ? this.line?.monotonic : null) ?? this.line?.now ?? null;

@@ -28,7 +28,7 @@ describe('a `serves` goal', () => {
   test('is missed if no leader on that side can work', () => {
     const { service, errors } = resultOf(rollup);
     expect(service?.servesCutOff).toBe(false);
-    expect(errors).toEqual([expect.stringMatching(/^`Blocks` doesn't serve `b` .* `sequencer\[1\]` can go on leading `conductor`, but/)]);
+    expect(errors).toEqual([expect.stringMatching(/^`Blocks` doesn't serve `b` .* `sequencer\[1\]` keeps leading `conductor`, but/)]);
   });
 
   test('ignores the leaders on the other side', () => {
