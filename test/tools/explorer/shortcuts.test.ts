@@ -32,7 +32,7 @@ function randomModel(random: Random): string {
   const act = (...names: string[]) => `if ${guard()} { ${change()}  ${one('', send(...names), send(...names))} }`;
   const fault = one('', '', '', '', '', 'loss 1%', 'duplicate 1%', 'crash 1 of r', 'pause 1 of r with (for: 1s)');
   // Instant messages would pile up without end at a node that is paused before its start.
-  const many = fault.startsWith('timing') ? '3' : 'unlimited';
+  const many = fault.startsWith('pause') ? '3' : 'unlimited';
   const read = one('m.a != 2', 'not m.b', 'm.a != 1 or m.b');
   return `protocol P {
   message Ask
