@@ -14,6 +14,25 @@ const acceptedPart = 'What stops with an accepted part is judged too.';
 
 export const differences: readonly Difference[] = [
   {
+    path: 'examples/authorities.dsys',
+    added: ['Banks: open', 'Banks: risk'],
+    reason: 'A partition that moves can reverse confirmed blocks, and after one of a whole minute the chain resumes too late.',
+  },
+  {
+    path: 'test/library-tests/ledger/proof_of_authority.dsys',
+    added: [
+      ...['Admitted', 'Cloned', 'GethDeadlock', 'Halves', 'LostDisks', 'TwoConfirmations'].map((system) => `${system}: risk`),
+      'information DS3001 under NewDisks',
+    ],
+    reason: "The same risk as in the example. A signer that has lost its disk can also seal on the minority's side.",
+  },
+  {
+    path: 'test/library-tests/ledger/proof_of_authority.dsys',
+    gone: ['Cloned: holds'],
+    added: ['Cloned: breaks', 'error DS5040 under Byzantine'],
+    reason: refuted,
+  },
+  {
     path: 'examples/redis-sentinel.dsys',
     gone: ['Sentinel: holds'],
     added: ['Sentinel: breaks', 'error DS3002 under OneMachine'],
