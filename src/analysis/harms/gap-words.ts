@@ -1,7 +1,7 @@
 import { formatDuration, formatSpacedTime, listed, roundTo } from '../../base/units.ts';
 import type { Proviso } from '../../findings/recovery-row.ts';
 import type { FaultModel } from '../../language/model/system.ts';
-import type { Aftermath, Engine, Gap } from '../engine/index.ts';
+import type { Engine, Gap } from '../engine/index.ts';
 import type { Component, ServiceGraph } from '../services/graph.ts';
 import { componentAt } from '../services/graph.ts';
 import { primaryOf } from '../services/stores.ts';
@@ -36,7 +36,7 @@ export function conditionOf(graph: ServiceGraph, { origins, limit }: Extract<Gap
   return { names: origins.map((origin) => componentAt(graph, origin).name), limit };
 }
 
-function describeAftermath(name: string, { cause, stop, time }: Aftermath): string {
+function describeAftermath(name: string, { cause, stop, time }: Extract<Gap, { kind: 'aftermath' }>): string {
   const lead = `${name} can stop for ${formatDuration(roundTo(stop, 3))}, and`;
   if (time === Infinity) return `${lead} retries may then keep it overloaded`;
   const reason = cause === 'resend' ? 'the wait for its timers' : 'the calls that pile up';

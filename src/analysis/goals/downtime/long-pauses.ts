@@ -4,7 +4,7 @@ import { breaksWith, gapsOf, harmsOf, holdsOn, leaveOpen, type Verdict } from '.
 import { tell } from '../../../findings/words/findings.ts';
 import type { GoalOwner } from '../../../language/model/service.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
-import { type Aftermath, type Assessment, type Engine, OutageLengths, type Overrun, witnessOf } from '../../engine/index.ts';
+import { type Assessment, type Engine, type Gap, OutageLengths, type Overrun, witnessOf } from '../../engine/index.ts';
 import { listImpatientCalls } from '../../facts/backlog.ts';
 import { boundReroute } from '../../facts/links.ts';
 import { boundRetries } from '../../facts/pauses.ts';
@@ -33,7 +33,7 @@ import { outageReplay } from './replay.ts';
 interface PauseScore extends Score {
   readonly faults: FaultModel;
   /** A number is an upper bound on the pause, in ns. */
-  readonly verdict: Verdict<Overrun, number | Aftermath>;
+  readonly verdict: Verdict<Overrun, number | Gap>;
 }
 
 /** Without a goal, no failover or switch takes over a minute. */
@@ -134,7 +134,7 @@ function isJudgedElsewhere(engine: Engine, component: number, faults: FaultModel
   return (isService || isCalled(system, component)) && engine.rerouteOf(component, faults) > maxBriefStop;
 }
 
-function describeDoubt({ graph }: Engine, faults: FaultModel, doubt: number | Aftermath): GapItem {
+function describeDoubt({ graph }: Engine, faults: FaultModel, doubt: number | Gap): GapItem {
   const reason =
     typeof doubt === 'number' ? `the calculation gives only an upper bound of ${formatDuration(doubt)}` : gapReason(graph, doubt);
   const rest = ` pauses for over a minute under \`${faults.name}\`: ${reason}`;
