@@ -137,10 +137,14 @@ export class Workbench {
     const inner = outer.contentFrame().locator('iframe#active-frame');
     await inner.waitFor();
     const frame = await (await inner.elementHandle()).contentFrame();
-    // VS Code may have replaced the frame meanwhile.
+    // VS Code may replace the frame at any time while it loads.
     if (frame === null) return this.webview();
-    await frame.locator('main#app > :not(.loading)').first().waitFor();
-    return frame;
+    try {
+      await frame.locator('main#app > :not(.loading)').first().waitFor();
+    } catch (error) {
+      if (!frame.isDetached()) throw error;
+    }
+    return frame.isDetached() ? this.webview() : frame;
   }
 
   /**

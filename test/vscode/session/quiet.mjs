@@ -6,6 +6,9 @@ import path from 'node:path';
 
 export const name = 'session: the editor is quiet, and the panel waits for a pause';
 
+/** How long the text must stay unchanged before the panel follows it. */
+const quietMs = 300;
+
 const mesh = `import Raft from "dsys/consensus/raft"
 
 system Mesh {
@@ -114,11 +117,11 @@ async function typeBesideStake(workbench) {
   await panel.evaluate(`window.changes = 0;
     new MutationObserver((all) => { window.changes += all.some(({ target }) => !target.closest?.('.frame-picture')); })
       .observe(document.getElementById('app'), { subtree: true, childList: true, attributeFilter: ['class', 'disabled'] })`);
-  await page.keyboard.type('domain provider gcp = val[8] + val[9]', { delay: 150 });
+  const pauses = await typeAndCountPauses(page, 'domain provider gcp = val[8] + val[9]');
   await panel.getByText('gcp').first().waitFor({ state: 'attached' });
   await page.waitForTimeout(1_500);
   const changes = await panel.evaluate('window.changes');
-  assert.ok(changes >= 1 && changes <= 2, `the panel changed ${changes} times`);
+  assert.ok(changes >= 1 && changes <= 2 * pauses, `the panel changed ${changes} times in ${pauses} pauses`);
 
   await page.keyboard.type(' +');
   await panel.getByText(/^Line \d+ has an error$/).waitFor();
@@ -131,6 +134,15 @@ async function typeBesideStake(workbench) {
   await page.locator('.squiggly-error').waitFor({ state: 'detached' });
   await page.locator('.view-line', { hasText: /survives\s\d/ }).waitFor();
   await workbench.picture('quiet-stake-healthy');
+}
+
+/** The end of the text is one pause. A busy machine adds others, since it delays keys. */
+async function typeAndCountPauses(page, text) {
+  await page.evaluate(`window.keyTimes = [];
+    addEventListener('keydown', () => keyTimes.push(performance.now()), { capture: true })`);
+  await page.keyboard.type(text, { delay: 150 });
+  const times = await page.evaluate('window.keyTimes');
+  return times.filter((time, at) => (times[at + 1] ?? Infinity) - time >= quietMs).length;
 }
 
 async function editAfterRun(workbench) {
