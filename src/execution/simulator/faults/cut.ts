@@ -1,5 +1,5 @@
 import type { LinkId } from '../../../language/model/network/link-id.ts';
-import { numberLine } from '../network/links.ts';
+import { listEnds, numberLine } from '../network/links.ts';
 
 /** A cut between two sets of nodes. All other nodes still reach both sets. */
 interface Disconnection {
@@ -109,6 +109,16 @@ export class Cut {
   holds(from: number, to: number | null): boolean {
     if (!this.delays || this.partitions.size === 0) return false;
     return to === null || (this.separates(from, to) && this.side[from] !== this.side[to]);
+  }
+
+  /** A key for each node. Nodes with the same key reach each other, and the same other nodes. */
+  listReachKeys(): string[] {
+    const ends = new Set([...this.lines.keys(), ...this.ducted.keys()].flatMap((line) => listEnds(this.nodes, line)));
+    const cuts = [...this.disconnections.values()];
+    return Array.from(this.side, (side, node) => {
+      const isSingle = ends.has(node) || cuts.some(({ from, to }) => from[node] === 1 && to[node] === 1);
+      return isSingle ? `node ${node}` : `${side} ${cuts.map(({ from, to }) => `${from[node]}${to[node]}`)}`;
+    });
   }
 
   /** Calls `met` when the cut with this id first makes a difference. */
