@@ -8,6 +8,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { realisticSystems } from '../../../bench/systems.ts';
 import { fateOf } from '../../../src/findings/gap-fates.ts';
+import { identifyGap } from '../../../src/findings/gap-names.ts';
 import { listOpenGaps } from '../../../src/pipeline/summary.ts';
 import { casesOf, generatorSeed, isSample, moreCasesThan, tries } from '../../support/tries.ts';
 import { textOf } from '../../systems/print.ts';
@@ -59,7 +60,15 @@ function gainsAvailability(original: string, spoiled: string): boolean {
   return after!.some((holds, at) => holds === true && before![at] !== true);
 }
 
-const countOpen = (text: string) => listOpenGaps(reportOn(text).systems[0]!).filter((gap) => fateOf(gap) !== 'runs').length;
+const listOpen = (text: string) => listOpenGaps(reportOn(text).systems[0]!).filter((gap) => fateOf(gap) !== 'runs');
+const countOpen = (text: string) => listOpen(text).length;
+
+/** Whether a promise that now fails was open in the original. To open it again would be no repair. */
+function breaksOpenPromise(original: string, spoiled: string): boolean {
+  const stillOpen = listOpen(spoiled).map(identifyGap);
+  const failing = reportOn(spoiled).findings.flatMap(({ severity, service }) => (severity === 'error' && service) || []);
+  return listOpen(original).some((gap) => !stillOpen.includes(identifyGap(gap)) && gap.subjects.some((each) => failing.includes(each)));
+}
 
 /** Null if the picks leave it passing, break the text, or make it better in another way. */
 function outcomeOf(original: string, picks: readonly number[]): string | null {
@@ -67,6 +76,7 @@ function outcomeOf(original: string, picks: readonly number[]): string | null {
   const edits = [...new Set(picks.flatMap((pick) => spoilers[pick % spoilers.length] ?? []))].sort((a, b) => b.start - a.start);
   const text = edits.reduce((before, edit) => before.slice(0, edit.start) + edit.text + before.slice(edit.end), original);
   if (errorsOf(text).length === 0 || !reportOn(text).systems[0]!.runnable || gainsAvailability(original, text)) return null;
+  if (breaksOpenPromise(original, text)) return null;
   const repair = repaired(text);
   const parts = [repair, ...(repair.others ?? [])];
   if (countOpen(original) === 0 && repair.outcome === 'repaired') expect(countOpen(repair.text), text).toBe(0);
