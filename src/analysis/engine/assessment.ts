@@ -425,6 +425,8 @@ export type LoadRisk = {
       readonly failures: number;
       /** Whether most attempts time out on a detour, so that their service is down. */
       readonly failsOnDetour: boolean;
+      /** Whether most attempts time out only by a rough estimate, within its error. */
+      readonly isRough: boolean;
     }
 );
 

@@ -24,7 +24,7 @@ import { isAtCapacity, isLayered } from '../services/traffic/pools.ts';
 import type { Moment } from '../services/traffic/queues.ts';
 import { isStorm, type Retries } from '../services/traffic/retries.ts';
 import { sumStatedRates } from '../services/traffic/senders.ts';
-import { findSuccess, isRefined, mostRequests, notableTimeouts } from '../services/traffic/timeouts.ts';
+import { findSuccess, isRefined, mayBeInTime, mostRequests, notableTimeouts } from '../services/traffic/timeouts.ts';
 import { bottleneckOf, countCalls, keyOfStation, type Visit, visitsOf } from '../services/traffic/visits.ts';
 import { findWorkerDoubts } from '../services/traffic/worker-doubts.ts';
 import type { LoadGap, LoadMiss, LoadRisk, LoadSample, LostRequests, Recovery, ServiceLoad } from './assessment.ts';
@@ -313,7 +313,9 @@ export class LoadQueries implements ServiceLoad {
     const common = { sample, source, station: busiest.station, utilization: busiest.utilization };
     if (!isMetastable) {
       const counted = this.countTimeouts(source, sample, busiest, late);
-      return { ...common, kind: 'timeouts', ...counted, failsOnDetour: sample.isDetour === true && counted.late >= mostRequests };
+      const failsMostly = counted.late >= mostRequests;
+      const isRough = failsMostly && busiest.utilization < 1 && mayBeInTime(this.graph, attempts.loaded(sample.hops), source);
+      return { ...common, kind: 'timeouts', ...counted, isRough, failsOnDetour: sample.isDetour === true && failsMostly && !isRough };
     }
     const switched = this.playSwitches(stall(sample, busiest.station));
     if (switched && (switched.isBack || !stormsIn(switched.last.retries.arriving()))) return null;

@@ -144,10 +144,10 @@ function explainRisks(sheet: Sheet, service: Service): void {
     const cold = faults === null && load?.coldRisk();
     return [...(load?.risks() ?? []), ...(cold ? [cold] : [])].map((risk) => ({ risk, faults }));
   });
-  const rankOf = (risk: LoadRisk): number => Number(risk.mayEnd ?? false) - Number(risk.kind === 'timeouts' && risk.failsOnDetour);
+  const rankOf = (risk: LoadRisk): number => Number(isOpen(risk)) - Number(risk.kind === 'timeouts' && risk.failsOnDetour);
   const certainFirst = found.toSorted((a, b) => rankOf(a.risk) - rankOf(b.risk));
   for (const { risk, faults } of uniqueBy(certainFirst, (each) => ('source' in each.risk ? each.risk.source : each.risk.kind))) {
-    if (risk.mayEnd) {
+    if (isOpen(risk)) {
       sheet.remarks.gaps.push(describeOpenRisk(engine, risk));
       continue;
     }
@@ -173,13 +173,17 @@ function explainLost({ card, remarks }: Sheet, service: Service): void {
   remarks.gaps.push({ id: leftToRuns(gapId('service-load')), lead: 'whether', rest });
 }
 
-function describeOpenRisk({ graph }: Engine, { station }: LoadRisk): GapItem {
-  const reason = 'a switch takes load away for a while, so the overload may die out; a run can decide';
-  return {
-    id: leftToRuns(gapId('service-load')),
-    lead: 'whether',
-    rest: ` can recover from an overload of ${stationText(graph, station)}: ${reason}`,
-  };
+function isOpen(risk: LoadRisk): boolean {
+  return risk.kind === 'timeouts' ? risk.isRough : risk.mayEnd === true;
+}
+
+function describeOpenRisk({ graph }: Engine, { kind, station }: LoadRisk): GapItem {
+  const nodes = stationText(graph, station);
+  const question =
+    kind === 'timeouts'
+      ? `can answer most requests in time: by a rough estimate, they wait too long for ${nodes}`
+      : `can recover from an overload of ${nodes}: a switch takes load away for a while, so the overload may die out`;
+  return { id: leftToRuns(gapId('service-load')), lead: 'whether', rest: ` ${question}; a run can decide` };
 }
 
 /** @param advice what to do about a likely mistake, which no fix replaces. */
@@ -212,8 +216,8 @@ function addNodes(
     const complete = find(isComplete);
     const fixed = complete[0] && trials.systemAfter(complete[0]);
     // That size may only turn the error into "not checked".
-    const isOpen = fixed && cases.some((each) => assessIn(fixed, each).gaps.length > each.gaps.length);
-    const certain = isOpen ? find((assessment) => isComplete(assessment) && assessment.gaps.length === 0 && isCertain(assessment)) : [];
+    const isLeftOpen = fixed && cases.some((each) => assessIn(fixed, each).gaps.length > each.gaps.length);
+    const certain = isLeftOpen ? find((assessment) => isComplete(assessment) && assessment.gaps.length === 0 && isCertain(assessment)) : [];
     return [certain, complete].find(({ length }) => length > 0) ?? find(isFixed);
   };
 }

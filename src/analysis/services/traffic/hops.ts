@@ -81,6 +81,8 @@ export interface NodeLoad {
   /** For that and its waits, and for the same without the calls that have a limit and the workers that those can take. */
   readonly held?: Servicing;
   readonly unlimited?: Servicing;
+  /** Whether its workers make no calls. */
+  readonly isLeaf?: boolean;
   /** The call for which its workers wait longest, if they are too few. */
   readonly awaited?: Hop | undefined;
   /** The shortest timeout of the needs that lead to it. */

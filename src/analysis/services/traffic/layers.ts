@@ -206,6 +206,7 @@ class Round {
       cores,
       timeout,
       held,
+      isLeaf: !arrivals.some((each) => makesCalls(each, each.later)),
       awaited: held.cost * rate >= 1 ? this.findAwaited(arrivals) : undefined,
       ...(reserved > 0 && reserved < heldWorkers && { unlimited: serve(heldWorkers - reserved, holdUnlimited) }),
       error: Math.max(
@@ -234,9 +235,10 @@ class Round {
     return (this.flows.byLimit.get(hop)?.has(node) && hop.limits?.concurrency) || 0;
   }
 
-  private timeCalls({ station, at }: Arrivals, later: readonly Hop[], factor: number = 1): Delay {
+  private timeCalls(arrivals: Arrivals, later: readonly Hop[], factor: number = 1): Delay {
     const { graph, earlier } = this;
-    if (earlier === null || (station.behind[at]!.length === 0 && later.every((hop) => hop === emptyCall))) return noDelay;
+    const { station, at } = arrivals;
+    if (earlier === null || !makesCalls(arrivals, later)) return noDelay;
     const replies = [station.behind[at]!, later].map((hops) => latencyOf(graph, earlier(hops), [station.places[at]!], factor).reply);
     return bound(timeReply(chainReplies(replies)));
   }
@@ -244,6 +246,10 @@ class Round {
   private hasQueuesBehind(arrivals: Arrivals): boolean {
     return this.timeCalls(arrivals, arrivals.later).mean > (1 + notableWait) * this.timeCalls(arrivals, arrivals.later, 0).mean;
   }
+}
+
+function makesCalls({ station, at }: Arrivals, later: readonly Hop[]): boolean {
+  return station.behind[at]!.length > 0 || later.some((hop) => hop !== emptyCall);
 }
 
 function addTimes(first: ServiceTime, second: ServiceTime): ServiceTime {

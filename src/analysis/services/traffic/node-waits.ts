@@ -29,12 +29,14 @@ export function waitFor(servicing: Servicing, rate: number, revisits: Revisits =
 }
 
 /** Until a request has a worker and a core, or is rejected. */
-export function waitAtNode({ queue }: GraphNode, { cores, held, unlimited }: NodeLoad, rate: number, revisits: Revisits): Reply {
+export function waitAtNode({ queue }: GraphNode, { cores, held, unlimited, isLeaf }: NodeLoad, rate: number, revisits: Revisits): Reply {
   const first = held ?? cores;
   const shared = waitFor(first, rate, revisits);
   const reserved = unlimited ? waitFor(unlimited, rate, revisits) : shared;
   const wait = succeedAfter(reserved.mean < shared.mean ? reserved : shared);
   const forCore = held && cores.workers < held.workers ? waitFor(cores, rate, revisits) : noDelay;
+  // No core idles while a request waits for a worker, so the wait for a core covers both.
+  if (queue === undefined && isLeaf && forCore !== noDelay) return succeedAfter(forCore);
   if (queue === undefined) return chainReplies([wait, succeedAfter(forCore)]);
   // The queue rejects what the cores can't serve, so only the other workers are ahead of a request that has got one.
   const isSaturated = forCore !== noDelay && rate * cores.cost >= 1;

@@ -54,6 +54,13 @@ export function findSuccess(
   return timeout === null ? reply.success : reply.success * truncateDelay(reply.delay, timeout)[0];
 }
 
+/** Whether most attempts are in time if a rough estimate is too high by its whole error. */
+export function mayBeInTime(graph: ServiceGraph, hops: readonly Hop[], { timeout, clients }: Source): boolean {
+  const { error } = latencyOf(graph, hops, clients);
+  if (error === 1 || timeout === null) return false;
+  return findSuccess(graph, hops, { timeout: error < Infinity ? error * timeout : null, clients }) > 1 - mostRequests;
+}
+
 /** On any of its routes, while no node is busier than this. */
 export function mayTimeOut(graph: ServiceGraph, { component, timeout }: Source, utilization: number, detours?: Detours): boolean {
   if (timeout === null) return false;

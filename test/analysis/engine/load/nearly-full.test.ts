@@ -96,3 +96,32 @@ describe('a service whose workers wait for the failover of another', () => {
     expect(new Engine(system).assess(1, system.faultModels[0]!).pause.least).toBeGreaterThanOrEqual(20e9);
   });
 });
+
+describe('workers that share a nearly full core', () => {
+  const writeSearch = (workers: string, more = '') => `node index[2] (capacity: 122/s, cpu: 1ms${workers})
+    workload users { call Shop with (rate: 80/s, timeout: 1s) }
+    service Shop { needs Search, Suggest, Rank }  service Search { needs serving(index) }
+    service Suggest { needs serving(index) }  service Rank { needs serving(index) }  ${more}`;
+  const findLate = (lines: string) => replaysOf(systemOf(lines)).findings.find(({ code }) => code === 'DS3909')?.numbers?.late;
+
+  test('wait no longer than the core alone would make them, if they make no calls', () => {
+    expect(findLate(writeSearch(', workers: 16'))).toBeCloseTo(findLate(writeSearch('')) as number, 2);
+    expect(loadOf(systemOf(writeSearch(', workers: 16'))).replays()).toEqual([['DS3909', 'harm']]);
+  });
+
+  test('leave it open whether most calls time out, if only a rough estimate says so', () => {
+    const { replays, gaps } = loadOf(
+      systemOf(`zone us, asia  node web[3] in asia (capacity: 100/s, cpu: 1ms, workers: 16)
+        node db in asia (capacity: 1386/s, cpu: 1ms, queue: 500ms)
+        node index[2] in [us, asia] (capacity: 122/s, cpu: 1ms, workers: 16)
+        node ranks[2] in us (capacity: 286/s, cpu: 1ms, workers: 16)
+        workload users { call Shop with (rate: 80/s, timeout: 1s) }
+        service Shop { needs serving(db, calls: 0.5), serving(db, calls: 0.5, behind: web, hits: 13%), Ledger, Search }
+        service Ledger { needs serving(db), serving(db, key: zipf(10, 1)), Shop, Search }
+        service Search { needs serving(index), serving(ranks)  prefers serving(db, calls: 2) }
+        dependencies of index { needs Ledger }  dependencies of db { verifies Ledger }`),
+    );
+    expect(replays().filter(([code]) => code === 'DS3909')).toEqual([]);
+    expect(gaps).toContainEqual(expect.stringContaining('most requests in time'));
+  });
+});
