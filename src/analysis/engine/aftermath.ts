@@ -1,9 +1,12 @@
 import { OutOfWork } from '../../base/work.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
 import { boundCatchUp, listImpatientCalls } from '../facts/backlog.ts';
+import { longestPartition } from '../facts/longest-partition.ts';
 import { type LoadSubject, lastingLoad, loadsAfter, skipsOutages } from '../facts/overload.ts';
 import { boundResend } from '../facts/resends.ts';
+import { slownessOf } from '../facts/slow-members.ts';
 import { boundSingleFailover } from '../facts/worst-pause.ts';
+import { worstTiming } from '../facts/worst-timing.ts';
 import { componentOf } from '../needs/service-graph.ts';
 import { acceptanceOf } from '../rules/accept.ts';
 import type { Aftermath } from './assessment.ts';
@@ -24,10 +27,14 @@ export function doubtAftermath(subject: LoadSubject, rules: DeploymentRules, pau
   const timeout = findLeastTimeout(system, deployment, model);
   if (timeout === Infinity) return null;
   const stop = Math.max(resumed, pause(), ...rules.riskedStops.map(({ time }) => time).filter(Number.isFinite));
-  if (stop <= timeout || stop > limit) return null;
+  // The others go on without a member that is paused or cut off, but its calls pile up all the same.
+  const paused = worstTiming('pause', rules.facts, deployment.members);
+  const stall = { length: Math.max(stop, paused, longestPartition({ model }) ?? 0), pause: paused, slowness: slownessOf(rules.facts) };
+  if (stall.length <= timeout || stop > limit) return null;
   const reduced = skipsOutages(subject) ? [] : loadsAfter(subject, model).loads.map(({ load }) => load);
-  const time = stop + Math.max(...[lastingLoad(subject), ...reduced].map((load) => boundCatchUp(load, deployment, stop, timeout)));
-  return time > limit ? { ...common, cause: 'backlog', stop, time } : null;
+  const catchUp = Math.max(...[lastingLoad(subject), ...reduced].map((load) => boundCatchUp(load, deployment, stall, timeout)));
+  const time = stop + catchUp;
+  return time > limit ? { ...common, cause: 'backlog', stop: stall.length, time } : null;
 }
 
 /** How long a partition or a pause leaves no quorum, and when the protocol has resumed: a partition also loses messages. */

@@ -300,7 +300,7 @@ export type Gap =
   | { readonly kind: 'stopped-alternative'; readonly origin: number; readonly isLeader?: boolean }
   | { readonly kind: 'requirement'; readonly origin: number; readonly requirement: Requirement };
 
-/** A deployment stops for `stop` ns, and may be down for `time` ns until it has repeated lost messages, or worked off its backlog. */
+/** A deployment or member stops for `stop` ns. It may be down for `time` ns until it has repeated lost messages or cleared a backlog. */
 export interface Aftermath {
   readonly kind: 'aftermath';
   readonly origin: number;

@@ -9,6 +9,15 @@ interface Queue {
   readonly background: number;
 }
 
+/** Times are in ns. */
+export interface Stall {
+  readonly length: number;
+  /** For how long a member is paused, so that the protocol's own messages pile up too. */
+  readonly pause?: number;
+  /** How many times slower a node can be. */
+  readonly slowness?: (node: number) => number;
+}
+
 /** The calls to a deployment that can pile up in its queues, and fail there. Timeouts are in ns. */
 export function listImpatientCalls(system: System, { index }: Deployment): { readonly workload: string; readonly timeout: number }[] {
   if (!hasLastingLoad(system)) return [];
@@ -25,12 +34,13 @@ export function countAttempts({ timeout, rate, retries }: WorkloadCall, wait: nu
 }
 
 /**
- * For how many ns after a stop of `stop` ns the answers of a deployment may come later than `timeout`. It assumes that the protocol keeps
+ * For how many ns after a stall the answers of a deployment may come later than `timeout`. It assumes that the protocol keeps
  * every attempt, and serves them in their order. This is the fluid model of a queue, as for services.
  */
-export function boundCatchUp(load: SystemLoad, deployment: Deployment, stop: number, timeout: number): number {
-  const times = listQueues(load, deployment).map((queue) => {
-    const backlog = stop * sumArrivals(load, queue, stop);
+export function boundCatchUp(load: SystemLoad, deployment: Deployment, stall: Stall, timeout: number): number {
+  const { length, pause = 0, slowness = () => 1 } = stall;
+  const times = listQueues(load, deployment, slowness).map((queue) => {
+    const backlog = length * sumArrivals(load, queue, length) + pause * queue.background;
     const excess = backlog - timeout * (1 - queue.background);
     if (excess <= 0) return 0;
     const spare = 1 - queue.background - sumArrivals(load, queue, Infinity);
@@ -45,11 +55,16 @@ function sumArrivals({ calls }: SystemLoad, { shares }: Queue, wait: number): nu
   return (1 + estimateMargin) * parts.reduce((sum, part) => sum + part, 0);
 }
 
-function listQueues({ calls, nodes, lines, ceilings }: SystemLoad, { index }: Deployment): Queue[] {
+function listQueues({ calls, nodes, lines, ceilings }: SystemLoad, { index }: Deployment, slowness: (node: number) => number): Queue[] {
   const ownRates = calls.map(({ call, openRate }) => (call.deployment === index ? openRate : 0));
   const blocks = ceilings
     .filter(({ deployment, rate }) => deployment === index && rate > 0)
     .map(({ rate, utilisation }): Queue => ({ shares: ownRates.map((own) => (utilisation * own) / rate), background: 0 }));
-  const queues: Queue[] = [...nodes.flatMap(({ limits }) => limits), ...lines(), ...blocks];
+  const ofNodes = nodes.flatMap(({ node, limits }) => limits.map((limit) => slowDown(limit, slowness(node))));
+  const queues: Queue[] = [...ofNodes, ...lines(), ...blocks];
   return queues.filter(({ shares }) => shares.some((share, at) => share > 0 && ownRates[at]! > 0));
+}
+
+function slowDown({ shares, background }: Queue, factor: number): Queue {
+  return { shares: shares.map((share) => factor * share), background: factor * background };
 }

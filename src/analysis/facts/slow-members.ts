@@ -7,7 +7,7 @@ import type { Facts } from './facts.ts';
 import { slowestBetween } from './slowest.ts';
 
 /** The maximum slowdown factor of each member, or 1 if no timing fault affects it. */
-function slownessOf({ family }: Facts): (node: number) => number {
+export function slownessOf({ family }: Facts): (node: number) => number {
   const most = new Map<number, number>();
   for (const budget of family.model?.budgets ?? []) {
     if (budget.kind !== 'timing' || budget.count === 0) continue;

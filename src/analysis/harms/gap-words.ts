@@ -37,10 +37,10 @@ export function conditionOf(graph: ServiceGraph, { origins, limit }: Extract<Gap
 }
 
 function describeAftermath(name: string, { cause, stop, time }: Extract<Gap, { kind: 'aftermath' }>): string {
-  const lead = `${name} can stop for ${formatDuration(roundTo(stop, 3))}, and`;
-  if (time === Infinity) return `${lead} retries may then keep it overloaded`;
-  const reason = cause === 'resend' ? 'the wait for its timers' : 'the calls that pile up';
-  return `${lead} ${reason} may extend that to ${formatDuration(roundTo(time, 3))}`;
+  const format = (duration: number): string => formatDuration(roundTo(duration, 3));
+  if (cause === 'resend') return `${name} can stop for ${format(stop)}, and the wait for its timers may extend that to ${format(time)}`;
+  const result = time === Infinity ? 'retries may then keep it overloaded' : `its answers may be late for ${format(time)}`;
+  return `calls to ${name} can pile up for ${format(stop)}, and ${result}`;
 }
 
 /** Why something is unknown, as a clause. */

@@ -40,7 +40,7 @@ test('the time to catch up covers that of a played queue', async () => {
           node server (cpu: ${work}s)  node app  run Echo on server
           workload users on app { call Ask() to server with (rate: ${queue.rate}/s, timeout: ${queue.timeout}s, retries: ${queue.retries}) }
         }`);
-      const bound = boundCatchUp(systemLoad(system), system.deployments[0]!, queue.stop * 1e9, queue.timeout * 1e9) / 1e9;
+      const bound = boundCatchUp(systemLoad(system), system.deployments[0]!, { length: queue.stop * 1e9 }, queue.timeout * 1e9) / 1e9;
       const played = playQueue(queue);
       late += Number(played > 0 && bound < Infinity);
       expect(Math.min(played, 1900)).toBeLessThanOrEqual(bound + 1 / queue.rate);

@@ -118,6 +118,12 @@ const retryingLedger = (retries: number, goal = ''): string => `import Pbft from
     ${goal}
   }`;
 
+const pausedLedger = (cpu: string): string => `import Pbft from "dsys/consensus/pbft"
+  system S {
+    node db[4] (cpu: ${cpu})  node app  ${timing}  faults F { pause 1 of db with (for: 15s) }  run Pbft on db
+    workload users on app { call Submit(command: unique) to db[0] with (rate: 1/s, timeout: 2s, retries: 2) }
+  }`;
+
 const tightGoal = 'requires downtime(Pbft) <= 65s';
 
 const slowGossip = (step: string): string => `import Tendermint from "dsys/consensus/tendermint"
@@ -145,6 +151,7 @@ describe.each([
   ['an election after a split between members and their relays', behindRelays('58s'), behindRelays('20s'), 'breaks'],
   ['a stated rate that stays on a slow node', sharedStore('db'), sharedStore('index'), 'breaks'],
   ['retries that pile up in a stop', retryingLedger(4), retryingLedger(0), 'breaks'],
+  ['retries that pile up at a paused member', pausedLedger('50ms'), pausedLedger('1ms'), 'breaks'],
   ['retries that pile up beyond a goal', retryingLedger(4, tightGoal), retryingLedger(0, tightGoal), 'breaks'],
   ['votes that are repeated long after a split', slowGossip('12s'), slowGossip('1s'), 'breaks'],
   ['a split that is shorter than the wait for a view change', splitLedger('50s'), splitLedger('1s'), 'breaks'],
