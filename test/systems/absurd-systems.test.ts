@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { judge } from '../support/promises.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
 import { absurdities, type Sane } from './absurdities.ts';
-import { type Design, named, requiredLeavesOf } from './design.ts';
+import { type Design, leavesOf, named, requiredLeavesOf } from './design.ts';
 import { type Ordinary, ordinarySystems } from './ordinary.ts';
 import { protocols } from './protocols.ts';
 import { runnableTextOf } from './runnable.ts';
@@ -18,8 +18,10 @@ function fromOrdinary({ text, store, service, relays }: Ordinary & { readonly te
 function fromDesign(design: Design, relays: number, callsService: boolean): Sane | null {
   const [service] = design.services;
   const leaves = service?.lines.flatMap(({ edge, need }) => (edge === 'needs' ? requiredLeavesOf(need) : [])) ?? [];
+  // Any `serving` item of a service says how often it calls those nodes.
+  const allLeaves = service?.lines.flatMap(({ need }) => leavesOf(need)) ?? [];
   const isCalled = (name: string) =>
-    leaves.every((leaf) => leaf.name !== name || leaf.kind !== 'called' || (leaf.calls >= 1 && !leaf.cache));
+    allLeaves.every((leaf) => leaf.name !== name || leaf.kind !== 'called' || (leaf.calls >= 1 && !leaf.cache));
   const deployment = design.deployments.find(({ protocol }) => protocols[protocol].source !== undefined);
   const group = callsService
     ? leaves.flatMap(({ name }) => (isCalled(name) && named(design.groups, name)) || [])[0]

@@ -26,7 +26,6 @@ interface Call {
   readonly target: string | null;
 }
 
-const faultTime = 40;
 const minute = 60;
 const moreSeeds = [200, 300, 400, 500, 600];
 
@@ -63,6 +62,7 @@ function judgeFaults(system: Ordinary): Health[] {
 /** All turns have the same seed, and so the same leader. One of them hits it. */
 function judgeSeed(system: Ordinary, all: readonly Faults[], seed: number): Health[] {
   const longest = Math.max(0, ...system.budgets.map((budget) => ('lasts' in budget && budget.lasts) || 0));
+  const faultTime = findFaultTime(system);
   const end = faultTime + Math.max(longest, findLimit(system)) + findSlack(system) + 20;
   const scenarios = all.map(({ actions }, at) => {
     const lines = actions.map((action) => `at ${faultTime}s ${action}`).join('  ');
@@ -148,26 +148,30 @@ function listCalls({ kind, time, link, peer, nodes, annex }: Trace): Call[] {
   }));
 }
 
+/** No promise covers the cold start, which lasts until the first election. */
+const findFaultTime = ({ store }: Ordinary): number => Math.max(40, 2 * (store?.patience ?? 0) + 10);
+
 const findLimit = ({ downtime }: Ordinary): number => downtime ?? minute;
 
 /** A caller learns that it is served again only from a call that draws a working target. */
 const findSlack = ({ caller }: Ordinary): number => 5 / caller.rate;
 
-function measureSilence(calls: readonly Call[], end: number): number {
+function measureSilence(system: Ordinary, calls: readonly Call[], end: number): number {
+  const faultTime = findFaultTime(system);
   const answers = calls.flatMap(({ answer }) => (answer !== null && answer > faultTime && answer < end ? answer : []));
   const times = [faultTime, ...answers.sort((a, b) => a - b), end];
   return Math.max(...times.slice(1).map((time, at) => time - times[at]!));
 }
 
 function judgeSilence(system: Ordinary, calls: readonly Call[], end: number): Health[] {
-  const silence = measureSilence(calls, end);
+  const silence = measureSilence(system, calls, end);
   return compare(silence - findLimit(system), findSlack(system), `no answer for ${silence.toFixed(1)}s`);
 }
 
 function judgeShare(system: Ordinary, calls: readonly Call[], hit: readonly string[], end: number): Health[] {
   const { caller, successPercent } = system;
-  const silence = measureSilence(calls, end);
-  const ended = calls.filter(({ start }) => start >= faultTime && start + caller.timeout * (caller.retries + 1) < end);
+  const silence = measureSilence(system, calls, end);
+  const ended = calls.filter(({ start }) => start >= findFaultTime(system) && start + caller.timeout * (caller.retries + 1) < end);
   const counted = successPercent === null ? ended.filter(({ target }) => target === null || !hit.includes(target)) : ended;
   // Only the goal of an operation counts the calls during an outage that is allowed.
   const excused =

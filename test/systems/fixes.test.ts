@@ -7,7 +7,7 @@ import { Workspace } from '../../src/language/frontend/workspace.ts';
 import type { CheckedSystem } from '../../src/pipeline/api.ts';
 import { checkFile } from '../../src/pipeline/check.ts';
 import { check } from '../analysis/engine/commands.ts';
-import { casesOf, scaleToSample } from '../support/tries.ts';
+import { casesOf, moreCasesThan, scaleToSample } from '../support/tries.ts';
 import { packedTextOf } from './print-parts.ts';
 import { systems } from './systems.ts';
 
@@ -35,19 +35,19 @@ function listScores({ services, cards }: CheckedSystem) {
 
 test('no offered fix worsens any score', async () => {
   let tried = 0;
-  await fc.assert(
-    fc.property(systems, (design) => {
-      const text = packedTextOf(design);
-      const { checked, errors } = check(text, true);
-      const before = listScores(checked);
-      for (const fixed of new Set(errors.flatMap(({ fixes = [] }) => fixes.map(({ edits }) => withEdits(text, edits))))) {
-        const worse = [...listScores(check(fixed).checked)].filter(([key, score]) => score > 1.05 * (before.get(key) ?? Infinity));
-        expect(worse, fixed).toEqual([]);
-        tried++;
-      }
-    }),
-    casesOf(scaleToSample(1500), scaleToSample(225)),
-  );
+  const law = fc.property(systems, (design) => {
+    const text = packedTextOf(design);
+    const { checked, errors } = check(text, true);
+    const before = listScores(checked);
+    for (const fixed of new Set(errors.flatMap(({ fixes = [] }) => fixes.map(({ edits }) => withEdits(text, edits))))) {
+      const worse = [...listScores(check(fixed).checked)].filter(([key, score]) => score > 1.05 * (before.get(key) ?? Infinity));
+      expect(worse, fixed).toEqual([]);
+      tried++;
+    }
+  });
+  const cases = casesOf(scaleToSample(1500), scaleToSample(225));
+  await fc.assert(law, cases);
+  if (tried <= scaleToSample(20)) await fc.assert(law, { ...moreCasesThan(cases), numRuns: cases.numRuns });
   expect(tried).toBeGreaterThan(scaleToSample(20));
 }, 600_000);
 
