@@ -180,3 +180,11 @@ test('the what-if names the callers that a failure leaves without an answer', ()
   const answerTo = (name: string) => answersTo(map!, { nodes: [system.nodes.find((node) => node.name === name)!.index] })[0]!.text;
   expect(['r[0]', 'r[1]', 'user'].map((name) => answerTo(name).includes('no answer for `users`'))).toEqual([true, false, false]);
 });
+
+test('a run shows the traffic that a relay drops on one of two equal routes', () => {
+  const { findings, run } = replaysOf(`system S {
+    node a  node relay  node b  link a + b -- relay with (latency: 1ms)  link a -- b with (latency: 2ms)
+    traffic a -> b with (rate: 1Mbps)  faults F { omission 1 of relay }
+  }`);
+  expect(findings.map(({ code, replay }) => [code, run(replay).outcome])).toEqual([['DS3902', 'harm']]);
+});

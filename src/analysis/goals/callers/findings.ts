@@ -44,7 +44,11 @@ export function describeOutage(system: System, caller: Caller, model: FaultModel
 function advise(system: System, { line }: Caller, outage: CallerOutage, limit: OutageLimit): string {
   const { route, targets } = outage;
   if (route && route.reroute < Infinity) return `Lower \`reroute\` below ${formatTime(limit.time)}`;
-  if (route) return `Routes only avoid a relay that is down. Add \`link ${nodeNames(system, [route.from, route.to]).join(' -- ')}\``;
+  if (route) {
+    const link = `\`link ${nodeNames(system, [route.from, route.to]).join(' -- ')}\``;
+    const isLinked = graphOf(system.network, system.nodes.length).out[route.from]!.includes(route.to);
+    return `Routes only avoid a relay that is down. ${isLinked ? `Give ${link} the lowest \`metric\`` : `Add ${link}`}`;
+  }
   const [from] = nodeNames(system, [outage.from]);
   const { working, reached } = findReachedTargets(system, outage);
   const hasOthers = line !== undefined && targets.length < listServers(system, line).length;

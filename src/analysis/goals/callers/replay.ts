@@ -21,7 +21,11 @@ function measureCaller(system: System, caller: Caller, outage: CallerOutage, { t
   const { workload, callee, line } = caller;
   const subject = { kind: 'caller', name: nameCaller(system, caller, outage) } as const;
   const [node = '', target] = nodeNames(system, [outage.from, ...outage.targets.slice(0, 1)]);
-  if (callee === null) return { kind: 'network', subject, expectations: [`stays_connected(${node} + ${target})`], isHarm: true };
+  if (callee === null) {
+    // `traffic` spreads over all equal routes, so a relay can drop some of it although the nodes stay connected.
+    const lost = outage.route?.reroute === Infinity ? ['link_utilization <= 100%'] : [];
+    return { kind: 'network', subject, expectations: [`stays_connected(${node} + ${target})`, ...lost], isHarm: true };
+  }
   const called = line?.operation ?? subjectAt(system, callee).name;
   const hasOtherCalls = countCalled(system, subject.name) > 1;
   const calls = { metric: `${workload}${hasOtherCalls ? `.${called}` : ''}`, node, limit: time };
