@@ -120,8 +120,12 @@ function uploadMargin(samples: Samples, question: Question & { readonly kind: 'u
   const first = starts[0]!;
   const isDone = first.latest + spansOf(samples, first).last < scenario.duration;
   const control = degree * controlBytes * (count.high * starts.length + scenario.duration / 1e9);
+  const copies = lowest(samples, question, first);
+  // Chance decides whom a node asks, so a few nodes may be asked far less often than in any sample.
+  const { length } = question.nodes;
+  const least = spread.asks && 2 * length < spread.deployment.members.length ? likelyCount(copies * length).low / length : copies;
   return {
-    low: isAdaptive || !isDone ? 0 : count.low * first.bytes * lowest(samples, question, first),
+    low: isAdaptive || !isDone ? 0 : count.low * first.bytes * least,
     high: count.high * sumOf(starts.map((start) => start.bytes * most(start))) + control,
   };
 }
