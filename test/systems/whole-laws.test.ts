@@ -5,6 +5,7 @@ import { Engine } from '../../src/analysis/engine/engine.ts';
 import { Planner } from '../../src/analysis/engine/recovery/planner.ts';
 import type { FaultModel } from '../../src/language/model/system.ts';
 import { summaryOf } from '../../src/pipeline/summary.ts';
+import { goneNodes } from '../../src/theory/quorums/fault-sets.ts';
 import { check } from '../analysis/engine/commands.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
 import { type Cells, cardOf, cellsOf, findWorstLatency } from './cells.ts';
@@ -96,7 +97,12 @@ test('telling twins apart changes no cell, and no worst latency', async () => {
     for (const { name: service } of design.services) {
       for (const { name: model } of design.models) {
         if ((distinct![`${service}: goals for load mean under ${model}`] ?? 'open') === 'open') continue;
-        const [few, all] = cards.map((card) => findWorstLatency(card, service, model)!.value);
+        const worst = cards.map((card) => findWorstLatency(card, service, model)!);
+        // The mean then counts a client that is down, and the goal stays open if the others miss it.
+        const { system } = cards[1]!;
+        const clients = system.traffic!.flatMap((source) => source.clients);
+        if (worst.some(({ sample }) => goneNodes(system, sample.faults).some((node) => clients.includes(node)))) continue;
+        const [few, all] = worst.map(({ value }) => value);
         // Both are infinite in an overload.
         expect(few === all ? 1 : few! / all!, `${service} under ${model}`).toBeCloseTo(1, 4);
       }
@@ -125,7 +131,9 @@ test('a check with its summary has one engine for the system, and plans for no d
       const faults = (planner as unknown as Searching).keyOf(disaster);
       // A deployment has clusters of its own, even if a service needs nothing else.
       const deployments = [...users.keys()].filter((user) => user >= system.services.length);
-      return JSON.stringify([planner.model.name, planner.waitsForRepairs, deployments, scope.components, scope.watched, faults, figures]);
+      // So has an item that is only preferred.
+      const owners = [deployments, [...users.values()].some(({ length }) => length > 0)];
+      return JSON.stringify([planner.model.name, planner.waitsForRepairs, owners, scope.components, scope.watched, faults, figures]);
     });
     expect(keys.filter((key, at) => keys.indexOf(key) < at)).toEqual([]);
     played += keys.length;

@@ -198,8 +198,11 @@ export class ServiceTrials {
     }, Infinity);
   }
 
-  /** The standbys that the service falls back to without a promotion, while their original is out for longer than the goal allows. */
-  unpromoted(): Gap[] {
+  /**
+   * The standbys that the service falls back to without a promotion, while their original is out for longer than the goal allows.
+   * @param isComplete whether these are all disasters.
+   */
+  unpromoted(isComplete: boolean): Gap[] {
     const { graph } = this.planner.clusters;
     const rto = this.goal?.rto ?? Infinity;
     const needed = graph.copies ? neededBy(graph, this.service) : [];
@@ -218,7 +221,7 @@ export class ServiceTrials {
           return bypassed.some((need) => waitOf(timeline, need).time > rto || !outageAtStart(timeline).holds(need));
         });
       };
-      return this.most.some(isLate) ? { kind: 'unpromoted', origin: copy.component } : [];
+      return !isComplete || this.most.some(isLate) ? { kind: 'unpromoted', origin: copy.component } : [];
     });
   }
 
