@@ -17,14 +17,14 @@ export function writeGrowingSystem(services: number): string {
 
 system Company {
   // East serves, and west is a warm standby.
-  zone east { zone east_a, east_b, east_c (mtbf: 730d, mttr: 2h) }
-  zone west { zone west_a, west_b, west_c (mtbf: 730d, mttr: 2h) }
+  zone east (mtbf: 36500d, mttr: 2h) { zone east_a, east_b, east_c (mtbf: 730d, mttr: 2h) }
+  zone west (mtbf: 36500d, mttr: 2h) { zone west_a, west_b, west_c (mtbf: 730d, mttr: 2h) }
   faults ZoneLoss { outage any zone }
 
   node login[6] across east (mtbf: 60d, mttr: 2min)
   node idp[2] across east (${machine})
   node broker[3] across east (${machine})
-  run RDS(multi_az: true) as accounts on idp
+  run RDS(multi_az: true, failover: 40s) as accounts on idp
   run Kafka(replication_factor: 3, min_insync_replicas: 2, rack_aware: true) as events on broker
   service SignIn { needs atleast(2, login), accounts }
 ${teams.join('')}}
@@ -47,8 +47,8 @@ function writeTeam(team: number): string {
   node sql_dr${team}[2] across west (${machine})
   node redis${team}[3] across east (${machine})
   node data${team}[3] across east (${machine})
-  run RDS(multi_az: true) as db${team} on sql${team}
-  run RDS(multi_az: true) as db_dr${team} on sql_dr${team}
+  run RDS(multi_az: true, failover: 40s) as db${team} on sql${team}
+  run RDS(multi_az: true, failover: 40s) as db_dr${team} on sql_dr${team}
   run Redis as cache${team} on redis${team}
   run ${otherStores[team % otherStores.length]} as store${team} on data${team}
   standby db_dr${team} of db${team} (lag: 20s, failover: 10min)
