@@ -18,9 +18,6 @@ const commands: Readonly<Record<string, readonly string[]>> = {
   tiny: ['test'],
 };
 
-/** Its generated runs exceed their budget. */
-const statuses: Readonly<Record<string, number>> = { 'own-protocol': 3 };
-
 const maxRatios: Readonly<Record<string, number>> = { 'million-requests': 0.35 };
 const maxRatiosOfFirstRuns = { 'kademlia-churn': 0.5, 'gossipsub-2000': 0.5, 'pow-1000': 0.5, 'bft-100': 0.75 };
 
@@ -38,8 +35,8 @@ function argumentsOf(name: string, command: readonly string[]): string[] {
 }
 
 /** The builds run in turns, and the pair with the median ratio counts. */
-function measure(args: readonly string[], status: number = 0): Pair {
-  const measurePair = (): Pair => ({ now: measureOnce(args, status), before: release ? measureOnce(args, 0, release) : undefined });
+function measure(args: readonly string[]): Pair {
+  const measurePair = (): Pair => ({ now: measureOnce(args, 0), before: release ? measureOnce(args, 0, release) : undefined });
   const first = measurePair();
   if ((first.before ?? first.now).seconds > shortSeconds) return first;
   const ratioOf = ({ now, before }: Pair): number => now.seconds / (before?.seconds ?? 1);
@@ -55,7 +52,7 @@ function compare(name: string, unit: string, value: number, before: number | und
 for (const cli of [undefined, release]) measureOnce(argumentsOf('tiny', ['test']), 0, cli);
 
 const pairs = Object.entries(commands).map(([name, command]) => {
-  const { now, before } = measure(argumentsOf(name, command), statuses[name]);
+  const { now, before } = measure(argumentsOf(name, command));
   compare(`${command.join(' ')} ${name}`, 'CPU-s', now.seconds, before?.seconds, maxRatios[name] ?? 1);
   compare(`${command.join(' ')} ${name}, peak memory`, 'MB', now.peakMegabytes, before?.peakMegabytes, 1.1);
   return { now, before };
