@@ -142,6 +142,16 @@ describe('a service', () => {
     expect(resultsIn(text)[0]!.verdicts[0]?.notChecked).toContain('only `lost_writes` measures');
   });
 
+  test.each(['crash(relay)', 'outage(pipe)'])('a deployment is not left out if `%s` can part its members', (fault) => {
+    const text = `import Raft from "dsys/consensus/raft"
+      system S {
+        node db[3] (forwards: false)  node relay[2] (forwards: true)  link db[0] + db[1] + db[2] -- relay[0]  link trunk = relay[0] -- relay[1]
+        domain duct pipe = trunk  run Raft on db  service Shop { needs Raft }
+        scenario T (duration: 10s, seeds: 1, deployments: affected) { at 5s ${fault}  expect downtime(Shop) <= 1min }
+      }`;
+    expect(resultsIn(text)[0]!.verdicts.filter(({ isNote }) => isNote)).toEqual([]);
+  });
+
   test('a deployment that is left out is named, and none of its properties passes', () => {
     const text = shop(service, 'at 30s crash(db, for: 5s)  expect downtime(Checkout) <= 1min', ', workloads: none, deployments: affected');
     const { verdicts } = resultsIn(text)[0]!;

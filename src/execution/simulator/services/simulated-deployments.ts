@@ -4,6 +4,7 @@ import { reliedOnBy } from '../../../analysis/services/stores.ts';
 import { WeakMemo } from '../../../base/memo.ts';
 import { ifDecided } from '../../../base/work.ts';
 import type { PlainAction } from '../../../language/model/builtins/fault-actions.ts';
+import { listLinksIn } from '../../../language/model/cut-links.ts';
 import type { Scenario } from '../../../language/model/scenario.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
 import { linksOf } from '../network/links.ts';
@@ -31,7 +32,7 @@ export function leftOutDeployments(system: System, scenario: Scenario): Readonly
   });
 }
 
-/** Whether the scenario's faults all hit other nodes, and it has no clients. The deployment then runs as it would without faults. */
+/** Whether the scenario's faults all miss its nodes and routes, and it has no clients. The deployment then runs as it would without faults. */
 export function isUndisturbed(system: System, scenario: Scenario, index: number): boolean {
   const hasClients = scenario.calls.length > 0 || (scenario.workloads === 'all' && system.workloads.length > 0);
   return !hasClients && !losesMessages(system, scenario) && !isHit(system, scenario, index);
@@ -88,9 +89,16 @@ function isHit(system: System, scenario: Scenario, index: number): boolean {
   const { members, over } = system.deployments[index] as Deployment;
   // Even without faults, its connections can fail it.
   if (over !== undefined) return true;
-  const reaches = (action: PlainAction): boolean => targetsOf(system, action)?.some((node) => members.includes(node)) ?? true;
+  const reaches = (action: PlainAction): boolean =>
+    (members.length > 1 && mayChangeRoutes(system, action)) || (targetsOf(system, action)?.some((node) => members.includes(node)) ?? true);
   if (scenario.actions.length === 0 || scenario.actions.some(({ action }) => reaches(action))) return true;
   return usedBy(system, index).some((used) => isHit(system, scenario, used));
+}
+
+function mayChangeRoutes(system: System, action: PlainAction): boolean {
+  if (action.kind === 'outage' && listLinksIn(system, [action.zone]).length > 0) return true;
+  const { complete, hosts } = system.network;
+  return !complete && (targetsOf(system, action) ?? []).some((node) => !hosts?.[node]);
 }
 
 /** Null if it can reach any node, as network faults and lies can. */
