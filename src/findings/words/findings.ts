@@ -121,7 +121,7 @@ export function writeWhy(finding: Finding): string | undefined {
 }
 
 /** A further harm with more facts or words keeps only the decisive fact. */
-const maxFurther = { facts: 3, words: 48 };
+const maxFurther = { facts: 3, words: 48, characters: 300 };
 
 /** It repeats neither the subject, trigger, facts and help of the finding, nor the outcome that was told just before. */
 function describeOther({ explanation, help }: FurtherHarm, finding: Finding, previous: Explanation | undefined): string {
@@ -139,7 +139,9 @@ function describeOther({ explanation, help }: FurtherHarm, finding: Finding, pre
   const tell = (kept: readonly Fact[]): string => [lead, ...kept.map(describeFact), ...advice].join(' ');
   if (isTold && untold.length === 0) return help;
   const isLong = untold.length > maxFurther.facts || tell(untold).split(' ').length > maxFurther.words;
-  return tell(isLong && untold.length > 1 ? [findDecisiveFact({ facts: untold }) as Fact] : untold);
+  const text = tell(isLong && untold.length > 1 ? [findDecisiveFact({ facts: untold }) as Fact] : untold);
+  // Such a long help names the cause itself.
+  return text.length > maxFurther.characters && advice.join('').length > text.length / 2 ? tell([]) : text;
 }
 
 function isOutcomeOf({ outcome: told, facts }: Explanation, outcome: Outcome): boolean {
