@@ -124,6 +124,12 @@ const pausedLedger = (cpu: string): string => `import Pbft from "dsys/consensus/
     workload users on app { call Submit(command: unique) to db[0] with (rate: 1/s, timeout: 2s, retries: 2) }
   }`;
 
+const busyLeader = (rate: string): string => `import Raft from "dsys/consensus/raft"
+  system S {
+    node db[3] (cpu: 20ms)  node app  ${timing}  run Raft(heartbeat: 500ms, election: 2s..4s) on db
+    workload users on app { call Submit(command: unique) to any(db) with (rate: ${rate}, timeout: 2s, retries: 4) }
+  }`;
+
 const tightGoal = 'requires downtime(Pbft) <= 65s';
 
 const slowGossip = (step: string): string => `import Tendermint from "dsys/consensus/tendermint"
@@ -152,6 +158,7 @@ describe.each([
   ['a stated rate that stays on a slow node', sharedStore('db'), sharedStore('index'), 'breaks'],
   ['retries that pile up in a stop', retryingLedger(4), retryingLedger(0), 'breaks'],
   ['retries that pile up at a paused member', pausedLedger('50ms'), pausedLedger('1ms'), 'breaks'],
+  ['an overload that is only estimated', busyLeader('20/s'), busyLeader('1/s'), 'breaks'],
   ['retries that pile up beyond a goal', retryingLedger(4, tightGoal), retryingLedger(0, tightGoal), 'breaks'],
   ['votes that are repeated long after a split', slowGossip('12s'), slowGossip('1s'), 'breaks'],
   ['a split that is shorter than the wait for a view change', splitLedger('50s'), splitLedger('1s'), 'breaks'],

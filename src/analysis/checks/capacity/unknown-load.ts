@@ -4,10 +4,18 @@ import { gapId } from '../../../findings/gap-names.ts';
 import { usesCores } from '../../../language/model/payloads.ts';
 import type { Deployment, FaultModel, System } from '../../../language/model/system.ts';
 import { takingPart } from '../../../language/model/uses.ts';
-import { type CallLoad, hasTooManyRoutes, isLeftOpen, isLeftToRuns, type SystemLoad } from '../../facts/load.ts';
+import {
+  type CallLoad,
+  hasTooManyRoutes,
+  isLeftOpen,
+  isLeftToRuns,
+  type LineLoad,
+  type NodeLoad,
+  type SystemLoad,
+} from '../../facts/load.ts';
 import type { NodeDoubt } from '../../facts/load-doubts.ts';
 import { listLoadDoubts } from '../../facts/load-doubts.ts';
-import { busyAccess, closeIn } from '../../facts/overload.ts';
+import { busyAccess, closeIn, isSurelyOverloaded, overloadedIn } from '../../facts/overload.ts';
 import { callName, coreTime, nodeName } from '../../wording/capacity-words.ts';
 import { deploymentName } from '../../wording/words.ts';
 import type { SystemUnderCheck } from '../system-check.ts';
@@ -65,14 +73,15 @@ function describeUncounted(system: System, load: CallLoad): string | null {
  * @param after the fault model that leaves this load, and the load without faults.
  */
 export function reportCloseLoads(
-  { system, notChecked }: SystemUnderCheck,
+  checked: SystemUnderCheck,
   load: SystemLoad,
   after: { readonly before: SystemLoad; readonly model: FaultModel } | null,
 ): void {
+  const { system, notChecked } = checked;
   for (const run of system.deployments) {
-    const doubt = describeDoubt(system, load, run);
+    const doubt = describeDoubt(checked, load, run);
     const operation = load.calls.find(({ call }) => call.deployment === run.index)?.call.operation;
-    if (doubt === null || operation === undefined || (after && describeDoubt(system, after.before, run) !== null)) continue;
+    if (doubt === null || operation === undefined || (after && describeDoubt(checked, after.before, run) !== null)) continue;
     const when = after ? ` under \`${after.model.name}\`` : '';
     notChecked(gapId('unknown-load', [operation]), `the load of \`${operation}\`${when}, ${doubt}`, run);
   }
@@ -85,11 +94,27 @@ const doubtTexts: Readonly<Record<NodeDoubt['kind'], (node: string) => string>> 
   queue: (node) => `of which the \`queue\` of ${node} may reject a part`,
 };
 
-function describeDoubt(system: System, load: SystemLoad, run: Deployment): string | null {
+function describeDoubt(checked: SystemUnderCheck, load: SystemLoad, run: Deployment): string | null {
+  const { system } = checked;
+  const overload = findUnsureCeiling(load, run) ?? findUnsureOverload(checked, load, run);
+  if (overload) return `whose estimate of about ${formatWholeShare(overload.utilisation)} may be too high`;
   const utilisation = closeUtilisation(load, run);
   if (utilisation !== undefined) return `whose estimate of about ${formatWholeShare(utilisation)} is too near the limit`;
   const doubt = listLoadDoubts(system, load).find(({ node }) => takingPart(system, run).some(({ members }) => members.includes(node)));
   return doubt ? doubtTexts[doubt.kind](nodeName(system, doubt.node)) : null;
+}
+
+function findUnsureCeiling({ ceilings }: SystemLoad, { index }: Deployment): SystemLoad['ceilings'][number] | undefined {
+  return ceilings.find(({ deployment, verdict, rate, most }) => deployment === index && verdict === 'above' && rate < most);
+}
+
+/** An overload by the calls of a deployment that is only a warning, and so would not fail the check. */
+function findUnsureOverload(checked: SystemUnderCheck, load: SystemLoad, { index }: Deployment): NodeLoad | LineLoad | undefined {
+  const full = [...overloadedIn(load), ...load.lines().filter(({ utilisation }) => utilisation >= 1)];
+  const own = full.filter(({ shares }) =>
+    load.calls.some(({ call, openRate }, at) => call.deployment === index && openRate * shares[at]! > 0),
+  );
+  return own.some((each) => isSurelyOverloaded({ system: checked.system, options: checked }, load, each)) ? undefined : own[0];
 }
 
 function closeUtilisation(load: SystemLoad, { index, members }: Deployment): number | undefined {
