@@ -108,13 +108,13 @@ function findUnsureCeiling({ ceilings }: SystemLoad, { index }: Deployment): Sys
   return ceilings.find(({ deployment, verdict, rate, most }) => deployment === index && verdict === 'above' && rate < most);
 }
 
-/** An overload by the calls of a deployment that is only a warning, and so would not fail the check. */
+/** The worst overload by the calls of a deployment, if it is only a warning, and so would not fail the check. */
 function findUnsureOverload(checked: SystemUnderCheck, load: SystemLoad, { index }: Deployment): NodeLoad | LineLoad | undefined {
   const full = [...overloadedIn(load), ...load.lines().filter(({ utilisation }) => utilisation >= 1)];
-  const own = full.filter(({ shares }) =>
+  const worst = full.find(({ shares }) =>
     load.calls.some(({ call, openRate }, at) => call.deployment === index && openRate * shares[at]! > 0),
   );
-  return own.some((each) => isSurelyOverloaded({ system: checked.system, options: checked }, load, each)) ? undefined : own[0];
+  return worst && !isSurelyOverloaded({ system: checked.system, options: checked }, load, worst) ? worst : undefined;
 }
 
 function closeUtilisation(load: SystemLoad, { index, members }: Deployment): number | undefined {

@@ -32,7 +32,7 @@ export function leftOutDeployments(system: System, scenario: Scenario): Readonly
   });
 }
 
-/** Whether the scenario's faults all miss its nodes and routes, and it has no clients. The deployment then runs as it would without faults. */
+/** Whether the scenario's faults all miss its nodes and routes, and it has no clients. The deployment then runs as without faults. */
 export function isUndisturbed(system: System, scenario: Scenario, index: number): boolean {
   const hasClients = scenario.calls.length > 0 || (scenario.workloads === 'all' && system.workloads.length > 0);
   return !hasClients && !losesMessages(system, scenario) && !isHit(system, scenario, index);
