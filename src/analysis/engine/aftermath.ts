@@ -1,8 +1,9 @@
 import { OutOfWork } from '../../base/work.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
-import { boundCatchUp, listImpatientCalls } from '../facts/backlog.ts';
+import { boundCatchUp, listImpatientCalls, type Stall } from '../facts/backlog.ts';
 import { longestPartition } from '../facts/longest-partition.ts';
 import { type LoadSubject, lastingLoad, loadsAfter, skipsOutages } from '../facts/overload.ts';
+import { findRepeatPeriod } from '../facts/repeats.ts';
 import { boundResend } from '../facts/resends.ts';
 import { slownessOf } from '../facts/slow-members.ts';
 import { boundSingleFailover } from '../facts/worst-pause.ts';
@@ -29,8 +30,13 @@ export function doubtAftermath(subject: LoadSubject, rules: DeploymentRules, pau
   const stop = Math.max(resumed, pause(), ...rules.riskedStops.map(({ time }) => time).filter(Number.isFinite));
   // The others go on without a member that is paused or cut off, but its calls pile up all the same.
   const paused = worstTiming('pause', rules.facts, deployment.members);
-  const stall = { length: Math.max(stop, paused, longestPartition({ model }) ?? 0), pause: paused, slowness: slownessOf(rules.facts) };
-  if (stall.length <= timeout || stop > limit) return null;
+  const stall: Required<Stall> = {
+    length: Math.max(stop, paused, longestPartition({ model }) ?? 0),
+    pause: paused,
+    slowness: slownessOf(rules.facts),
+    repeatPeriod: findRepeatPeriod(system, deployment),
+  };
+  if (stall.length <= Math.min(timeout, stall.repeatPeriod) || stop > limit) return null;
   const reduced = skipsOutages(subject) ? [] : loadsAfter(subject, model).loads.map(({ load }) => load);
   const catchUp = Math.max(...[lastingLoad(subject), ...reduced].map((load) => boundCatchUp(load, deployment, stall, timeout)));
   const time = stop + catchUp;

@@ -16,6 +16,8 @@ export interface Stall {
   readonly pause?: number;
   /** How many times slower a node can be. */
   readonly slowness?: (node: number) => number;
+  /** How often the protocol sends all waiting calls again. */
+  readonly repeatPeriod?: number;
 }
 
 /** The calls to a deployment that can pile up in its queues, and fail there. Timeouts are in ns. */
@@ -35,15 +37,19 @@ export function countAttempts({ timeout, rate, retries }: WorkloadCall, wait: nu
 
 /**
  * For how many ns after a stall the answers of a deployment may come later than `timeout`. It assumes that the protocol keeps
- * every attempt, and serves them in their order. This is the fluid model of a queue, as for services.
+ * every attempt, and serves them in their order, and that a repeat costs as much as its call.
+ * This is the fluid model of a queue, as for services.
  */
 export function boundCatchUp(load: SystemLoad, deployment: Deployment, stall: Stall, timeout: number): number {
-  const { length, pause = 0, slowness = () => 1 } = stall;
+  const { length, pause = 0, slowness = () => 1, repeatPeriod = Infinity } = stall;
   const times = listQueues(load, deployment, slowness).map((queue) => {
-    const backlog = length * sumArrivals(load, queue, length) + pause * queue.background;
+    const arrivals = sumArrivals(load, queue, length);
+    const repeats = (length * arrivals) / repeatPeriod;
+    if (repeats > 0 && queue.background + arrivals + repeats >= 1) return Infinity;
+    const backlog = length * (arrivals + repeats) + pause * queue.background;
     const excess = backlog - timeout * (1 - queue.background);
     if (excess <= 0) return 0;
-    const spare = 1 - queue.background - sumArrivals(load, queue, Infinity);
+    const spare = 1 - queue.background - repeats - sumArrivals(load, queue, Infinity);
     return spare > 0 ? excess / spare : Infinity;
   });
   return times.reduce((longest, time) => Math.max(longest, time), 0);

@@ -130,6 +130,12 @@ const busyLeader = (rate: string): string => `import Raft from "dsys/consensus/r
     workload users on app { call Submit(command: unique) to any(db) with (rate: ${rate}, timeout: 2s, retries: 4) }
   }`;
 
+const repeatingStore = (resend: boolean): string => `import EtcdRaft from "dsys/consensus/raft_etcd"
+  system S {
+    node db[4] (cpu: 10ms)  node app  ${timing}  faults F { pause 1 of db with (for: 15s) }  run EtcdRaft(resend: ${resend}) on db
+    workload users on app { call Put(key: "a", value: unique) to db[0] with (rate: 1/s, timeout: 2s, retries: 2) }
+  }`;
+
 const tightGoal = 'requires downtime(Pbft) <= 65s';
 
 const slowGossip = (step: string): string => `import Tendermint from "dsys/consensus/tendermint"
@@ -158,6 +164,7 @@ describe.each([
   ['a stated rate that stays on a slow node', sharedStore('db'), sharedStore('index'), 'breaks'],
   ['retries that pile up in a stop', retryingLedger(4), retryingLedger(0), 'breaks'],
   ['retries that pile up at a paused member', pausedLedger('50ms'), pausedLedger('1ms'), 'breaks'],
+  ['waiting calls that a protocol repeats', repeatingStore(true), repeatingStore(false), 'breaks'],
   ['an overload that is only estimated', busyLeader('20/s'), busyLeader('1/s'), 'breaks'],
   ['retries that pile up beyond a goal', retryingLedger(4, tightGoal), retryingLedger(0, tightGoal), 'breaks'],
   ['votes that are repeated long after a split', slowGossip('12s'), slowGossip('1s'), 'breaks'],
