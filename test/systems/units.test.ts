@@ -27,9 +27,11 @@ function answersIn({ summary: { headline, service, unmetGoals, claim, availabili
   });
 }
 
+const lowerBoundInWords = /(?<=down )(between [^"]+? and |at most )|(?<=a year \()at least /g;
+
 /** In a large system, the search stops once the upper bound on a year meets the goal, so the lower one may still be rough. */
 function withoutLowerBound(explained: ExplainedService) {
-  const answers = rounded(explained);
+  const answers = JSON.parse(JSON.stringify(rounded(explained)).replace(lowerBoundInWords, ''));
   delete answers.summary.availability?.down.low;
   return answers;
 }
