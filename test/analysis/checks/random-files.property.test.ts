@@ -98,8 +98,8 @@ describe('whatever is written', () => {
     const requirements = /^DS300[1-6]$|^DS310[1-3]$/;
     // A violation that a fix leaves can have another witness.
     const identity = (text: string, { code, deployment, faultModel, labels }: Finding): string => {
-      const clause = labels?.[0]?.span;
-      return `${code} ${deployment} ${faultModel} ${clause && text.slice(clause.start, clause.end)}`;
+      const clauses = (labels ?? []).map(({ span }) => text.slice(span.start, span.end));
+      return `${code} ${deployment} ${faultModel} ${clauses.find((clause) => clause.startsWith('requires')) ?? clauses[0]}`;
     };
     await fc.assert(
       fc.property(files, (file) => {
