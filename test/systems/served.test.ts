@@ -6,6 +6,7 @@ import { requestOutcomes } from '../../src/execution/simulator/trace/annex.ts';
 import { EventKind, type Trace } from '../../src/execution/simulator/trace/trace.ts';
 import type { Replay } from '../../src/findings/replay.ts';
 import { summaryOf } from '../../src/pipeline/summary.ts';
+import { judge } from '../support/promises.ts';
 import { fileWith, replaysOf } from '../support/replays.ts';
 import { casesOf, scaleToSample } from '../support/tries.ts';
 import { runRecorded } from './recorded-requests.ts';
@@ -33,8 +34,8 @@ function measureSilence(answers: readonly number[], end: number): number {
   return Math.max(...times.slice(1).map((time, at) => time - times[at]!));
 }
 
-/** Runs every fault of the model, and returns the number of callers that it has judged. */
-function checkCallers({ text, callers, faults }: Wired): number {
+/** Runs every fault of the model. `unserved` has the callers that wait too long, and the faults after which they do. */
+function judgeCallers({ text, callers, faults }: Wired) {
   const end = faultTime + Math.max(...callers.map(({ limit }) => limit)) + 2 * slack;
   const scenarios = faults.map(
     ({ action }, at) => `scenario F${at} (duration: ${end}s, seeds: 1) { at ${faultTime}s ${action}  expect success(Site) >= 0% }`,
@@ -45,9 +46,8 @@ function checkCallers({ text, callers, faults }: Wired): number {
   const judged = faults.flatMap(({ action, spared }, at) =>
     callers.filter(({ node }) => !spared.includes(node)).map((caller) => ({ ...caller, action, trace: results[at]!.shown!.trace! })),
   );
-  for (const { node, limit, action, trace } of judged)
-    expect(measureSilence(listAnswerTimes(trace, node), end), `${node} gets no answer after ${action}`).toBeLessThanOrEqual(limit + slack);
-  return judged.length;
+  const unserved = judged.filter(({ node, limit, trace }) => measureSilence(listAnswerTimes(trace, node), end) > limit + slack);
+  return { count: judged.length, unserved: unserved.map(({ node, action }) => `${node} after ${action}`) };
 }
 
 /** In ns. A longer outage is one of routes. */
@@ -77,7 +77,7 @@ test('after a ✓, every caller gets answers again within its goal, and each rep
   timeout: 3_600_000,
 }, async ({ annotate }) => {
   const counts = { served: 0, stops: 0, excused: 0 };
-  const law = fc.property(wiredSystems, (wired) => {
+  const law = fc.property(wiredSystems, async (wired) => {
     const { report, shown, run } = replaysOf(wired.text);
     const stops = shown.filter(({ code, outcomes }) => code === 'DS3904' || outcomes?.includes('stops'));
     expect(shown.filter((finding) => finding.severity === 'error' && !stops.includes(finding))).toEqual([]);
@@ -88,8 +88,15 @@ test('after a ✓, every caller gets answers again within its goal, and each rep
     }
     if (stops.length > 0) return;
     const gaps = summaryOf(report, { scenarios: 'apart' }).flatMap((statement) => ('gap' in statement && statement.gap?.name) || []);
-    if (gaps.some((gap) => excuses.includes(gap))) counts.excused++;
-    else counts.served += checkCallers(wired);
+    if (gaps.some((gap) => excuses.includes(gap))) {
+      counts.excused++;
+      return;
+    }
+    const { count, unserved } = judgeCallers(wired);
+    // A goal that is left to runs has no ✓ yet, and they must then deny it.
+    if (unserved.length > 0 && gaps.includes('downtime-goal')) expect((await judge(wired.text)).mark, `${unserved}`).not.toBe('holds');
+    else expect(unserved).toEqual([]);
+    counts.served += count;
   });
   await fc.assert(law, casesOf(scaleToSample(600), 12));
   await annotate(JSON.stringify(counts));
