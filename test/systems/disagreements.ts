@@ -175,7 +175,9 @@ class Comparer {
     if (hasGoals || answers.service(name).holds !== true) return;
     // A partition or a pause of up to a minute is tolerated together with the failover after it.
     const crashes = design.models.filter(({ budgets }) => budgets.every(({ kind }) => kind === 'crash' || kind === 'outage'));
-    const { low } = reference.worstOutage(name, crashes);
+    // A `grace` can last until a copy has taken over.
+    const hasGrace = reference.layout.timed.some(({ kind }) => kind === 'grace');
+    const { low } = reference.worstOutage(name, crashes, hasGrace);
     if (low > minute) yield `wrongly brief: ${name} is down for at least ${low}`;
   }
 

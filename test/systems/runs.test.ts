@@ -5,6 +5,8 @@ import { expect, test } from 'vitest';
 import type { Finding } from '../../src/findings/finding.ts';
 import type { Replay } from '../../src/findings/replay.ts';
 import { defaultLimits } from '../../src/pipeline/api.ts';
+import { isLeftToRuns } from '../../src/pipeline/summary.ts';
+import { judge } from '../support/promises.ts';
 import { fileWith, type ReplayRun, replaysOf } from '../support/replays.ts';
 import { casesOf, moreCasesThan, scaleToSample } from '../support/tries.ts';
 import { allEdges, type Deployment, type Design, type Model, named, nodesOf, reachable, targetsOf } from './design.ts';
@@ -151,7 +153,7 @@ function listCuts({ cables = [] }: Design, { budgets }: Model, pick: number): st
 test.for(families)('no allowed disaster breaks a met goal of $name', { timeout: 3_600_000 }, async ({ designs, share }, { annotate }) => {
   let claims = 0;
   let requests = 0;
-  const holds = fc.property(designs, fc.noShrink(fc.array(fc.nat(), { minLength: 2, maxLength: 2 })), (design, picks) => {
+  const holds = fc.property(designs, fc.noShrink(fc.array(fc.nat(), { minLength: 2, maxLength: 2 })), async (design, picks) => {
     const text = runnableTextOf(design);
     const { checked } = replaysOf(text);
     const scenarios = design.models.flatMap((model) => {
@@ -169,15 +171,17 @@ test.for(families)('no allowed disaster breaks a met goal of $name', { timeout: 
     expect(file.findings.filter(({ severity }) => severity === 'error').map(({ message }) => message)).toEqual([]);
     const results = runRecorded(file.systems[0]!);
     expect(results).toHaveLength(scenarios.length);
-    results.forEach(({ verdicts, shown }, at) => {
+    for (const [at, { verdicts, shown }] of results.entries()) {
       requests += checkRequests(shown!);
       // The goals of the file are lines of the scenario too, but claims only if `check` finds no error.
       const isClaim = (start: number) => start >= text.length - 1 || checked.findings.every(({ severity }) => severity !== 'error');
       const expectations = verdicts.filter(({ kind, span }) => kind === 'expectation' && isClaim(span.start));
       claims += expectations.length;
       const broken = expectations.find(({ passed }) => !passed);
-      if (broken) throw new Error(`${scenarios[at]}\n${broken.detail}`);
-    });
+      if (!broken) continue;
+      const isForRuns = broken.span.start < text.length - 1 && isLeftToRuns(checked);
+      if (!isForRuns || (await judge(text)).mark === 'holds') throw new Error(`${scenarios[at]}\n${broken.detail}`);
+    }
   });
   await fc.assert(holds, casesOf(scaleToSample(1500 * share), 10));
   await annotate(`Goals that were tried: ${claims}`);

@@ -61,7 +61,7 @@ function demandsOf({ name: service, survives, downtime }: Service, model: string
 }
 
 export class Reference {
-  private readonly layout: Layout;
+  readonly layout: Layout;
   private readonly allowed: ReadonlyMap<string, { disasters: Disaster[]; isSample: boolean; keys: Set<string>; targets: Set<string> }>;
   private readonly known = new Map<string, Case>();
 
@@ -114,14 +114,14 @@ export class Reference {
   }
 
   /** How long the worst outage lasts, if failures are repaired unless their budget forbids it, and no store is replaced. */
-  worstOutage(service: string, models: readonly Model[] = this.design.models): Range {
+  worstOutage(service: string, models: readonly Model[] = this.design.models, usesCopies = false): Range {
     const repaired = (model: Model): Model => ({
       ...model,
       budgets: model.budgets.map((each) => ({ ...each, recovers: each.recovers ?? true })),
     });
     const disasters = models.flatMap((model) => disastersOf(this.design, repaired(model)).disasters);
     const timesAfter = (disaster: Disaster) =>
-      coursesOf(this.layout, disaster).flatMap(({ plan, outcomes }) => (plan === 'wait' ? outcomes.get(service)!.time : []));
+      coursesOf(this.layout, disaster).flatMap(({ plan, outcomes }) => (plan === 'wait' || usesCopies ? outcomes.get(service)!.time : []));
     const times = disasters.map(timesAfter);
     // The goal can hold "except from" outages of external services.
     const own = times.filter((_, at) => disasters[at]!.faults.every(({ target }) => !named(this.design.externals, target)));
