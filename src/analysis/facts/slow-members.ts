@@ -93,7 +93,7 @@ function slowest(facts: Facts): number {
 }
 
 /** The fault-free median message delay between the two most distant members, in ns. */
-function usualTime(facts: Facts, most: number): number {
+export function usualTime(facts: Facts, most: number): number {
   const { members } = facts.deployment;
   const usual = slowestBetween(facts.carried, { froms: members, tos: members, most }, 'message', 0.5, facts.work());
   // Members that can't reach each other at all are ignored here.

@@ -26,6 +26,7 @@ import { limitToAlternative } from '../replay/choose-scenario.ts';
 import { faultText } from '../replay/fault-text.ts';
 import { linesOf, type WrittenScenario, wordsOf } from '../replay/scenario-text.ts';
 import type { Case } from '../scenario-goals.ts';
+import { listGrayFailures } from './gray-failures.ts';
 import { canProbe, findPatience, hasProbedCalls, listCallerLines, listProbeLines, longestOutage, type ServedLine } from './served-lines.ts';
 import { findTurnWindow, listTurnGoals, type TurnGoal, varyForTurns } from './turn-runs.ts';
 
@@ -121,7 +122,8 @@ class RunPlanner {
       ({ faults, faultModel, leader, trial }) => faults.length > 0 && faultModel === model.name && !leader && !trial,
     );
     const attacks = chosen.flatMap((faults) => listLibraryAttacks(system, faults, this.start));
-    const all = [...worst.map(({ faults }) => faults), ...chosen, ...attacks].flatMap((faults) =>
+    const gray = listGrayFailures(system, model, chosen);
+    const all = [...worst.map(({ faults }) => faults), ...chosen, ...attacks, ...gray].flatMap((faults) =>
       this.turnGoals.length > 0 ? varyForTurns(faults) : [faults],
     );
     const ofLayers = hasLayers(system) ? this.forLayers(model) : [];

@@ -94,6 +94,11 @@ const slowLeader = (factor: string): string => `import Raft from "dsys/consensus
     run Raft(heartbeat: 500ms, election: 20s..40s) on db
     workload users on app { call Submit(command: unique) to any(db) with (rate: 2/s, timeout: 2s, retries: 4) } }`;
 
+const grayLeader = (factor: string): string => `import Etcd from "dsys/products"
+  system S { node db[3]  node app  channel nodes -- nodes with (latency: 30ms)  faults F { slow 1 of db with (factor: ${factor}) }
+    run Etcd(heartbeat_interval: 400ms, election_timeout: 5s) on db
+    workload users on app { call Put(key: "a", value: unique) to any(db) with (rate: 2/s, timeout: 2s, retries: 2) } }`;
+
 const backoff = (length: string): string => `import Pbft from "dsys/consensus/pbft"
   system S { node replica[4]  ${timing}  faults F { partition with (for: ${length}) }  run Pbft on replica }`;
 
@@ -186,6 +191,7 @@ describe.each([
   ['a patient view change', ledger('10min'), ledger('1s'), 'breaks'],
   ['more calls than the stated rate', shop('300/s'), shop('30/s'), 'breaks'],
   ['a slow leader', slowLeader('200'), slowLeader('3'), 'breaks'],
+  ['a leader that only a larger slowdown would depose', grayLeader('500'), grayLeader('3'), 'breaks'],
   ['timeouts that double in a partition', backoff('40s'), backoff('20s'), 'breaks'],
   ['a timeout just before a partition ends', backoff('31s'), backoff('29s'), 'breaks'],
   ['a long election after a pause', election('2min'), election('3min'), 'open'],
