@@ -6,7 +6,8 @@
 import type { Budget } from '../../language/model/budget.ts';
 import { needsChoice } from '../../language/model/domains.ts';
 import type { Deployment, FaultModel, System } from '../../language/model/system.ts';
-import { deploymentsBehind, reaches } from '../rules/gaps/fault-coverage.ts';
+import { deploymentsBehind } from '../../language/model/used-deployments.ts';
+import { reaches } from '../rules/gaps/fault-coverage.ts';
 import type { Harm } from './assessment.ts';
 import { chanceOfRisk } from './risks.ts';
 import type { DeploymentRules } from './rules.ts';

@@ -2,6 +2,7 @@ import { WeakMemo } from '../../base/memo.ts';
 import type { Expression, ProtocolCode } from '../../language/model/code.ts';
 import { nodesOfQuorum, withinNodes } from '../../language/model/quorum-values.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
+import { deploymentsBehind } from '../../language/model/used-deployments.ts';
 import type { QuorumSystem } from '../../language/model/values.ts';
 import { walkExpression, walkStatements } from '../../language/model/walk.ts';
 
@@ -11,21 +12,7 @@ const runners = new WeakMemo<Deployment, ReadonlySet<number>>();
 
 /** The nodes that run the protocol or a protocol that it uses. No other node can answer. */
 function runnersOf({ system, deployment }: Deployed): ReadonlySet<number> {
-  return runners.get(deployment, () => {
-    const nodes = new Set<number>();
-    const visited = new Set<Deployment>();
-    const visit = (each: Deployment): void => {
-      if (visited.has(each)) return;
-      visited.add(each);
-      for (const node of each.members) nodes.add(node);
-      for (const index of new Set(each.uses.flatMap(({ bound }) => bound))) {
-        const used = system.deployments[index];
-        if (used !== undefined) visit(used);
-      }
-    };
-    visit(deployment);
-    return nodes;
-  });
+  return runners.get(deployment, () => new Set(deploymentsBehind(system, deployment).flatMap(({ members }) => members)));
 }
 
 const answeringParts = new WeakMemo<Deployment, WeakMemo<QuorumSystem, QuorumSystem>>();

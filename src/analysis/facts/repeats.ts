@@ -3,6 +3,7 @@ import { WeakMemo } from '../../base/memo.ts';
 import { Work } from '../../base/work.ts';
 import type { Expression, ProtocolCode, Statement } from '../../language/model/code.ts';
 import type { Deployment, System } from '../../language/model/system.ts';
+import { deploymentsBehind } from '../../language/model/used-deployments.ts';
 import { blocksOf, expressionsOf, someExpression } from '../../language/model/walk.ts';
 import { StaticValues } from './cost/static-values.ts';
 import { byTimer, effectsOf } from './timer-code.ts';
@@ -13,11 +14,9 @@ const known = new WeakMemo<System, Map<Deployment, number>>();
 /** The shortest time, in ns, after which a deployment or one that it uses may send everything that waits again. Infinity if none does. */
 export function findRepeatPeriod(system: System, deployment: Deployment): number {
   const byDeployment = known.get(system, () => new Map());
-  return getOrInsert(byDeployment, deployment, () => {
-    const all = new Set([deployment]);
-    for (const { uses } of all) for (const used of uses.flatMap(({ bound }) => bound)) if (used >= 0) all.add(system.deployments[used]!);
-    return Math.min(...[...all].flatMap((each) => listPeriods(system, each)));
-  });
+  return getOrInsert(byDeployment, deployment, () =>
+    Math.min(...deploymentsBehind(system, deployment).flatMap((each) => listPeriods(system, each))),
+  );
 }
 
 /** The periods of the timers that set themselves again, and send a message for each item of a collection. */

@@ -2,7 +2,6 @@
 
 import { ownerAt } from '../../analysis/needs/goal-owners.ts';
 import { componentOf } from '../../analysis/needs/service-graph.ts';
-import { deploymentsBehind } from '../../analysis/rules/gaps/fault-coverage.ts';
 import { listOwnProperties } from '../../analysis/rules/gaps/own-properties.ts';
 import { isOpen, type Verdict } from '../../execution/simulator/result.ts';
 import { metricsOf } from '../../execution/simulator/verdicts/expectations.ts';
@@ -12,6 +11,7 @@ import type { Expectation } from '../../language/model/scenario.ts';
 import { listOwnServices } from '../../language/model/service.ts';
 import { covers, listLoadGoals } from '../../language/model/service-goal.ts';
 import type { Deployment } from '../../language/model/system.ts';
+import { deploymentsBehind } from '../../language/model/used-deployments.ts';
 import { type Case, isAccepted, isExpected } from '../scenario-goals.ts';
 import { answersAlone, measuresReach } from './layer-evidence.ts';
 import { judgedIn, seedsPerRun } from './plan.ts';

@@ -1,9 +1,9 @@
 import { WeakMemo } from '../../../base/memo.ts';
-import { findReachable } from '../../../base/reachable.ts';
 import type { QuestionName } from '../../../language/model/builtins/questions.ts';
 import type { GivenName, ProtocolCode } from '../../../language/model/code.ts';
 import { measuredNames } from '../../../language/model/network-goal.ts';
 import type { Budget, BudgetKind, Deployment, System } from '../../../language/model/system.ts';
+import { deploymentsBehind } from '../../../language/model/used-deployments.ts';
 import { includesAny } from '../../../theory/node-lists.ts';
 import { mentioned } from '../../facts/mentions.ts';
 
@@ -50,13 +50,6 @@ export function reaches(system: System, budget: Budget, members: ReadonlySet<num
 /** A deployment's protocol and the protocols that it uses, transitively. Their requirements apply to it too. */
 export function protocolsBehind(system: System, deployment: Deployment): readonly ProtocolCode[] {
   return [...new Set(deploymentsBehind(system, deployment).flatMap(({ protocol }) => system.protocols[protocol] ?? []))];
-}
-
-/** A deployment and the deployments that it uses, transitively. */
-export function deploymentsBehind(system: System, deployment: Deployment): readonly Deployment[] {
-  const listUsed = ({ uses }: Deployment): Deployment[] =>
-    uses.flatMap(({ bound }) => [...new Set(bound)].flatMap((index) => system.deployments[index] ?? []));
-  return [...findReachable([deployment], listUsed)];
 }
 
 /** Whether a `dependencies of` block is about the deployment or about some of its members. */

@@ -1,8 +1,8 @@
 import type { Deployment, System } from '../../../language/model/system.ts';
+import { deploymentsBehind } from '../../../language/model/used-deployments.ts';
 import { pauseLength, pausesOf } from '../../facts/pauses.ts';
 import { effectsOf } from '../../facts/timer-code.ts';
 import { durationRange, maxReaction } from '../../facts/timer-durations.ts';
-import { deploymentsBehind } from './fault-coverage.ts';
 
 /** The longest timer or stated pause of a deployment and of those that it uses, and at least a few round trips. */
 export function reactionTime(system: System, deployment: Deployment): number {

@@ -1,9 +1,10 @@
 import { isSlowdown } from '../../../language/model/budget.ts';
 import { median, upperQuantile } from '../../../language/model/distributions.ts';
 import type { Budget, Deployment, FaultModel, System } from '../../../language/model/system.ts';
+import { deploymentsBehind } from '../../../language/model/used-deployments.ts';
 import { Facts } from '../../facts/facts.ts';
 import { evaluateRequirement, type RequirementOutcome } from '../evaluate.ts';
-import { deploymentsBehind, protocolsBehind, reaches, requirementsCover, requirementsUse } from './fault-coverage.ts';
+import { protocolsBehind, reaches, requirementsCover, requirementsUse } from './fault-coverage.ts';
 import { coversByzantine, hasUnknownLostDisks } from './unknown-safety.ts';
 
 /* Decides what the requirements say about a fault by evaluating them under a wider one. */

@@ -1,8 +1,9 @@
 import { canCutBetween } from '../../../language/model/cut-links.ts';
 import { zonesOfBudget } from '../../../language/model/domains.ts';
 import type { FaultModel, System } from '../../../language/model/system.ts';
+import { deploymentsBehind } from '../../../language/model/used-deployments.ts';
 import { messageLoss } from '../../facts/message-loss.ts';
-import { deploymentsBehind, hasDependencies, reaches } from '../gaps/fault-coverage.ts';
+import { hasDependencies, reaches } from '../gaps/fault-coverage.ts';
 import { type Answer, type AskedQuestion, nodesAt } from './answer.ts';
 
 /** `can_disturb(nodes)`: false only if no allowed fault can make a difference to the nodes. */

@@ -1,11 +1,11 @@
 import { capacityOf } from '../../../language/model/capacity.ts';
 import type { Store } from '../../../language/model/service.ts';
 import type { Deployment, System } from '../../../language/model/system.ts';
+import { deploymentsBehind } from '../../../language/model/used-deployments.ts';
 import { mentioned } from '../../facts/mentions.ts';
 import { hasAlternative } from '../../facts/surroundings.ts';
 import { companionCandidates } from '../../needs/companions.ts';
 import { componentOf, serviceGraphOf } from '../../needs/service-graph.ts';
-import { deploymentsBehind } from '../../rules/gaps/fault-coverage.ts';
 import { copyBackup, copyDependencies, copyDeployment, copyService, copySource, copyStandby, type Numbering } from './renumber.ts';
 
 /** For each service, deployment and node group, in that order: the parts that have to be in the same unit. */

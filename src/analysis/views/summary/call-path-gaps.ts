@@ -17,13 +17,14 @@ import type { LinkAttributes } from '../../../language/model/network/network.ts'
 import { listRunning } from '../../../language/model/network-goal.ts';
 import type { System } from '../../../language/model/system.ts';
 import type { Acceptance } from '../../../language/model/system-code.ts';
+import { deploymentsBehind } from '../../../language/model/used-deployments.ts';
 import { areLinked } from '../../facts/links.ts';
 import { NodeSubset } from '../../facts/node-subset.ts';
 import { controlMessageBytes } from '../../facts/transfers.ts';
 import { callingNodes } from '../../needs/needed-nodes.ts';
 import { serviceGraphOf } from '../../needs/service-graph.ts';
 import { maxBriefStop } from '../../rules/disruptions.ts';
-import { deploymentsBehind, reaches } from '../../rules/gaps/fault-coverage.ts';
+import { reaches } from '../../rules/gaps/fault-coverage.ts';
 import { type Gap, subjectOf } from './gap.ts';
 import { largest, linksBetween } from './surroundings.ts';
 
