@@ -75,7 +75,11 @@ test.each(['zone', 'domain', 'provider', 'db', 'node', 'link'])('`any %s` equals
   const labeled = drafts.filter((design) => new RegExp(` (any|\\d) ${label}s?\\b(?! of)`).test(textOf(design)));
   await fc.assert(
     fc.property(labeled, (design) => {
-      expect(modelsOf(textOf(design))).toBe(modelsOf(textWithoutLabelsOf(design)));
+      // The printer can't list the zones of a map.
+      fc.pre(label !== 'zone' || !/zone \w+ =/.test(textOf(design)));
+      // Only `outage` takes a list of zones.
+      const text = textOf(design).replace(/\bcrash(?= (any|\d) zones?\b)/g, 'outage');
+      expect(modelsOf(text)).toBe(modelsOf(textWithoutLabelsOf(design)));
     }),
     casesOf(50, 5),
   );

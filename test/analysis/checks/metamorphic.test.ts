@@ -88,8 +88,8 @@ function withReversedDeclarations(code: SystemCode): SystemCode {
 /** Whether the system itself refers to nodes by position, with an index, a shape or a grid. Their order then has a meaning. */
 function isPositional(code: SystemCode): boolean {
   const { links, channels, faultModels, quorums, runs, workloads, constants, protocols, changes, domains } = code;
-  // Redis Cluster makes its first members the masters.
-  if (protocols.some(({ name }) => name === 'RedisShards')) return true;
+  // Their first members are the masters, or the seeds.
+  if (protocols.some(({ name }) => name === 'RedisShards' || name === 'PeerDiscovery')) return true;
   return /"kind":"(index|shape)"|"name":"grid"|"method":"(first|last|take|drop)"/.test(
     JSON.stringify([links, channels, faultModels, quorums, runs, workloads, constants, changes, domains]),
   );
