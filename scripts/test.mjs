@@ -83,7 +83,8 @@ async function runLane(steps) {
 
 /** Repeats a test that once failed in a soak. */
 function replayOf({ file, test = '', seed }) {
-  const pattern = test.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  // Vitest's report joins the titles of a test with spaces, but its filter joins them with ` > `.
+  const pattern = test.split(' ').map(RegExp.escape).join(' (?:> )?');
   const env = { SOAK: '1', SEED: seed };
   return { name: `${file} with seed ${seed}`, ...vitest(file, `--testNamePattern=${pattern}$`), env, isQuiet: true };
 }
