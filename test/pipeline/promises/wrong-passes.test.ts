@@ -99,6 +99,15 @@ const grayLeader = (factor: string): string => `import Etcd from "dsys/products"
     run Etcd(heartbeat_interval: 400ms, election_timeout: 5s) on db
     workload users on app { call Put(key: "a", value: unique) to any(db) with (rate: 2/s, timeout: 2s, retries: 2) } }`;
 
+const restart = (lines: string, faults: string, links = 'link db -- vault'): string => `system S {
+    zone eu, us  node db in eu (forwards: false)  node api in us (forwards: false)  node vault[2] in us (forwards: false)
+    ${links}  link api -- db + vault[0]  faults F { outage 1 of [eu] with (for: 2s)  ${faults} }
+    service Shop { needs db, api  survives F with (rto: 5s)  ${lines} }`;
+
+const [startsService, startsGroup] = ['starts_after atleast(2, vault) }', '} dependencies of db { starts_after atleast(2, vault) }'];
+const startsBehind = 'starts_after Keys } service Keys { needs vault[0]  survives F with (rto: 5s) }';
+const vaultCut = 'cut 1 of links(db, vault[0])';
+
 const backoff = (length: string): string => `import Pbft from "dsys/consensus/pbft"
   system S { node replica[4]  ${timing}  faults F { partition with (for: ${length}) }  run Pbft on replica }`;
 
@@ -192,6 +201,10 @@ describe.each([
   ['more calls than the stated rate', shop('300/s'), shop('30/s'), 'breaks'],
   ['a slow leader', slowLeader('200'), slowLeader('3'), 'breaks'],
   ['a leader that only a larger slowdown would depose', grayLeader('500'), grayLeader('3'), 'breaks'],
+  ['a start without a link to its item', restart(startsService, vaultCut), restart(startsService, ''), 'breaks'],
+  ['a start without a link to a service', restart(startsBehind, vaultCut), restart(startsBehind, ''), 'breaks'],
+  ['a node that starts without a link to its item', restart(startsGroup, vaultCut), restart(startsGroup, ''), 'breaks'],
+  ['a node that has no route to its item', restart(startsGroup, '', 'link db -- vault[1]'), restart(startsGroup, ''), 'breaks'],
   ['timeouts that double in a partition', backoff('40s'), backoff('20s'), 'breaks'],
   ['a timeout just before a partition ends', backoff('31s'), backoff('29s'), 'breaks'],
   ['a long election after a pause', election('2min'), election('3min'), 'open'],
