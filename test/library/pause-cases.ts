@@ -273,7 +273,7 @@ export const pauseCases: readonly PauseCase[] = [
       pauses: [election],
       timing: [20, 2],
     },
-    [{}, { latency: wan }, { size: 5, with: 'lease: 2s', latency: '5ms' }],
+    [{}, { latency: wan }, { size: 5, with: 'lease: 2s', latency: '5ms' }, { size: 5, latency: '60ms' }],
   ),
   ...variants(
     'QuorumSide',
