@@ -102,6 +102,23 @@ export const differences: readonly Difference[] = [
     reason: 'Timeouts double during a partition, which delays the view change after it.',
   },
   {
+    path: 'test/library-tests/consensus/qbft.dsys',
+    added: ['Forgetful: risk', 'NewDisk: risk'],
+    reason: 'Timeouts double during a partition, which delays the round change after it.',
+  },
+  {
+    path: 'test/library-tests/consensus/hotstuff.dsys',
+    gone: ['Admitted: holds'],
+    added: ['Admitted: breaks', 'Admitted: risk', 'LostDisks: risk', 'error DS5040 under OneDown'],
+    reason: 'Timeouts grow during a partition. If just a quorum is left, one replica can then stay a turn ahead of the others.',
+  },
+  {
+    path: 'test/library-tests/ledger/proof_of_stake.dsys',
+    gone: ['Admitted: holds'],
+    added: ['Admitted: breaks', 'error DS5040 under Down'],
+    reason: refuted,
+  },
+  {
     path: 'test/library-tests/replication/mongo_replica_set.dsys',
     gone: ['OneByzantine: holds'],
     added: ['OneByzantine: breaks', 'error DS5040 under Byzantine'],

@@ -37,7 +37,7 @@ export function spreadChange<Own extends Change>(code: SystemCode, change: Own, 
   const others = change.edits.filter((edit) => !edit.arguments);
   const reach = describeReach(code, others, all.slice(own.length));
   if (reach === null) return change;
-  return { ...change, title: `${change.title} (${reach})`, edits: [...others, ...writeArguments(all)] };
+  return { ...change, title: `${change.title}, ${reach}`, edits: [...others, ...writeArguments(all)] };
 }
 
 function listTwins({ copies, constants }: SystemCode, { constant, text }: ArgumentChange, failing: readonly string[]): ArgumentChange[] {

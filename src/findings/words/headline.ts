@@ -35,8 +35,15 @@ export function writeHeadline(explanation: Explanation): string {
   if (trigger.run) return what + (listRunEndings(trigger).find((ending) => measure(what + ending) <= maxLength) ?? '');
   const under = trigger.model === null ? what : `${what} under ${quote(trigger.model)}`;
   if (trigger.faults.length === 0) return trigger.model === null && !trigger.phase ? `${what}${phraseAlways(outcome)}` : under;
-  const headlines = [3, 1].map((most) => `${what} if ${phraseFaults(trigger, { most, beyond: 'count' })}`);
+  const headlines = [countNameable(explanation), 1].map((most) => `${what} if ${phraseFaults(trigger, { most, beyond: 'count' })}`);
   return [...headlines, under].find((headline) => measure(headline) <= maxLength) ?? what;
+}
+
+/** How many victims of a fault a headline may name. It has room for only two of the longer names from copies of parts. */
+function countNameable({ subject, trigger }: Explanation): number {
+  const isInCopy = (name: string): boolean => name.includes('.');
+  if (!trigger.faults.some(({ names }) => names.some(isInCopy))) return 3;
+  return isInCopy(subject.name) ? 1 : 2;
 }
 
 /** The headline and the fact that decides, for a view that has one line. It has no full stop. */
@@ -85,6 +92,6 @@ export function describeUntoldFaults(explanation: Explanation): string[] {
   const [first, ...others] = trigger.faults;
   if (first === undefined || (others.length === 0 && first.names.length > 5)) return [];
   const named = `${phrasePhase(trigger)}${phraseOutcome(explanation)} if ${phraseFaults(trigger)}`;
-  const fits = measure(named) <= maxLength && trigger.faults.every(({ names }) => names.length <= 3);
+  const fits = measure(named) <= maxLength && trigger.faults.every(({ names }) => names.length <= countNameable(explanation));
   return fits ? [] : [toSentence(phraseFaults(trigger))];
 }
