@@ -79,8 +79,10 @@ function optionsOf(context: Context, group: NodeGroup): Option[] {
   const cost = group.attributes.cost ?? Math.max(0, ...system.groups.map(({ attributes }) => attributes.cost ?? 0));
   return sizesOf(system, group).flatMap(({ added, round }) => {
     const size = group.size + added;
-    const resized = added === 0 ? undefined : resize(context, written, group, size);
-    if (resized === null) return [];
+    const grown = added === 0 ? undefined : resize(context, written, group, size);
+    if (grown === null) return [];
+    // Only the user knows whether somebody has the weight for more.
+    const resized = grown && haveWeights(group.attributes.weights) ? { ...grown, isProposal: true } : grown;
     const isAsWritten = (zones: readonly number[]): boolean => sameCounts(dealt(zones, size), dealt(group.placement, size));
     const placements = uniqueBy(
       [...spreads, ...(added === 0 || isCopy ? others : [])].map((zones) => roundRobinPlacement(system, zones, group)(size)),
@@ -123,12 +125,12 @@ function place({ code, system }: Context, group: NodeGroup, zones: readonly numb
   return { ...placed, title: `${placed.title} (the constant \`${constant.name}\`)`, edits };
 }
 
-/** Members with unequal weights stay as many as they are, because nobody has the weight for more. */
+/** Members with unequal weights only get a few more, and only if their weights are listed. */
 function sizesOf(
   { deployments }: System,
-  { first, size, attributes }: NodeGroup,
+  { first, size, attributes, lastWeight }: NodeGroup,
 ): { readonly added: number; readonly round: number | null }[] {
-  if (haveWeights(attributes.weights)) return [{ added: 0, round: 0 }];
+  if (haveWeights(attributes.weights)) return Array.from({ length: lastWeight ? smallSteps : 1 }, (_, added) => ({ added, round: added }));
   const sizes: { added: number; round: number | null }[] = [];
   const most = deployments.some(({ members }) => members.includes(first)) && !attributes.capacity ? mostAddedMembers : mostAdded;
   const step = Math.ceil(size * finestStep);
