@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { availabilityGoal } from '../../src/analysis/goals/availability/index.ts';
-import { casesOf, scaleToSample } from '../support/tries.ts';
+import { casesOf, moreCasesThan, scaleToSample } from '../support/tries.ts';
 import { assess, cardOf, cellsOf, findWorstLatency } from './cells.ts';
 import { type Design, isRouter, type Model, nodesOf } from './design.ts';
 import { allNodes, type Disaster, nodesIn } from './reference/disasters.ts';
@@ -35,10 +35,15 @@ class Tally {
     if (cell !== 'open') expect(cell, message).toBe(expected);
   }
 
+  get openShare(): number {
+    const { holds, breaks, open } = this.counts;
+    return open / (holds + breaks + open);
+  }
+
   expectDecided(): void {
     const { holds, breaks, open } = this.counts;
     expect(Math.min(holds, breaks) / (holds + breaks + open)).toBeGreaterThan(0.1);
-    expect(open / (holds + breaks + open)).toBeLessThan(0.1);
+    expect(this.openShare).toBeLessThan(0.1);
   }
 }
 
@@ -217,6 +222,9 @@ test.each([
       if (isExact) expect(said, message).toBeLessThan(worst + 0.1);
     }
   });
-  await fc.assert(law, casesOf(scaleToSample(cases)));
+  const first = casesOf(scaleToSample(cases));
+  await fc.assert(law, first);
+  // Few designs have such a fault model, so one open cell can tip the share.
+  if (tally.openShare >= 0.1) await fc.assert(law, moreCasesThan(first));
   tally.expectDecided();
 });
