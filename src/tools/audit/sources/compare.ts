@@ -135,7 +135,16 @@ class Comparison {
 
   private check(code: SystemCode): CheckReport {
     const { effort, severities } = this.options;
-    return reportOf(this.file.uri, this.file.text, [], [checkSystem(code, { effort, fixes: false })], severities);
+    const checked = checkSystem(code, { effort, fixes: false });
+    const findings = checked.findings.filter((finding) => !this.isEmptiedBudget(finding));
+    return reportOf(this.file.uri, this.file.text, [], [{ ...checked, findings }], severities);
+  }
+
+  /** A budget that selects nothing is an error, but not if only one of the possible placements leaves its zone empty. */
+  private isEmptiedBudget(finding: Finding): boolean {
+    if (finding.code !== 'DS2107') return false;
+    const written = checkSystem(this.code, { effort: this.options.effort, fixes: false });
+    return !written.findings.some((each) => problemKey(each) === problemKey(finding));
   }
 
   private problemsOf(variants: readonly SystemCode[]): ReadonlySet<string> {
