@@ -54,8 +54,12 @@ export class OutageLengths {
       return missed({ kind: 'timeline', course }, course.time < openEnded ? course.time : Infinity);
     }
     if (leftOut !== null) {
-      const ridesOut = stops && neededBy(engine.graph, component).some((part) => hasGrace(componentAt(engine.graph, part)));
-      return ridesOut ? open({ kind: 'timeline', gap: leftOut }) : bounds.atOnce(component, model, limit, leftOut);
+      const bound = (): OutageVerdict => bounds.atOnce(component, model, limit, leftOut);
+      if (!neededBy(engine.graph, component).some((part) => hasGrace(componentAt(engine.graph, part)))) return bound();
+      // The bound knows no `grace`, which shortens every outage that ends.
+      const verdict = stops ? null : bound();
+      const mayRideOut = verdict === null || (verdict.kind === 'breaks' && verdict.harms[0].length < Infinity);
+      return mayRideOut ? open({ kind: 'timeline', gap: leftOut }) : verdict;
     }
     const gap = gapsOf(downtime).find(({ kind }) => ofTimelines.includes(kind));
     if (gap === undefined) return holdsOn(downtime);

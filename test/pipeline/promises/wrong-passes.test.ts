@@ -108,6 +108,11 @@ const [startsService, startsGroup] = ['starts_after atleast(2, vault) }', '} dep
 const startsBehind = 'starts_after Keys } service Keys { needs vault[0]  survives F with (rto: 5s) }';
 const vaultCut = 'cut 1 of links(db, vault[0])';
 
+const coupons = (grace: string): string => `system S {
+    node web (forwards: false)  node db[4] (forwards: false)  node core[2] (forwards: true)
+    link core[0] -- core[1]  link web + db -- core[0]  link web + db[1] + db[3] -- core[1]  faults F { crash 1 of core with (for: 10s) }
+    service Shop { needs web, grace(atleast(4, db), for: ${grace})  requires downtime <= 8s } }`;
+
 const backoff = (length: string): string => `import Pbft from "dsys/consensus/pbft"
   system S { node replica[4]  ${timing}  faults F { partition with (for: ${length}) }  run Pbft on replica }`;
 
@@ -205,6 +210,7 @@ describe.each([
   ['a start without a link to a service', restart(startsBehind, vaultCut), restart(startsBehind, ''), 'breaks'],
   ['a node that starts without a link to its item', restart(startsGroup, vaultCut), restart(startsGroup, ''), 'breaks'],
   ['a node that has no route to its item', restart(startsGroup, '', 'link db -- vault[1]'), restart(startsGroup, ''), 'breaks'],
+  ['a lost relay that outlasts a grace', coupons('1s'), coupons('9s'), 'breaks'],
   ['timeouts that double in a partition', backoff('40s'), backoff('20s'), 'breaks'],
   ['a timeout just before a partition ends', backoff('31s'), backoff('29s'), 'breaks'],
   ['a long election after a pause', election('2min'), election('3min'), 'open'],
