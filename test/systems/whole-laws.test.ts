@@ -1,8 +1,10 @@
 /* What must not change the cells of a whole design, and the work that one check does. */
+
 import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Engine } from '../../src/analysis/engine/engine.ts';
 import { Planner } from '../../src/analysis/engine/recovery/planner.ts';
+import { getOrInsert } from '../../src/base/get-or-insert.ts';
 import type { FaultModel } from '../../src/language/model/system.ts';
 import { summaryOf } from '../../src/pipeline/summary.ts';
 import { goneNodes } from '../../src/theory/quorums/fault-sets.ts';
@@ -124,6 +126,7 @@ test('a check with its summary has one engine for the system, and plans for no d
     const isDeclared = (faults: FaultModel | null) => faults === null || system.faultModels.includes(faults);
     const used = engines.flatMap(({ mock }) => (mock.contexts as Engine[]).filter((_, at) => isDeclared(mock.calls[at]![1])));
     expect(new Set(used.filter((engine) => engine.system === system)).size).toBeLessThanOrEqual(1);
+    const numbers = new Map<unknown, number>();
     const keys = search.mock.calls.flatMap((question, at) => {
       const planner = search.mock.contexts[at] as Planner;
       if (planner.system !== system || !system.faultModels.includes(planner.model)) return [];
@@ -133,7 +136,9 @@ test('a check with its summary has one engine for the system, and plans for no d
       const deployments = [...users.keys()].filter((user) => user >= system.services.length);
       // So has an item that is only preferred.
       const owners = [deployments, [...users.values()].some(({ length }) => length > 0)];
-      return JSON.stringify([planner.model.name, planner.waitsForRepairs, owners, scope.components, scope.watched, faults, figures]);
+      // Two lines are two questions, even if their rates add up to the same need.
+      const lines = scope.watched.map((need) => (need.kind === 'component' ? need : getOrInsert(numbers, need, () => numbers.size)));
+      return JSON.stringify([planner.model.name, planner.waitsForRepairs, owners, scope.components, lines, faults, figures]);
     });
     expect(keys.filter((key, at) => keys.indexOf(key) < at)).toEqual([]);
     played += keys.length;

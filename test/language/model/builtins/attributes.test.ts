@@ -134,7 +134,7 @@ interface Place {
 
 const { serial, crosstalk, capacity } = scalingAttributes;
 
-const { forwards, cores, ...ofNodes } = nodeAttributes;
+const { forwards, cores, virtual, ...ofNodes } = nodeAttributes;
 const { metric, reroute, ...ofLinks } = linkAttributes;
 const { bundle, fails, ...ofCalls } = callAttributes;
 const { fails: failsOnce, ...ofSingleCalls } = scenarioCallAttributes;
@@ -146,6 +146,15 @@ const places: readonly Place[] = [
   { name: 'a node group', words: ofNodes, at: (node) => ({ node }), besides: { workers: 'cpu: 9ms', queue: 'cpu: 9ms' } },
   { name: 'a link', words: ofLinks, at: (link) => ({ link }), besides: { fifo: 'latency: exponential(100ms)' } },
   { name: 'a node in a ring', words: { forwards, cores }, at: (node) => ({ node, shape: 'ring(replica)', isHeavy: true }) },
+  {
+    name: 'a node with dependencies',
+    words: { virtual },
+    at: (node) => ({
+      shape: `mesh(replica)  node ledger${inParentheses(node)}  dependencies of ledger { needs majority(replica) }
+        link ledger -- replica  service Books { needs ledger }`,
+      budget: 'crash 1 of replica + ledger',
+    }),
+  },
   { name: 'a link in a ring', words: { metric, reroute }, at: (link) => ({ link, shape: 'ring(replica)' }) },
   { name: 'a call with a payload', words: { bundle }, at: (call) => ({ call, isHeavy: true }), besides: { bundle: 'rate: 50/s' } },
   { name: 'a refused call of a workload', words: { fails }, at: (call) => ({ call, refuses: true }) },
