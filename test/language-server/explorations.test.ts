@@ -69,7 +69,8 @@ describe('a small exploration runs while one types', () => {
       (await client.request<CodeLens[]>('textDocument/codeLens', { textDocument: { uri } }))[0]?.command?.title;
     const uri = await open(counting(2, 4));
     await resultBehindLine(uri);
-    expect(await verdictOf(uri)).toBe('$(info) 2 not checked');
+    // The promise of the invariant is open until the generated runs end.
+    await expect.poll(() => verdictOf(uri), { timeout: 30_000 }).toBe('$(info) 2 not checked');
     await client.change(uri, counting(2, 3));
     await resultBehindLine(uri);
     expect(await verdictOf(uri)).toBe('$(error) breaks in Raised');
