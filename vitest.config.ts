@@ -20,7 +20,7 @@ const shared = {
   server: { deps: { external: [/(?<!\/test)\/(src|language-server)\/.*\.ts$/, /\/native\.mjs$/] } },
   ...(isSample && { runner: 'test/support/sample-runner.ts', includeTaskLocation: true }),
   pool: 'forks',
-  // Most objects die young. With every case, the files of one process leave more behind than the default of 4 GB.
+  // Most objects die young. With every case, a process comes close to the default limit of 4 GB.
   execArgv: ['--max-semi-space-size=64', '--max-old-space-size=8192'],
   // The files of a project share their processes, and thus the product's caches.
   isolate: false,
